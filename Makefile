@@ -143,7 +143,7 @@ cross: ## Build and vet for Windows and macOS
 	for os in windows darwin; do GOOS=$$os go vet $(UNOPTIMISED) ./...; GOOS=$$os go build $(UNOPTIMISED) -ldflags=-w -o /dev/null ./cmd/assay; done
 
 .PHONY: dist
-dist: ## Write static archives of VERSION for PLATFORMS, with checksums, into dist
+dist: ## Write static archives, wheels and npm packages of VERSION for PLATFORMS, with checksums, into dist
 	.ci/dist $(VERSION) $(PLATFORMS)
 
 .PHONY: fuzz-smoke

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"net"
 	"reflect"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -171,11 +172,17 @@ func (s *Suite) WithCases(cases ...Case) *Suite {
 	return &c
 }
 
+// hostAndPath matches a URL that lacks its scheme.
+var hostAndPath = regexp.MustCompile(`^([\w.-]+|\[[\da-fA-F:]+\])(:\d+(/|$)|/)`)
+
 // ParseTarget is like the function [ParseTarget], but reads a bare host:port as tcp://host:port if the suite supports tcp.
 func (s *Suite) ParseTarget(spec string) (Target, error) {
 	_, port, _ := net.SplitHostPort(spec)
 	if _, err := strconv.ParseUint(port, 10, 16); err == nil && slices.Contains(s.Schemes, "tcp") {
 		spec = "tcp://" + spec
+	}
+	if hostAndPath.MatchString(spec) && slices.Contains(s.Schemes, "http") && !slices.Contains(s.Schemes, "tcp") {
+		return Target{}, fmt.Errorf("target %q names no scheme: http://%[1]s or https://%[1]s?", Redact(spec))
 	}
 	return ParseTarget(spec)
 }

@@ -45,11 +45,12 @@ func (r *reader) oneOf(key string, n ast.Node, known []string) string {
 	if !ok {
 		return ""
 	}
-	if !slices.Contains(known, s) {
+	i := slices.IndexFunc(known, func(word string) bool { return word == s || r.dialect.custom && strings.EqualFold(word, s) })
+	if i < 0 {
 		r.fault(n, "unknown %s %q, known: %s", key, s, strings.Join(known, ", "))
 		return ""
 	}
-	return s
+	return known[i]
 }
 
 // word is oneOf, or any text for a custom protocol.

@@ -12,12 +12,13 @@ import (
 	"github.com/assay/assay/cmd/assay/internal/exit"
 	"github.com/assay/assay/cmd/assay/internal/profilegen"
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/ssetest"
 	"github.com/assay/assay/conformance/stomptest"
 )
 
 type initCommand struct {
-	Protocol string `arg:"" enum:"stomp" help:"stomp."`
-	Target   string `arg:"" help:"Address of the broker, as for assay test."`
+	Protocol string `arg:"" enum:"stomp,sse-server" help:"stomp or sse-server."`
+	Target   string `arg:"" help:"Address of the broker or the stream, as for assay test."`
 	Profile  string `help:"Profile to start from, or the name of a built-in one. Its settings are kept." placeholder:"FILE"`
 	Out      string `short:"o" help:"File to create, or - for standard output." placeholder:"FILE" default:"assay-profile.yaml"`
 
@@ -27,7 +28,10 @@ type initCommand struct {
 
 // Run executes the command.
 func (c *initCommand) Run(ctx context.Context, s streams) (err error) {
-	suite := stomptest.Server()
+	suite, write := stomptest.Server(), profilegen.Text
+	if c.Protocol == "sse-server" {
+		suite, write = ssetest.Server(), profilegen.SSE
+	}
 	var cfg conformance.Config
 	if cfg.Target, err = suite.ParseTarget(c.Target); err != nil || cfg.Target.Reference() {
 		return exit.Usage(cmp.Or(err, errors.New("the reference needs no profile")))
@@ -50,7 +54,7 @@ func (c *initCommand) Run(ctx context.Context, s streams) (err error) {
 	if err != nil {
 		return err
 	}
-	text, variables := profilegen.Text(cfg.Profile, caps)
+	text, variables := write(cfg.Profile, caps)
 	if c.Out == "-" {
 		_, err := io.WriteString(s.out, text)
 		return err
@@ -62,7 +66,7 @@ func (c *initCommand) Run(ctx context.Context, s streams) (err error) {
 	if len(variables) > 0 {
 		fmt.Fprintln(s.out, "It takes its secrets from the environment: set", strings.Join(variables, ", "))
 	}
-	next := []string{"next: assay test stomp", conformance.Quote(c.Target), "--profile", conformance.Quote(c.Out)}
+	next := []string{"next: assay test", suite.Name, conformance.Quote(c.Target), "--profile", conformance.Quote(c.Out)}
 	if launched != nil {
 		next = append(next, startFlags{launched.String(), c.Launch.StartTimeout}.words()...)
 	}

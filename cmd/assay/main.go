@@ -32,7 +32,7 @@ type cli struct {
 	Report  reportCommand  `cmd:"" help:"Make reports from result files; several make a matrix."`
 	Explore exploreCommand `cmd:"" help:"Explore a model exhaustively and check its invariants."`
 	Serve   serveCommand   `cmd:"" help:"Run a reference as a server."`
-	Init    initCommand    `cmd:"" help:"Probe a broker and write a commented profile for it."`
+	Init    initCommand    `cmd:"" help:"Probe a broker or an SSE server and write a commented profile for it."`
 	Extract extractCommand `cmd:"" help:"Write the built-in testees, adapters and drivers into a folder."`
 	Lab     labCommand     `cmd:"" help:"Third-party software on loopback."`
 

@@ -2,6 +2,7 @@
 package baseline
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -29,10 +30,10 @@ type Baseline struct {
 
 // A BaselineEntry describes one known deviation.
 type BaselineEntry struct {
-	Case        string         `yaml:"case"`                  // id with version
-	Verdict     result.Verdict `yaml:"verdict"`               // fail, lax, inconclusive or blocked
-	Fingerprint string         `yaml:"fingerprint,omitempty"` // of checks that have no id; see [result.CaseResult.Fingerprint]
-	Checks      string         `yaml:"checks,omitempty"`      // the failing checks, each by its law and its id or number
+	Case        string         `yaml:"case"`                    // id with version
+	Verdict     result.Verdict `yaml:"verdict" letters:"lower"` // fail, lax, inconclusive or blocked
+	Fingerprint string         `yaml:"fingerprint,omitempty"`   // of checks that have no id; see [result.CaseResult.Fingerprint]
+	Checks      string         `yaml:"checks,omitempty"`        // the failing checks, each by its law and its id or number
 	Reason      string         `yaml:"reason"`
 	Link        string         `yaml:"link,omitempty"`    // a law id or a URL
 	Expires     string         `yaml:"expires,omitempty"` // YYYY-MM-DD, the first day on which the entry no longer applies
@@ -78,7 +79,7 @@ func ParseBaseline(data []byte) (*Baseline, error) {
 		}
 		if e.Expires != "" {
 			if _, err := time.Parse(time.DateOnly, e.Expires); err != nil {
-				return nil, fmt.Errorf("case %s: expires: %w", e.Case, err)
+				return nil, fmt.Errorf("case %s: expires is %q, and not a date such as 2027-03-31", e.Case, e.Expires)
 			}
 		}
 		seen[e.Case] = true
@@ -157,7 +158,7 @@ func (e BaselineEntry) untestedBy(c result.CaseResult) bool {
 }
 
 // Update returns a baseline that lists exactly the deviations in cases, and what held. Entries that still deviate keep their reason, link
-// and expiry date, stale entries are dropped, and new entries take their reason from the case's result. What it says of cases that did not
+// and expiry date, stale entries are dropped, and new entries take the headline of their finding as their reason. What it says of cases that did not
 // run is kept.
 func (b *Baseline) Update(target string, cases []result.CaseResult) *Baseline {
 	old := map[string]BaselineEntry{}
@@ -175,7 +176,7 @@ func (b *Baseline) Update(target string, cases []result.CaseResult) *Baseline {
 				e = BaselineEntry{Case: c.ID, Reason: c.Reason}
 				for _, f := range c.Findings {
 					if f.Verdict == c.Verdict {
-						e.Link = f.Law
+						e.Link, e.Reason = f.Law, cmp.Or(f.Headline, e.Reason)
 						break
 					}
 				}

@@ -19,7 +19,7 @@ type Defect struct {
 	Headline string `yaml:"headline"`
 	// Cause is what other findings of the defect share with it, whatever their headline; see [result.Symptom].
 	Cause   string         `yaml:"cause,omitempty"`
-	Verdict result.Verdict `yaml:"verdict"` // the worst that it excuses
+	Verdict result.Verdict `yaml:"verdict" letters:"lower"` // the worst that it excuses
 	Reason  string         `yaml:"reason,omitempty"`
 	Link    string         `yaml:"link,omitempty"`
 	Expires string         `yaml:"expires,omitempty"`

@@ -35,10 +35,10 @@ func TestFindingsCasesAndLawsAreToldApart(t *testing.T) {
 	}
 }
 
-// The figures at the top of the page add up to the laws that were decided.
+// The figures at the top of a matrix add up to the laws that were decided.
 func TestHeadOfThePageAddsUp(t *testing.T) {
 	laws, big := large(t, 3, 400)
-	for _, results := range [][]*conformance.Result{{mixed("Alpha")}, big[:1], big} {
+	for _, results := range [][]*conformance.Result{{mixed("Alpha"), mixed("Beta")}, big[:2], big} {
 		var b bytes.Buffer
 		if err := report.HTML(&b, report.Options{Laws: laws}, results...); err != nil {
 			t.Fatal(err)
@@ -56,6 +56,17 @@ func TestHeadOfThePageAddsUp(t *testing.T) {
 		if len(figures) < 3 || figures[0] == 0 || figures[0] != sum {
 			t.Errorf("figures %v do not add up: %s", figures, line)
 		}
+	}
+}
+
+func TestPageOfOneTargetLeadsWithDefectsAndWhatWasNotTested(t *testing.T) {
+	var b bytes.Buffer
+	if err := report.HTML(&b, report.Options{}, mixed("Alpha")); err != nil {
+		t.Fatal(err)
+	}
+	order := regexp.MustCompile(`(?s)<p class="stats"><b>\d+ defects.*Not tested: \d+ cases.*</header>.*id="deviations".*<ul class="counts">`)
+	if !order.MatchString(b.String()) {
+		t.Error("the page does not begin with its defects")
 	}
 }
 

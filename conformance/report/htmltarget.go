@@ -17,6 +17,7 @@ type pageTarget struct {
 
 	Output                 []string
 	DeviationLine, RunLine string
+	Untested               string
 	Exit, Total            int
 	FewDeviations, Watched bool
 	Bar                    []pageBar
@@ -34,7 +35,7 @@ type pageBar struct {
 type pageDefect struct {
 	Defect
 	Symbol, Scope, Report, Rests string
-	Script                       string // the command that runs it
+	Script, ScriptNeeds          string // the command that runs it, and what that has to be given
 	Steps                        []pageStep
 	Excuses                      []string
 }
@@ -94,6 +95,7 @@ func newPageTarget(m *Matrix, t *Target) pageTarget {
 		}
 		out.Undecided = append(out.Undecided, u)
 	}
+	out.Untested = untestedLine(t)
 	out.baseline(t)
 	out.facts(t)
 	out.Searches = searches(t)
@@ -110,7 +112,7 @@ func (out *pageTarget) defects(m *Matrix, t *Target) {
 	}
 	for _, d := range defects {
 		one := pageDefect{Defect: d, Symbol: symbol(d.Verdict), Scope: d.scope(), Rests: d.Basis.Describe(), Report: bugReport(t, d)}
-		one.Script = m.scriptCommand(t, d)
+		one.Script, one.ScriptNeeds = m.scriptCommand(t, d), scriptNeeds(d)
 		one.Rule, one.Expected, one.Seen = short(d.Rule, 600), short(d.Expected, 600), short(d.Seen, 600)
 		for _, s := range d.Exchange {
 			one.Steps = append(one.Steps, pageStep{map[string]string{">": "sent", "<": "received"}[s.Dir], s.Conn, s.lines()})

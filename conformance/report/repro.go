@@ -114,3 +114,20 @@ func (m *Matrix) scriptCommand(t *Target, d Defect) string {
 	}
 	return tidyCommand(command)
 }
+
+// scriptNeeds names the variables from which the script of a defect takes its login; empty if it needs none.
+func scriptNeeds(d Defect) string {
+	if d.Repro == "" || !d.shown.hasProgram() {
+		return ""
+	}
+	var variables []string
+	for _, n := range d.shown.program().Names {
+		if n.Variable != "" {
+			variables = append(variables, oneline.Clean(n.Variable, 100))
+		}
+	}
+	if variables == nil {
+		return ""
+	}
+	return "the script takes its login from the environment: set " + strings.Join(variables, ", ")
+}

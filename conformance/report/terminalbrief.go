@@ -2,6 +2,7 @@ package report
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -110,6 +111,9 @@ func (p *terminal) evidence(t *Target, d Defect) {
 	}
 	if command := p.m.scriptCommand(t, d); command != "" {
 		p.line(indent + command)
+		if needs := scriptNeeds(d); needs != "" {
+			p.line(indent + p.paint(dim, needs))
+		}
 	}
 	if d.Command != "" {
 		p.line(indent + d.Command)
@@ -170,6 +174,10 @@ func gist(steps []Step) (shown []Step) {
 		shown = append(shown, steps[to])
 	}
 	for i, s := range shown {
+		if request, ok := requestGist(s); ok {
+			shown[i].Text = request
+			continue
+		}
 		var kept []string
 		limit := gistLines
 		if s.Dir == "<" && s.Mark != "" {
@@ -190,6 +198,23 @@ func gist(steps []Step) (shown []Step) {
 		shown[i].Text = strings.Join(kept, `\n`)
 	}
 	return shown
+}
+
+// routineHeader matches the headers that every request of Assay has.
+var routineHeader = regexp.MustCompile(`^(Host|Accept|Content-Type|Content-Length|Connection): |^Accept-Encoding: identity`)
+
+// requestGist returns an HTTP request with its body, and without the headers that say nothing.
+func requestGist(s Step) (text string, isRequest bool) {
+	all := lines(s.Text)
+	blank := slices.Index(all, `\r`)
+	if s.Dir != ">" || blank < 0 || !strings.HasSuffix(all[0], ` HTTP/1.1\r`) {
+		return "", false
+	}
+	kept := slices.DeleteFunc(slices.Clone(all[:blank]), func(line string) bool { return routineHeader.MatchString(line) && line != s.Mark })
+	if body := all[blank+1:]; len(body) > 0 {
+		kept = slices.Concat(kept, all[blank:blank+1], body[:min(len(body), gistLines)])
+	}
+	return strings.Join(kept, `\n`), true
 }
 
 // undecided gives the commonest reasons for which cases were not judged.

@@ -61,3 +61,21 @@ func (t *Target) changeNote(id string) string {
 	}
 	return ""
 }
+
+// untestedLine counts the cases that were not judged, with the commonest reason; empty if there are none.
+func untestedLine(t *Target) string {
+	var reasons []Reason
+	total := 0
+	for _, v := range []conformance.Verdict{conformance.Inconclusive, conformance.Blocked, conformance.Unsupported} {
+		reasons, total = append(reasons, t.Reasons(v)...), total+t.Counts[v]
+	}
+	if len(reasons) == 0 {
+		return ""
+	}
+	commonest := slices.MaxFunc(reasons, func(a, b Reason) int { return len(a.Cases) - len(b.Cases) })
+	which := ""
+	if len(commonest.Cases) < total {
+		which = fmt.Sprintf("; %d of them", len(commonest.Cases))
+	}
+	return fmt.Sprintf("Not tested: %s%s (%s).", count(total, "case"), which, gistOf(commonest.Text))
+}

@@ -80,11 +80,13 @@ const (
 	NotIncreasing
 	// LoneSurrogate: the Field has half of a UTF-16 surrogate pair. Python does not join two halves, and cannot encode one.
 	LoneSurrogate
+	// Unopened: Event closes a text, and none is open.
+	Unopened
 )
 
 // Derails reports whether a reader has to guess, from the fault on, where events belong. Later faults may then be its consequences.
 func (f Fault) Derails() bool {
-	return f.Level == Breaks && slices.Contains([]Kind{NotJSON, MissingEvent, RepeatedEvent, LateEvent, WrongIndex, Shared, Inconsistent}, f.Kind)
+	return f.Level == Breaks && slices.Contains([]Kind{NotJSON, MissingEvent, RepeatedEvent, LateEvent, WrongIndex, Shared, Inconsistent, Unopened}, f.Kind)
 }
 
 // Values returns what the data of an event has in the fault's field, each value as JSON.

@@ -145,6 +145,18 @@ func TestAnErrorEventNeedsAnErrorMember(t *testing.T) {
 	}
 }
 
+func TestClosingATextThatWasNeverOpenedIsOneFault(t *testing.T) {
+	for _, index := range []int{-1, 0, 7} {
+		events := Write(Responses, Answer{Calls: []Call{{"call_0", "tool", "{}"}}}, Style{Compact: true})
+		closes := typed(outputText+".done", "item_id", "", "output_index", index, "content_index", 0, "text", "", "sequence_number", 99)
+		r := read(Responses, slices.Insert(events, 2, closes))
+		breaking := slices.DeleteFunc(r.Faults(), func(f Fault) bool { return f.Level != Breaks })
+		if len(breaking) != 1 || breaking[0].Kind != Unopened {
+			t.Errorf("output_index %d: %+v", index, breaking)
+		}
+	}
+}
+
 func TestWhatRealServersAddIsNoFault(t *testing.T) {
 	for _, c := range []struct {
 		format Format

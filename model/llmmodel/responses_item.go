@@ -234,6 +234,10 @@ func (m *responseMachine) finishItem(data value) {
 
 func (m *responseMachine) readItemEvent(data value) {
 	family, step, _ := itemEventOf(m.event)
+	if step == "done" && family != callText && m.closesNothing(data) {
+		m.add(Fault{Kind: Unopened, Level: Breaks, Event: m.event})
+		return
+	}
 	it := m.itemAt(data)
 	id := data.get("item_id", required)
 	if text := id.name(); text != "" && text != it.id && it.kind != "" {
@@ -269,6 +273,18 @@ func (m *responseMachine) readItemEvent(data value) {
 	}
 	delete(p.due, m.event)
 	p.agrees(data.get(kind.member, documented))
+}
+
+// closesNothing reports whether an event that closes a text names no item that could have one, while no text is open.
+func (m *responseMachine) closesNothing(data value) bool {
+	_, index, _ := data.find("output_index")
+	n, numbered := index.(float64)
+	if it := m.byIndex[int(n)]; numbered && it != nil && it.kind != functionCall {
+		return false
+	}
+	return !slices.ContainsFunc(m.items, func(it *item) bool {
+		return slices.ContainsFunc(slices.Concat(it.content, it.summary), func(p *piece) bool { return len(p.due) > 0 })
+	})
 }
 
 func (m *responseMachine) readPart(data value, it *item, family, step string) {

@@ -62,7 +62,7 @@ func suggest(key string, in, root reflect.Type) string {
 	near, distance := nearest(key, here)
 	far, farDistance := nearest(key, elsewhere)
 	switch parent := far[:max(0, strings.LastIndex(far, "."))]; {
-	case near != "" && distance <= farDistance:
+	case near != "" && distance <= farDistance+1: // a slip of one letter is likelier than the wrong place
 		return fmt.Sprintf("; did you mean %q?", near)
 	case far != "" && parent == "":
 		return fmt.Sprintf("; did you mean %q, at the top level?", far)

@@ -57,6 +57,9 @@ func (r *resolver) resolve(at *ast.Node, into reflect.Type) (err error) {
 	return err
 }
 
+// letterCases are the values of the tag letters, for a word that may be typed in any case.
+var letterCases = map[string]func(string) string{"upper": strings.ToUpper, "lower": strings.ToLower}
+
 func (r *resolver) resolveEntry(entry *ast.MappingValueNode, in reflect.Type) error {
 	key := entry.Key.GetToken()
 	switch {
@@ -70,6 +73,9 @@ func (r *resolver) resolveEntry(entry *ast.MappingValueNode, in reflect.Type) er
 			continue
 		}
 		r.keys[entry.Value.GetToken()] = name + ": "
+		if word, ok := entry.Value.(*ast.StringNode); ok && letterCases[f.Tag.Get("letters")] != nil {
+			word.Value = letterCases[f.Tag.Get("letters")](word.Value)
+		}
 		if size, ok := entry.Value.(*ast.StringNode); ok && f.Tag.Get("unit") == "bytes" {
 			n, err := humanize.ParseBytes(size.Value)
 			// The library drops commas, which would make 15 KB of 1,5KB.

@@ -47,7 +47,7 @@ func Parse(data []byte) (doc ast.Node, tokens token.Tokens, err error) {
 }
 
 // Decode reads a YAML file into what v points to, and refuses unknown keys. A string gets a scalar as it was typed: 007 stays 007.
-// A list of strings may be written a,b, and a field with the tag unit:"bytes" as 4KB.
+// A list of strings may be written a,b, and a field with the tag unit:"bytes" as 4KB. The tag letters sets the case of a word.
 // With env, a string may also be {env: NAME, prefix: TEXT}. No error quotes a value, since any may be a secret.
 func Decode(data []byte, v any, env func(name string) string) error {
 	doc, _, err := Parse(data)

@@ -166,6 +166,15 @@ func TestPythonPassesOverAnErrorEventWithoutAnErrorMember(t *testing.T) {
 	}
 }
 
+func TestJavaScriptRaisesAtATextThatWasNeverOpened(t *testing.T) {
+	needLab(t)
+	closes := llmmodel.Event{Type: "response.output_text.done", Data: `{"type":"response.output_text.done","item_id":"","output_index":-1,"content_index":0,"text":""}`}
+	m := mutant{format: llmmodel.Responses, events: slices.Insert(llmmodel.Write(llmmodel.Responses, llmmodel.Answer{Calls: calls}, llmmodel.Style{}), 3, closes)}
+	if o := assemble(t, []mutant{m})[1][0]; o.Error == "" || judge(m, read(m).Answer()) != breaks {
+		t.Errorf("%s, and the model has %+v", o.Answer, read(m).Faults())
+	}
+}
+
 // A verdict is what the model says of a mutant.
 type verdict string
 

@@ -204,6 +204,9 @@ func AnswerSymptom(f llmmodel.Fault) conformance.Symptom {
 		if f.Detail != "" {
 			s.Headline = "Sends " + f.Field + " whose " + f.Detail + " differs from what was streamed"
 		}
+	case llmmodel.Unopened:
+		s.Kind, s.Cause, s.Headline = conformance.SymptomUnexpected, "unopened text", "Closes a text part that it never opened"
+		return s
 	case llmmodel.LoneSurrogate:
 		s.Kind, s.Cause, s.Headline = conformance.SymptomRecoded, "lone surrogates", "Parts a character such as an emoji into two surrogates, in "+f.Field
 		return s

@@ -34,6 +34,8 @@ func effect(format llmmodel.Format, f llmmodel.Fault) string {
 	switch {
 	case f.Kind == llmmodel.LoneSurrogate:
 		return "Python keeps the halves apart, and raises UnicodeEncodeError when the text is printed or sent back"
+	case f.Kind == llmmodel.Unopened:
+		return "the JavaScript SDK raises an error"
 	case f.Kind == llmmodel.Shared && f.Detail == "tool_use":
 		return "the SDKs add its deltas to the earlier block, so the second tool call arrives with empty arguments"
 	case f.Kind == llmmodel.Omitted && f.Event == "error":

@@ -48,6 +48,8 @@ func FaultClaims(conn string, f llmmodel.Fault, data string, right []llmmodel.Ev
 	switch f.Kind {
 	case llmmodel.MissingEvent:
 		return []repro.Expectation{with(true), atClient(true, "EVENT", "\n\n"+f.Event), twice(with(true))}
+	case llmmodel.Unopened:
+		return []repro.Expectation{with(false), twice(with(false))}
 	case llmmodel.RepeatedEvent:
 		return []repro.Expectation{twice(with(false))}
 	case llmmodel.Unnamed, llmmodel.Misnamed:

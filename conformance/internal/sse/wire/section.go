@@ -2,6 +2,7 @@ package wire
 
 import (
 	"fmt"
+	"maps"
 	"net/http"
 	"regexp"
 	"slices"
@@ -82,7 +83,7 @@ func (p HTTP) SendsBase64() bool { return p.Base64 == "events" || p.Base64 == "b
 
 // A Request is an HTTP request defined in a profile. A Request without a method counts as not configured.
 type Request struct {
-	Method string            `yaml:"method"`
+	Method string            `yaml:"method" letters:"upper"`
 	Path   string            `yaml:"path"`
 	Body   string            `yaml:"body"`
 	Header map[string]string `yaml:"header"`
@@ -184,6 +185,22 @@ func (r Request) Sets(word string) bool {
 
 func (r Request) holds(word string) bool {
 	return strings.Contains(r.Path, word) || strings.Contains(r.Body, word)
+}
+
+var shellVariable = regexp.MustCompile(`\$\{\w+\}|\$[A-Z_][A-Z0-9_]+$`)
+
+// LoginAdvice says what to do about status 401 or 403.
+func (p HTTP) LoginAdvice() string {
+	for _, name := range slices.Sorted(maps.Keys(p.Header)) {
+		// The name of the variable is not quoted, since it may be a part of a secret after all.
+		if shellVariable.MatchString(p.Header[name]) {
+			return "the header " + name + " seems to name a variable, which was sent as it stands. In a profile, write {env: NAME, prefix: 'Bearer '}"
+		}
+	}
+	if len(mask.InHeaders(p.Header)) > 0 {
+		return "the server does not accept the credentials that were sent"
+	}
+	return "pass credentials with --header 'Authorization: Bearer ...'"
 }
 
 // Secrets returns what must not appear in a result.

@@ -8,8 +8,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/dustin/go-humanize"
-
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/repro"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
@@ -209,7 +207,7 @@ func whatBecomesOf(want, got []llmmodel.Call) string {
 	for i, call := range want {
 		which := "the tool call"
 		if len(want) > 1 {
-			which = "the " + humanize.Ordinal(1+i) + " tool call"
+			which = fmt.Sprint("tool call ", 1+i, " of ", len(want))
 		}
 		switch {
 		case i >= len(got):

@@ -130,7 +130,7 @@ func (t *T) reach() *exchange {
 	case first.servedFromCache():
 		remedy = "that is a stream of an earlier run, which the proxy has cached and serves whatever the request; turn its cache off for this path"
 	case status == http.StatusUnauthorized || status == http.StatusForbidden:
-		remedy = "pass credentials with --header 'Authorization: Bearer ...'"
+		remedy = t.HTTP().LoginAdvice()
 	case t.format.llm() && status/100 == 4:
 		remedy = `name a model that the gateway sends there, with --data '{"model":"NAME"}'`
 	case status == http.StatusMethodNotAllowed:

@@ -92,7 +92,8 @@ func (s *subscriber) requireStream() {
 	case status == 0 && !s.ended():
 		remedy = "Some servers answer only with the first event: http.publish in a profile says how to cause one on this stream. " + bufferingAdvice
 	case status == http.StatusUnauthorized || status == http.StatusForbidden:
-		remedy = "Pass credentials with --header"
+		advice := s.h.HTTP().LoginAdvice()
+		remedy = strings.ToUpper(advice[:1]) + advice[1:]
 	case status/100 == 3:
 		location, _ := s.Resp.Field("Location")
 		remedy = "Use the URL that it redirects to: " + wire.Clip(location, 200)

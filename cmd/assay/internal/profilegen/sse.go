@@ -1,0 +1,78 @@
+package profilegen
+
+import (
+	"cmp"
+	"maps"
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/ssetest"
+)
+
+// SSE writes the profile of an SSE server.
+func SSE(p conformance.Profile, caps conformance.Capabilities) (text string, variables []string) {
+	section := conformance.SectionOf[ssetest.Section](p)
+	w := &writer{profile: p, secrets: slices.Concat(p.Secrets, section.Secrets())}
+	w.probed(caps)
+	w.given("name", cmp.Or(p.Name, "my-server"))
+	w.given("title", p.Title)
+	w.line("http:")
+	w.members(reflect.ValueOf(section.HTTP), nil)
+	if !section.HTTP.Publish.Given() {
+		w.line("  # A request that makes the server send {text} as an event on this stream. Most cases need one.")
+		w.line(`  # publish: {method: POST, path: /publish, body: '{"text":"{text}"}'}`)
+	}
+	if section.HTTP.Ring == 0 {
+		w.line("  # How many missed events the server promises to a client that comes back with Last-Event-ID.\n  # ring: 100")
+	}
+	w.common()
+	w.line("# Features that the server lacks on purpose. Their cases are skipped instead of failed.\nunsupported:")
+	for _, option := range slices.Sorted(maps.Keys(p.Unsupported)) {
+		w.given("  "+option, p.Unsupported[option])
+	}
+	for _, option := range []string{"replay", "fan-out"} {
+		if p.Unsupported[option] == "" {
+			w.line("  # %s: say why", option)
+		}
+	}
+	return w.String(), w.variables
+}
+
+// members writes those of a struct that are set. path has the keys from below http to the struct.
+func (w *writer) members(of reflect.Value, path []string) {
+	indent := strings.Repeat("  ", 1+len(path))
+	for field, member := range of.Fields() {
+		if member.IsZero() {
+			continue
+		}
+		key := field.Tag.Get("yaml")
+		below := append(slices.Clip(path), key)
+		switch v := member.Interface().(type) {
+		case string:
+			w.line("%s%s: %s", indent, key, w.value(strings.Join(below, "_"), v))
+		case int:
+			w.line("%s%s: %d", indent, key, v)
+		case conformance.Duration:
+			w.line("%s%s: %v", indent, key, time.Duration(v))
+		case map[string]string:
+			w.line("%s%s:", indent, key)
+			for _, name := range slices.Sorted(maps.Keys(v)) {
+				w.line("%s  %q: %s", indent, name, w.header(path, name, v[name]))
+			}
+		default:
+			w.line("%s%s:", indent, key)
+			w.members(member, below)
+		}
+	}
+}
+
+// header keeps the word Bearer out of the variable, since a token is stored without it.
+func (w *writer) header(path []string, name, value string) string {
+	if strings.EqualFold(name, "Authorization") && strings.HasPrefix(value, "Bearer ") {
+		return "{env: " + w.variable(strings.Join(append(slices.Clip(path), "token"), "_")) + `, prefix: "Bearer "}`
+	}
+	return w.value(strings.Join(append(slices.Clip(path), name), "_"), value)
+}
