@@ -68,27 +68,27 @@ func TestSilentStreamGetsNoBaseline(t *testing.T) {
 	}
 }
 
-func TestWatchOfSockJSIsInconclusive(t *testing.T) {
+func TestWatchOfAnotherProtocolOnAWebSocketIsInconclusive(t *testing.T) {
 	t.Parallel()
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if c, err := websocket.Accept(w, r, nil); err == nil {
-			_ = c.Write(r.Context(), websocket.MessageText, []byte("o"))
+			_ = c.Write(r.Context(), websocket.MessageText, []byte(`0{"sid":"a"}`))
 			_, _, _ = c.Read(r.Context())
 			_ = c.Close(websocket.StatusNormalClosure, "")
 		}
 	}))
 	defer server.Close()
 	status, text := watchUntil(t, []string{"stomp", strings.Replace(server.URL, "http", "ws", 1)}, func(address string) {
-		c, _, err := websocket.Dial(t.Context(), "ws://"+address+"/stomp/1/2/websocket", nil)
+		c, _, err := websocket.Dial(t.Context(), "ws://"+address+"/socket.io/", nil)
 		if err != nil {
 			t.Fatal(err)
 		}
 		defer c.CloseNow()
 		_, _, _ = c.Read(t.Context())
-		_ = c.Write(t.Context(), websocket.MessageText, []byte(`["CONNECT\naccept-version:1.2\n\n\u0000"]`))
+		_ = c.Write(t.Context(), websocket.MessageText, []byte("40"))
 		_, _, _ = c.Read(t.Context())
 	})
-	if status != conformance.ExitInconclusive || strings.Contains(text, "No defects") || !strings.Contains(text, "SockJS") {
+	if status != conformance.ExitInconclusive || strings.Contains(text, "No defects") || !strings.Contains(text, "does not begin as STOMP does") {
 		t.Errorf("exit %d: %.2000s", status, text)
 	}
 }

@@ -78,7 +78,7 @@ func TestWatchSSEHoldsNothingBack(t *testing.T) {
 			t.Errorf("%q, %v", all, err)
 		}
 	})
-	if status != conformance.ExitHeld || !strings.Contains(text, "No defects. The traffic exercised 3 of 11 checks") {
+	if status != conformance.ExitHeld || !strings.Contains(text, "No defects. The traffic exercised 3 of 16 checks") {
 		t.Errorf("exit %d: %.600s", status, text)
 	}
 }

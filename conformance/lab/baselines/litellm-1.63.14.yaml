@@ -3,67 +3,78 @@ version: 1.63.14
 entries:
 - case: eventbus/proxy/end/client-leaves
   verdict: lax
-  fingerprint: 0f0585bad2e4
-  checks: "EVENTBUS-PROXY-007#1"
+  checks: "EVENTBUS-PROXY-007#stays-open:upstream"
   reason: the upstream request is closed when the client leaves
   link: EVENTBUS-PROXY-007
 - case: eventbus/proxy/end/client-leaves-while-idle
   verdict: lax
-  fingerprint: 0f0585bad2e4
-  checks: "EVENTBUS-PROXY-007#1"
+  checks: "EVENTBUS-PROXY-007#stays-open:idle-upstream"
   reason: the upstream request is closed when the client leaves
   link: EVENTBUS-PROXY-007
+- case: eventbus/proxy/forward/status-429
+  verdict: lax
+  checks: "EVENTBUS-PROXY-008#missing:Retry-After"
+  reason: Retry-After is passed on
+  link: EVENTBUS-PROXY-008
+- case: eventbus/proxy/llm/openai/choices
+  verdict: fail
+  checks: "EVENTBUS-PROXY-011#missing:choices[].delta.role EVENTBUS-PROXY-011#missing:choices[].finish_reason"
+  reason: the answer must arrive as the upstream gave it
+  link: EVENTBUS-PROXY-011
+- case: eventbus/proxy/llm/openai/choices-with-calls
+  verdict: fail
+  checks: "EVENTBUS-PROXY-011#missing:choices"
+  reason: the answer must arrive as the upstream gave it
+  link: EVENTBUS-PROXY-011
 - case: eventbus/proxy/llm/openai/ended-early
   verdict: fail
-  fingerprint: c486f94b33e2
-  checks: "EVENTBUS-PROXY-011#1"
+  checks: "EVENTBUS-PROXY-011#unexpected:ending"
   reason: an answer that broke off must not get a reason for ending
   link: EVENTBUS-PROXY-011
 - case: eventbus/proxy/llm/openai/interleaved-calls
   verdict: lax
-  fingerprint: b189b620231d
-  checks: "EVENTBUS-PROXY-011#1"
+  checks: "EVENTBUS-PROXY-011#duplicate:choices[].delta.role"
   reason: the answer must arrive as the upstream gave it
   link: EVENTBUS-PROXY-011
 - case: eventbus/proxy/llm/openai/pings
   verdict: lax
-  fingerprint: b189b620231d
-  checks: "EVENTBUS-PROXY-011#1"
+  checks: "EVENTBUS-PROXY-011#duplicate:choices[].delta.role"
   reason: the answer must arrive as the upstream gave it
   link: EVENTBUS-PROXY-011
 - case: eventbus/proxy/llm/openai/reasoning
   verdict: lax
-  fingerprint: b189b620231d
-  checks: "EVENTBUS-PROXY-011#2"
+  checks: "EVENTBUS-PROXY-011#duplicate:choices[].delta.role"
   reason: the answer must arrive as the upstream gave it
   link: EVENTBUS-PROXY-011
 - case: eventbus/proxy/llm/openai/refusal
   verdict: fail
-  fingerprint: 06b4f0586c5e
-  checks: "EVENTBUS-PROXY-011#1 EVENTBUS-PROXY-011#1"
+  checks: "EVENTBUS-PROXY-011#missing:choices[].delta.role EVENTBUS-PROXY-011#missing:refusal"
   reason: the answer must arrive as the upstream gave it
   link: EVENTBUS-PROXY-011
 - case: eventbus/proxy/llm/openai/split-arguments
   verdict: lax
-  fingerprint: b189b620231d
-  checks: "EVENTBUS-PROXY-011#1"
+  checks: "EVENTBUS-PROXY-011#duplicate:choices[].delta.role"
   reason: the answer must arrive as the upstream gave it
   link: EVENTBUS-PROXY-011
 - case: eventbus/proxy/llm/openai/tool-calls
   verdict: lax
-  fingerprint: b189b620231d
-  checks: "EVENTBUS-PROXY-011#1"
+  checks: "EVENTBUS-PROXY-011#duplicate:choices[].delta.role"
   reason: the answer must arrive as the upstream gave it
   link: EVENTBUS-PROXY-011
 - case: eventbus/proxy/llm/openai/usage
   verdict: lax
-  fingerprint: b189b620231d
-  checks: "EVENTBUS-PROXY-011#2"
+  checks: "EVENTBUS-PROXY-011#duplicate:choices[].delta.role"
   reason: the answer must arrive as the upstream gave it
   link: EVENTBUS-PROXY-011
 - case: eventbus/proxy/prompt/comment
   verdict: lax
-  fingerprint: 40a58bbc7644
-  checks: "EVENTBUS-PROXY-004#2"
+  checks: "EVENTBUS-PROXY-004#missing:comment"
   reason: a comment arrives by itself
   link: EVENTBUS-PROXY-004
+held:
+- eventbus/proxy/crossed/{escapes,field-syntax,json,literals,numbers,prompt-cr-40kb-identity,prompt-cr-5kb-gzip-upstream,prompt-cr-small-accepts-gzip,prompt-crlf-40kb-gzip-upstream,prompt-crlf-5kb-accepts-gzip,prompt-crlf-small-identity,prompt-lf-40kb-accepts-gzip,prompt-lf-5kb-identity,prompt-lf-small-gzip-upstream,templates,unicode}
+- eventbus/proxy/end/{broken-inside-a-line,broken-upstream,in-order}
+- eventbus/proxy/intact/{comments,cr,crlf,field-like-data,gzip,large,large-multi-byte,many-in-a-chunk,media-type,multi-byte,multi-line,no-space,plain,separators,spaces,split-character,split-crlf,split-event}
+- eventbus/proxy/isolation/{concurrent-streams,other-request,same-request,stalled-client}
+- eventbus/proxy/llm/openai/{broken-off,cached-tokens,compact,endings,error,length,logprobs,text}
+- eventbus/proxy/prompt/{client-accepts-gzip,event,gzip-upstream,head,large-event}

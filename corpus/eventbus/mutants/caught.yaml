@@ -46,6 +46,10 @@
   hash: 426c9c5c58cc
   law: EVENTBUS-STREAM-009
   by: case eventbus/sse/llm/readable
+- mutant: answer-cut-at-the-limit-ends-as-usual
+  hash: 7fd3d9e8e217
+  law: EVENTBUS-STREAM-011
+  by: case eventbus/sse/llm/limit
 - mutant: answer-is-not-closed-by-done
   hash: 7b70a2ed5483
   law: EVENTBUS-STREAM-010
