@@ -173,7 +173,7 @@ func (s *Suite) WithCases(cases ...Case) *Suite {
 }
 
 // hostAndPath matches a URL that lacks its scheme.
-var hostAndPath = regexp.MustCompile(`^([\w.-]+|\[[\da-fA-F:]+\])(:\d+(/|$)|/)`)
+var hostAndPath = regexp.MustCompile(`^([\w.-]+|\[[\da-fA-F:]+\]):\d+(/|$)|^(localhost|[\w-]+\.[\w.-]+)/`)
 
 // ParseTarget is like the function [ParseTarget], but reads a bare host:port as tcp://host:port if the suite supports tcp.
 func (s *Suite) ParseTarget(spec string) (Target, error) {

@@ -57,7 +57,7 @@ func (c *comparison) lostChoices() (d deviation, lost bool) {
 	switch {
 	case c.down != openAI || want == 1:
 		return d, false
-	case len(c.got.Text) > len(c.want.Text) || len(c.got.Calls) > len(c.want.Calls):
+	case len(c.got.Text) > len(c.want.Text) && !c.reasoningInText() || len(c.got.Calls) > len(c.want.Calls):
 		headline = "Passes on several choices as choice 0"
 	case got < want && c.got.Ending != "":
 		headline = "Drops the choices after the first"
