@@ -29,7 +29,9 @@ import { setTimeout } from "node:timers/promises";
  */
 
 /** @param {object} event */
-const write = (event) => process.stdout.write(JSON.stringify(event) + "\n");
+function write(event) {
+  process.stdout.write(JSON.stringify(event) + "\n");
+}
 
 /**
  * @param {Pick<Side, "run" | "host" | "port" | "state" | "resume" | "worker"> & {points?: boolean, work_ms?: number}} request

@@ -22,6 +22,8 @@ var removed = []Change{
 	{Released: "DISCONNECT is answered"},
 	{Released: "connecting once more"},
 	{Released: "the frame is valid in its session"},
+	// This one reads as it did, and is only put together in another way.
+	{Released: "messages are %s, which the expected guarantees allow"},
 	// These were checks of generators, to which no baseline applied.
 	{Released: "a body arrives unchanged"},
 	{Released: "a user header arrives unchanged"},

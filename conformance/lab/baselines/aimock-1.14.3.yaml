@@ -3,97 +3,92 @@ version: 1.14.3
 entries:
 - case: eventbus/proxy/crossed/prompt-cr-40kb-identity
   verdict: lax
-  fingerprint: 2c6fe70b9ebd
-  checks: "EVENTBUS-PROXY-002#1"
+  checks: "EVENTBUS-PROXY-002#delayed:event"
   reason: each event arrives before the next is sent
   link: EVENTBUS-PROXY-002
 - case: eventbus/proxy/crossed/prompt-cr-5kb-gzip-upstream
   verdict: lax
-  fingerprint: 2c6fe70b9ebd
-  checks: "EVENTBUS-PROXY-002#1"
+  checks: "EVENTBUS-PROXY-002#delayed:event"
   reason: each event arrives before the next is sent
   link: EVENTBUS-PROXY-002
 - case: eventbus/proxy/crossed/prompt-cr-small-accepts-gzip
   verdict: lax
-  fingerprint: 2c6fe70b9ebd
-  checks: "EVENTBUS-PROXY-002#1"
+  checks: "EVENTBUS-PROXY-002#delayed:event"
   reason: each event arrives before the next is sent
   link: EVENTBUS-PROXY-002
 - case: eventbus/proxy/crossed/prompt-crlf-40kb-gzip-upstream
   verdict: lax
-  fingerprint: 2c6fe70b9ebd
-  checks: "EVENTBUS-PROXY-002#1"
+  checks: "EVENTBUS-PROXY-002#delayed:event"
   reason: each event arrives before the next is sent
   link: EVENTBUS-PROXY-002
 - case: eventbus/proxy/crossed/prompt-crlf-5kb-accepts-gzip
   verdict: lax
-  fingerprint: 2c6fe70b9ebd
-  checks: "EVENTBUS-PROXY-002#1"
+  checks: "EVENTBUS-PROXY-002#delayed:event"
   reason: each event arrives before the next is sent
   link: EVENTBUS-PROXY-002
 - case: eventbus/proxy/crossed/prompt-crlf-small-identity
   verdict: lax
-  fingerprint: 2c6fe70b9ebd
-  checks: "EVENTBUS-PROXY-002#1"
+  checks: "EVENTBUS-PROXY-002#delayed:event"
   reason: each event arrives before the next is sent
   link: EVENTBUS-PROXY-002
 - case: eventbus/proxy/crossed/prompt-lf-40kb-accepts-gzip
   verdict: lax
-  fingerprint: 2c6fe70b9ebd
-  checks: "EVENTBUS-PROXY-002#1"
+  checks: "EVENTBUS-PROXY-002#delayed:event"
   reason: each event arrives before the next is sent
   link: EVENTBUS-PROXY-002
 - case: eventbus/proxy/crossed/prompt-lf-5kb-identity
   verdict: lax
-  fingerprint: 2c6fe70b9ebd
-  checks: "EVENTBUS-PROXY-002#1"
+  checks: "EVENTBUS-PROXY-002#delayed:event"
   reason: each event arrives before the next is sent
   link: EVENTBUS-PROXY-002
 - case: eventbus/proxy/crossed/prompt-lf-small-gzip-upstream
   verdict: lax
-  fingerprint: 2c6fe70b9ebd
-  checks: "EVENTBUS-PROXY-002#1"
+  checks: "EVENTBUS-PROXY-002#delayed:event"
   reason: each event arrives before the next is sent
   link: EVENTBUS-PROXY-002
 - case: eventbus/proxy/end/client-leaves
   verdict: lax
-  fingerprint: 0f0585bad2e4
-  checks: "EVENTBUS-PROXY-007#1"
+  checks: "EVENTBUS-PROXY-007#stays-open:upstream"
   reason: the upstream request is closed when the client leaves
   link: EVENTBUS-PROXY-007
 - case: eventbus/proxy/end/client-leaves-while-idle
   verdict: lax
-  fingerprint: 0f0585bad2e4
-  checks: "EVENTBUS-PROXY-007#1"
+  checks: "EVENTBUS-PROXY-007#stays-open:idle-upstream"
   reason: the upstream request is closed when the client leaves
   link: EVENTBUS-PROXY-007
+- case: eventbus/proxy/forward/status-429
+  verdict: lax
+  checks: "EVENTBUS-PROXY-008#missing:Retry-After"
+  reason: Drops Retry-After from the upstream's status 429
+  link: EVENTBUS-PROXY-008
 - case: eventbus/proxy/prompt/client-accepts-gzip
   verdict: lax
-  fingerprint: 316c6267a81e
-  checks: "EVENTBUS-PROXY-002#1"
+  checks: "EVENTBUS-PROXY-002#delayed:client-accepts-gzip"
   reason: events arrive one by one if the client accepts gzip
   link: EVENTBUS-PROXY-002
 - case: eventbus/proxy/prompt/comment
   verdict: lax
-  fingerprint: 40a58bbc7644
-  checks: "EVENTBUS-PROXY-004#1"
+  checks: "EVENTBUS-PROXY-004#delayed:comment"
   reason: a comment arrives by itself
   link: EVENTBUS-PROXY-004
 - case: eventbus/proxy/prompt/event
   verdict: lax
-  fingerprint: 2c6fe70b9ebd
-  checks: "EVENTBUS-PROXY-002#1"
+  checks: "EVENTBUS-PROXY-002#delayed:event"
   reason: each event arrives before the next is sent
   link: EVENTBUS-PROXY-002
 - case: eventbus/proxy/prompt/head
   verdict: lax
-  fingerprint: 62a822425db2
-  checks: "EVENTBUS-PROXY-003#1"
+  checks: "EVENTBUS-PROXY-003#delayed:head"
   reason: the response head arrives before any event
   link: EVENTBUS-PROXY-003
 - case: eventbus/proxy/prompt/large-event
   verdict: lax
-  fingerprint: 4056b57850da
-  checks: "EVENTBUS-PROXY-002#1"
+  checks: "EVENTBUS-PROXY-002#delayed:large-event"
   reason: a large event arrives before the next is sent
   link: EVENTBUS-PROXY-002
+held:
+- eventbus/proxy/crossed/{escapes,field-syntax,json,literals,numbers,templates,unicode}
+- eventbus/proxy/end/{broken-inside-a-line,broken-upstream,in-order}
+- eventbus/proxy/intact/{comments,cr,crlf,field-like-data,large,large-multi-byte,many-in-a-chunk,media-type,multi-byte,multi-line,no-space,plain,separators,spaces,split-character,split-crlf,split-event}
+- eventbus/proxy/isolation/{concurrent-streams,other-request,same-request,stalled-client}
+- eventbus/proxy/llm/openai/{broken-off,cached-tokens,choices,choices-with-calls,compact,ended-early,endings,error,interleaved-calls,length,logprobs,pings,reasoning,refusal,split-arguments,text,tool-calls,usage}

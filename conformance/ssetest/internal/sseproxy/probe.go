@@ -128,7 +128,7 @@ func (t *T) reach() *exchange {
 	remedy := "does the proxy pass this path on to http://" + t.upstream.address + "?"
 	switch status := first.client.Resp.Status; {
 	case first.servedFromCache():
-		remedy = "that is a stream of an earlier run, which the proxy has cached and serves whatever the request; turn its cache off for this path"
+		t.Inconclusive("the proxy serves a stream that it has cached in an earlier run, whatever the request; turn its cache off for this path")
 	case status == http.StatusUnauthorized || status == http.StatusForbidden:
 		remedy = t.HTTP().LoginAdvice()
 	case t.format.llm() && status/100 == 4:
