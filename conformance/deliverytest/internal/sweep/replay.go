@@ -10,7 +10,6 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/deliverytest/internal/play"
-	"github.com/assay/assay/model/deliverymodel"
 )
 
 // A replayed is one schedule of a replay file.
@@ -104,7 +103,7 @@ func (w *sweep) replay() bool {
 	}
 	outcomes := w.decide(slices.Repeat(schedules, repeats), nil)
 	// The repeats share one kill, so they all miss if a process has stood still just before it.
-	for kills := 1; kills < replayedKills && schedules[0].Crash() != nil && !slices.ContainsFunc(outcomes, w.showsDefect); kills++ {
+	for kills := 1; kills < replayedKills && schedules[0].Crash() != nil && !slices.ContainsFunc(outcomes, w.recorded); kills++ {
 		outcomes = append(outcomes, w.decide(slices.Repeat(schedules, repeats), nil)...)
 	}
 	w.report(outcomes)
@@ -113,10 +112,6 @@ func (w *sweep) replay() bool {
 
 // replayedKills is how many crashes a replay tries before it passes.
 const replayedKills = 3
-
-func (w *sweep) showsDefect(o *play.Outcome) bool {
-	return o != nil && slices.ContainsFunc(deliverymodel.Anomalies(), func(a deliverymodel.Anomaly) bool { return w.breaks(o, a) })
-}
 
 // fits reports why a schedule is not one for this case, whose laws differ from those of another kind.
 func (w *sweep) fits(s play.Schedule) error {
