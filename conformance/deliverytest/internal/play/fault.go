@@ -36,6 +36,7 @@ func (r *run) inject(ctx context.Context, step Step) {
 		r.touch()
 		if f.Then != nil && !r.awaitReconnect(ctx, link) {
 			link.Arm(proxy.Fault{At: math.MaxInt})
+			link.Restore() // the fault may have come just now
 			break
 		}
 	}
@@ -85,7 +86,12 @@ func (r *run) awaitFault(ctx context.Context, name string, f *Fault) (at int) {
 }
 
 func (r *run) awaitReconnect(ctx context.Context, link *proxy.Link) bool {
-	if r.awaitStall(ctx, Disconnected, func() bool { return link.Status().Accepted > 0 }) {
+	// The next fault may have met the new connection already, and has then set the count back.
+	reconnected := func() bool {
+		status := link.Status()
+		return status.Accepted > 0 || status.Triggered
+	}
+	if r.awaitStall(ctx, Disconnected, reconnected) {
 		return true
 	}
 	r.outcome.Incomplete = true
