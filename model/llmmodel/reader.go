@@ -15,7 +15,7 @@ type Reader struct {
 	faults  []Fault
 	events  int
 	event   string // the type of the one that is being read
-	halved  bool   // its data has a lone surrogate, which decoding has turned into U+FFFD
+	halved  bool   // its data had a lone surrogate, and has halfMark in its place
 
 	recognised, failed, closed bool
 }
@@ -98,18 +98,31 @@ func (r *Reader) missing(event string, level Level, part Part) {
 // parse returns the data of an event; absent if it is no JSON object.
 func (r *Reader) parse(e Event) value {
 	var members map[string]any
-	if json.Unmarshal([]byte(e.Data), &members) != nil || members == nil {
+	data := markHalves(e.Data)
+	if json.Unmarshal([]byte(data), &members) != nil || members == nil {
 		return value{r: r}
 	}
-	r.halved = hasLoneSurrogate(e.Data)
+	r.halved = data != e.Data
 	return value{r: r, json: members}
 }
 
 // escape matches, in turn, a surrogate pair, half of one, and any other escape of JSON.
 var escape = regexp.MustCompile(`(?i)\\ud[89ab]..\\ud[c-f]..|(\\ud[89a-f]..)|\\.`)
 
-func hasLoneSurrogate(data string) bool {
-	return strings.Contains(data, `\u`) && slices.ContainsFunc(escape.FindAllStringSubmatch(data, -1), func(m []string) bool { return m[1] != "" })
+// halfMark is a noncharacter. Decoding would turn a lone surrogate into U+FFFD, which another field of the event may rightly have.
+const halfMark = "\ufdd0"
+
+// markHalves replaces each lone surrogate in JSON by halfMark.
+func markHalves(data string) string {
+	if !strings.Contains(data, `\u`) {
+		return data
+	}
+	return escape.ReplaceAllStringFunc(data, func(one string) string {
+		if escape.FindStringSubmatch(one)[1] != "" {
+			return halfMark
+		}
+		return one
+	})
 }
 
 func (r *Reader) notJSON() { r.add(Fault{Kind: NotJSON, Level: Breaks, Part: AnyPart}) }

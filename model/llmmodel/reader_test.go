@@ -111,6 +111,7 @@ func TestEachChangeIsOneFault(t *testing.T) {
 		{Chat, `"Hello"`, `"Hello\ud83d"`, "breaks choices[].delta.content"},
 		{Chat, `"Hello"`, `"\uDE00Hello"`, "breaks choices[].delta.content"},
 		{Chat, `"Hello"`, `"\ud83d\ude00 \\ud83d \ufffd"`, ""},
+		{Chat, `"Hello"}`, `"\ufffd"},"logprobs":{"content":[{"token":"\udcf0","logprob":-1}]}`, ""},
 		{Messages, `"Hello"`, `"\ud83d"`, "breaks delta.text"},
 		{Responses, `"output":[{`, `"items":[{`, "breaks response.output"},
 		{Chat, `,"finish_reason":null`, "", ""},

@@ -5,7 +5,6 @@ import (
 	"math"
 	"slices"
 	"strings"
-	"unicode/utf8"
 )
 
 // A need says how much depends on a field.
@@ -136,8 +135,9 @@ func (v value) objects() (all []value) {
 
 func (v value) text() string {
 	text, _ := as[string](v, "a string")
-	if v.r.halved && strings.ContainsRune(text, utf8.RuneError) {
+	if v.r.halved && strings.Contains(text, halfMark) {
 		v.fault(LoneSurrogate, v.need.malformed, "")
+		return strings.ReplaceAll(text, halfMark, "\ufffd")
 	}
 	return text
 }
