@@ -71,7 +71,7 @@ func (Queue) Receiver(ctx context.Context, e Endpoint, events Events) error {
 			if err == nil {
 				work(ctx, c, sub, e, events)
 			}
-			time.Sleep(50 * time.Millisecond)
+			time.Sleep(50 * time.Millisecond) // backoff: a link that is down refuses at once
 		}
 	}()
 	return nil
