@@ -85,7 +85,9 @@ func (x *Relay) serve(name string, client transport.Stream) {
 	server, err := x.dial(x.ctx)
 	if err != nil {
 		_ = client.Reset()
-		x.judge.unreachable(name, err)
+		if x.ctx.Err() == nil { // a dial that Stop has cut short says nothing of the target
+			x.judge.unreachable(name, err)
+		}
 		return
 	}
 	c := &relayed{judgedConn: x.judge.open(name), ends: [2]transport.Stream{watch.ClientSide: client, watch.ServerSide: server}}
