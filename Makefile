@@ -33,28 +33,25 @@ build: ## Build the command as ./assay
 # Half of the tests' time is spent waiting for deadlines, so six packages, with four tests each, keep two cores busy. lint runs all of vet.
 JOBS ?= 6
 
-GO_TEST := GOGC=400 go test -p $(JOBS) -parallel 4 -vet=off
+# Each package's tests are linked anew, which is a third of the time, and a quarter faster without debug information.
+GO_TEST := GOGC=200 go test -p $(JOBS) -parallel 4 -vet=off -gcflags=all=-dwarf=false
 
 # Tests that start many processes or wait for them, which virtual time cannot shorten. The gate runs them too.
-SLOW := DefectsOfADriverProgram SidesAreKilled ReceiverIsKilledAtEachPoint WorkersCompete \
-	DatabusFaults TesteeWithoutAServerEnds ClientAdaptersKeepTheFrame ClientTargetIsACommandThatRuns \
+SLOW := Scripts Manual AScript[A-Za-z]+ KilledProcesses DefectsOfADriverProgram SidesAreKilled ReceiverIsKilledAtEachPoint WorkersCompete \
+	DatabusFaults TesteeWithoutAServerEnds ClientAdaptersKeepTheFrame ClientTargetIsACommandThatRuns StartedTargetEndsWithAssay \
 	StartConfirmsACrashAndReplaysIt StartInOtherCommands ABrokerThatDiesOfTheProbeIsJudgedWithFramesThatItSurvives CrashReplayGivesItsVerdict \
-	ADestinationThatStopsWorkingIsOneDefect AScriptShowsItsFaultAndNothingOnTheReference AScriptShowsItsFaultAndNothingOnASoundRelay \
-	AScriptShowsItsFaultAndNothingOnASoundServer AScriptShowsTheFaultOfAGateway AScriptShowsTheFaultOfAnLLMServer AParserThatDiesOfAStream \
-	ARefusedSetUpCannotTell ProcessIsKeptOnlyWhereThatIsSound \
+	ADestinationThatStopsWorkingIsOneDefect AParserThatDiesOfAStream ARefusedSetUpCannotTell ProcessIsKeptOnlyWhereThatIsSound \
 	DatabusOperations DatabusRepeats JavaReadsTheKeyStore
-SLOW_SCRIPTS := baseline campaign delivery eventbus files guesses laws output typed usage
-anyOf = ($(subst $() ,|,$(strip $(1))))
-SLOW_TESTS := ^Test$(call anyOf,$(SLOW))$$|^TestScripts$$/^$(call anyOf,$(SLOW_SCRIPTS))$$
+SLOW_NAMES := Test($(subst $() ,|,$(strip $(SLOW))))
 
 .PHONY: test
 test: ## Run the quick tier of every package's tests except slow ones of processes, JOBS (6) packages at a time; needs nothing but Go
-	$(GO_TEST) -skip '$(SLOW_TESTS)' ./...
-	go -C $(EXAMPLE) test -vet=off .
+	$(GO_TEST) -skip '^$(SLOW_NAMES)$$' ./...
+	go -C $(EXAMPLE) test -vet=off -gcflags=all=-dwarf=false .
 
 .PHONY: test-slow
 test-slow: ## Run the tests that make test leaves out of the quick tier
-	$(GO_TEST) -run '$(SLOW_TESTS)' $$(grep -rlE --include='*_test.go' --exclude-dir=.cache '^func Test$(call anyOf,$(SLOW) Scripts)\(' . | xargs -n1 dirname | sort -u)
+	$(GO_TEST) -run '^$(SLOW_NAMES)$$' $$(grep -rlE --include='*_test.go' --exclude-dir=.cache '^func $(SLOW_NAMES)\(' . | xargs -n1 dirname | sort -u)
 
 # The packages that start goroutines of their own.
 CONCURRENT := ./conformance ./conformance/adapter ./conformance/child ./conformance/deliverytest ./conformance/stomptest ./conformance/testees/... ./model \

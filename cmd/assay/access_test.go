@@ -2,10 +2,13 @@ package main
 
 import (
 	"bytes"
+	"crypto/ed25519"
+	"crypto/rand"
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/pem"
 	"fmt"
+	"net"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -65,9 +68,23 @@ func TestRefusalsNameTheRemedy(t *testing.T) {
 	}
 }
 
+// selfSigned returns a certificate for loopback. With httptest's own, which is RSA, a probe's handshakes take seconds.
+func selfSigned(t *testing.T) tls.Certificate {
+	public, key, err := ed25519.GenerateKey(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	template := &x509.Certificate{NotAfter: time.Now().Add(time.Hour), IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1)}}
+	der, err := x509.CreateCertificate(rand.Reader, template, template, public, key)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return tls.Certificate{Certificate: [][]byte{der}, PrivateKey: key}
+}
+
 func TestInitWritesAProfileThatWorks(t *testing.T) {
 	s := guarded(t)
-	s.TLS = &tls.Config{ClientAuth: tls.RequireAnyClientCert}
+	s.TLS = &tls.Config{ClientAuth: tls.RequireAnyClientCert, Certificates: []tls.Certificate{selfSigned(t)}}
 	s.StartTLS()
 	key, err := x509.MarshalPKCS8PrivateKey(s.TLS.Certificates[0].PrivateKey)
 	if err != nil {

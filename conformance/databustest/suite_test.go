@@ -13,7 +13,7 @@ import (
 // The reference obeys every law that the suite can decide, in both versions. Nothing in the cases races, so that few run twice.
 func TestReference(t *testing.T) {
 	t.Parallel()
-	for _, c := range tiered.Calibrate(t, Suite(), "databus/tab/cache/newest-stays", conformance.Config{}, "databus/tab/fence/*").Cases {
+	for _, c := range tiered.Calibrate(t, Suite(), "databus/tab/{cache/newest-stays,lag/two-elections-go-round,owner/filter-table}", conformance.Config{}, "databus/tab/fence/*").Cases {
 		if c.Verdict != conformance.Pass {
 			t.Errorf("%s is %s", c.ID, suitetest.Told(c))
 		}

@@ -13,7 +13,7 @@ import (
 // The reference bus obeys every law that the suite can decide. The second run is of the cases in which several things happen at once.
 func TestReferenceBus(t *testing.T) {
 	t.Parallel()
-	const slow = "eventbus/bus/{replay/of-the-default-ring,ring/of-*,subscribe/default-octets,warn/default-bytes-line," +
+	const slow = "eventbus/bus/{replay/{of-the-default-ring,budget-at-random,bypasses-*},ring/of-*,subscribe/default-octets,warn/default-bytes-line," +
 		"queue/default-byte-cap-to-the-octet,queue/oversized-by-default}"
 	tiered.Calibrate(t, bus.Suite(), slow, conformance.Config{}, "eventbus/bus/{abort,concurrency,property}/*")
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/impl/eventbus"
 	"github.com/assay/assay/impl/eventbus/sse"
+	"github.com/assay/assay/spec/testtier"
 )
 
 func TestAHandler(t *testing.T) {
@@ -24,5 +25,6 @@ func TestAHandler(t *testing.T) {
 	how := ssetest.HTTP{Publish: ssetest.Request{Method: "POST", Path: "/publish?text={text}"}}
 	ssetest.TestServer(t, mux, "/events", suitetest.Options{
 		Profile: conformance.Profile{Sections: []conformance.Section{ssetest.Section{HTTP: how}}},
+		Only:    testtier.Pick([]string{"eventbus/sse/{stream,delivery,resume}/*"}, nil),
 	})
 }

@@ -20,9 +20,10 @@ import (
 	"github.com/assay/assay/impl/substrate/engine"
 	"github.com/assay/assay/impl/substrate/store"
 	"github.com/assay/assay/impl/substrate/store/sqlite"
+	"github.com/assay/assay/spec/testtier"
 )
 
-var hostileFrames = flag.Int("hostile-frames", 3000, "how many frames a hostile peer sends")
+var hostileFrames = flag.Int("hostile-frames", testtier.Pick(1000, 3000), "how many frames a hostile peer sends")
 
 const (
 	// hostileNames is how many names the gate remembers here, so that a hostile peer reaches the limit.
