@@ -7,6 +7,7 @@ import (
 
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/confirm"
+	"github.com/assay/assay/spec"
 )
 
 // judgeLast records the results of the cases that come last. They mostly wait, so they are tried side by side. One that does not pass
@@ -49,8 +50,9 @@ func (r *run) foundBefore(toCome []Instance) (e casecontext.Earlier) {
 	}
 	if b := r.cfg.Baseline; b != nil {
 		for _, entry := range b.Entries {
-			ran := slices.ContainsFunc(r.result.Cases, func(c CaseResult) bool { return c.ID == entry.Case && c.Verdict != NotRun })
-			if !ran && !slices.ContainsFunc(toCome, func(in Instance) bool { return in.ID() == entry.Case }) {
+			named := func(id string) bool { return id == entry.Case || spec.Display(id) == entry.Case }
+			ran := slices.ContainsFunc(r.result.Cases, func(c CaseResult) bool { return c.Verdict != NotRun && named(c.ID) })
+			if !ran && !slices.ContainsFunc(toCome, func(in Instance) bool { return named(in.ID()) }) {
 				e.Cases, e.Laws = append(e.Cases, entry.Case), append(e.Laws, entry.ListedLaws()...)
 			}
 		}

@@ -2,6 +2,9 @@ package spec
 
 import "strings"
 
+// names reports whether a pattern matches a law id in either spelling; see [Display].
+func names(pattern, id string) bool { return matchGlob(pattern, id) || matchGlob(pattern, Display(id)) }
+
 // matchGlob reports whether a whole id matches a pattern in which * stands for any text, the empty one included. Letter
 // case does not matter. It takes time linear in the id for each star, whatever the pattern.
 func matchGlob(pattern, id string) bool {

@@ -61,7 +61,7 @@ func (c *fuzzCommand) Run(ctx context.Context, s streams) error {
 	t := &runFlags{Protocol: c.Suite, Target: c.Target, Command: c.Command, Profile: c.Profile, Version: c.Version, Only: c.Only, Skip: c.Skip, Parallel: c.Parallel, Listen: c.Listen, Launch: c.Launch, Access: c.Access, Delivery: c.Delivery}
 	t.Baseline, t.WriteBaseline = c.Baseline, c.WriteBaseline
 	if c.List {
-		return t.list(suite, conformance.Config{Selection: conformance.Selection{Only: c.Only, Skip: c.Skip, Version: c.Version}}, s.out)
+		return t.list(suite, conformance.Config{Selection: conformance.Selection{Only: c.Only, Skip: c.Skip, Version: c.Version}}, s)
 	}
 	cfg, stop, err := c.Campaign.prepare(ctx, s, t, suite)
 	if err != nil {

@@ -47,6 +47,7 @@ type streams struct {
 	in       io.Reader // commands; nil: there are none
 	out, err io.Writer
 	terminal bool // err is a terminal
+	onScreen bool // out is one
 	color    bool
 }
 

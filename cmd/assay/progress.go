@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/spec"
 )
 
 // logEvery is how often progress is printed where a line cannot be replaced, so that a log shows that the run goes on.
@@ -27,7 +28,7 @@ func newProgress(s streams, name string) *progress { return &progress{s: s, name
 // show is told of every finished case.
 func (p *progress) show(at conformance.Progress) {
 	p.line(fmt.Sprintf("%d/%d  pass %d  fail %d  lax %d  %s", at.Done, at.Total,
-		at.Counts[conformance.Pass], at.Counts[conformance.Fail], at.Counts[conformance.Lax], at.Last.ID))
+		at.Counts[conformance.Pass], at.Counts[conformance.Fail], at.Counts[conformance.Lax], spec.Display(at.Last.ID)))
 }
 
 // calibrating is told of every case that the reference has kept under this binary.

@@ -3,7 +3,6 @@ package main
 import (
 	"errors"
 	"fmt"
-	"io"
 	"net"
 	"os"
 	"slices"
@@ -13,6 +12,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/suites"
+	"github.com/assay/assay/spec"
 )
 
 // runFlags describe one run of a suite. They are the flags of test; fuzz, stress and diff fill in those that they have.
@@ -172,7 +172,7 @@ func (c *runFlags) again(target conformance.Target) string {
 	return strings.Join(slices.Concat(words, c.Launch.words(), c.Access.words()), " ")
 }
 
-func (c *runFlags) list(suite *conformance.Suite, cfg conformance.Config, w io.Writer) error {
+func (c *runFlags) list(suite *conformance.Suite, cfg conformance.Config, s streams) error {
 	laws, err := suites.Laws()
 	if err != nil {
 		return err
@@ -182,19 +182,24 @@ func (c *runFlags) list(suite *conformance.Suite, cfg conformance.Config, w io.W
 	if err != nil {
 		return exit.Usage(err)
 	}
+	// A program that reads the list looks its ids up in results.
+	w, spelled := s.out, func(id string) string { return id }
+	if s.onScreen {
+		spelled = spec.Display
+	}
 	n := 0
 	for i, in := range instances {
 		if !selected[i] {
 			continue
 		}
 		n++
-		fmt.Fprintf(w, "%s\n    %s\n", in.ID(), in.Case.Title)
+		fmt.Fprintf(w, "%s\n    %s\n", spelled(in.ID()), in.Case.Title)
 		if needs := in.Case.Needs.Options; len(needs) > 0 {
 			fmt.Fprintf(w, "    needs %s\n", strings.Join(needs, ", "))
 		}
 		for _, id := range in.Case.Laws {
 			law, _ := laws.Law(id)
-			fmt.Fprintf(w, "    %s  %s  %s\n", id, law.Level, law.Title)
+			fmt.Fprintf(w, "    %s  %s  %s\n", spelled(id), law.Level, law.Title)
 		}
 	}
 	fmt.Fprintf(w, "%d of %d\n", n, len(instances))

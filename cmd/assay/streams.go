@@ -18,6 +18,7 @@ func terminalStreams(out, err *os.File) streams {
 	return streams{
 		in: os.Stdin, out: out, err: err,
 		terminal: term.IsTerminal(int(err.Fd())),
+		onScreen: term.IsTerminal(int(out.Fd())),
 		color:    !quiet && term.IsTerminal(int(out.Fd())),
 	}
 }

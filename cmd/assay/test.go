@@ -52,7 +52,7 @@ func (c *testCommand) Run(ctx context.Context, s streams) error {
 		return exit.Usage(err)
 	}
 	if c.List {
-		return c.list(suite, cfg, s.out)
+		return c.list(suite, cfg, s)
 	}
 	if err := validate(s, suite, cfg); err != nil {
 		return err

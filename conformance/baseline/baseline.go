@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/result"
+	"github.com/assay/assay/spec"
 
 	"github.com/goccy/go-yaml"
 	"github.com/google/renameio/v2/maybe"
@@ -70,7 +71,7 @@ func ParseBaseline(data []byte) (*Baseline, error) {
 		switch {
 		case e.Case == "":
 			return nil, fmt.Errorf("entry %d names no case", i+1)
-		case seen[e.Case]:
+		case seen[spec.Display(e.Case)]:
 			return nil, fmt.Errorf("case %s is listed twice", e.Case)
 		case !e.Verdict.Deviation():
 			return nil, fmt.Errorf("case %s: verdict %q is not a deviation", e.Case, e.Verdict)
@@ -82,7 +83,7 @@ func ParseBaseline(data []byte) (*Baseline, error) {
 				return nil, fmt.Errorf("case %s: expires is %q, and not a date such as 2027-03-31", e.Case, e.Expires)
 			}
 		}
-		seen[e.Case] = true
+		seen[spec.Display(e.Case)] = true
 	}
 	return &b, nil
 }
@@ -92,6 +93,7 @@ func ParseBaseline(data []byte) (*Baseline, error) {
 // deviates, is unsupported, or is not in cases. A monitor's finding is known in any case if a listed case shows its defect, and so is a
 // case that a listed one blocks. A case that held and is now unsupported has changed.
 func (b *Baseline) Compare(cases []result.CaseResult, today time.Time, endedEarly bool) *result.BaselineDelta {
+	b = b.spelledAs(cases)
 	entries := map[string]BaselineEntry{}
 	for _, e := range b.Entries {
 		entries[e.Case] = e
@@ -152,6 +154,28 @@ func (b *Baseline) Compare(cases []result.CaseResult, today time.Time, endedEarl
 	return d
 }
 
+// spelledAs returns b with the ids that the cases have, where somebody has typed those that reports show.
+func (b *Baseline) spelledAs(cases []result.CaseResult) *Baseline {
+	shown := map[string]result.CaseResult{}
+	for _, c := range cases {
+		shown[spec.Display(c.ID)] = c
+	}
+	out := *b
+	out.Entries = slices.Clone(b.Entries)
+	for i := range out.Entries {
+		e := &out.Entries[i]
+		c, ok := shown[spec.Display(e.Case)]
+		if !ok {
+			continue
+		}
+		e.Case = c.ID
+		for _, f := range c.Findings {
+			e.Checks = strings.ReplaceAll(e.Checks, spec.Display(f.Law), f.Law)
+		}
+	}
+	return &out
+}
+
 // untestedBy reports whether a case has passed without checking a law that its entry lists, which says nothing about the entry.
 func (e BaselineEntry) untestedBy(c result.CaseResult) bool {
 	return c.Verdict == result.Pass && slices.ContainsFunc(c.UntestedLaws, func(law string) bool { return strings.Contains(e.Checks, law+"#") })
@@ -161,6 +185,7 @@ func (e BaselineEntry) untestedBy(c result.CaseResult) bool {
 // and expiry date, stale entries are dropped, and new entries take the headline of their finding as their reason. What it says of cases that did not
 // run is kept.
 func (b *Baseline) Update(target string, cases []result.CaseResult) *Baseline {
+	b = b.spelledAs(cases)
 	old := map[string]BaselineEntry{}
 	for _, e := range b.Entries {
 		old[e.Case] = e

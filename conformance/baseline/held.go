@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/assay/assay/conformance/internal/caseglob"
 	"github.com/assay/assay/conformance/result"
 
 	"github.com/bmatcuk/doublestar/v4"
@@ -16,7 +17,7 @@ import (
 
 // Holds reports whether the baseline says that a case has held. A nil baseline says nothing.
 func (b *Baseline) Holds(id string) bool {
-	return b != nil && slices.ContainsFunc(b.Held, func(pattern string) bool { return doublestar.MatchUnvalidated(pattern, id) })
+	return b != nil && slices.ContainsFunc(b.Held, func(pattern string) bool { return caseglob.Match(pattern, id) })
 }
 
 func validateHeld(patterns []string) error {

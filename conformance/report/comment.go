@@ -14,7 +14,7 @@ const maxComment = 56_000
 // Comment writes Markdown that fits a pull request comment: the defects that the baseline does not know, with as many of their
 // exchanges as there is room for.
 func Comment(w io.Writer, o Options, results ...*conformance.Result) error {
-	m := o.join(results...)
+	m := o.forPeople(results...)
 	md := &markdown{m: m}
 	var details []string
 	for _, t := range m.Targets {

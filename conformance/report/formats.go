@@ -101,7 +101,7 @@ func WriteFiles(dir string, names []string, o Options, results ...*conformance.R
 		}
 		files = append(files, made...)
 	}
-	files = append(files, o.join(results...).scripts()...)
+	files = append(files, o.forPeople(results...).scripts()...)
 	release, err := Lock(dir)
 	if err != nil {
 		return nil, err

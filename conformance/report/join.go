@@ -18,10 +18,11 @@ type Matrix struct {
 	Targets []*Target
 	Rows    []*Row
 	// Uncited counts the active laws of the protocols concerned that no case of these runs cites.
-	Uncited int
-	laws    *spec.Catalogue
-	dir     string // Options.Dir
-	uncited []spec.Law
+	Uncited   int
+	laws      *spec.Catalogue
+	dir       string // Options.Dir
+	uncited   []spec.Law
+	displayed map[string]spec.Law // the laws of the rows, by the ids that people are shown
 }
 
 // A Target is everything that the runs say about one target.

@@ -24,7 +24,7 @@ const (
 // Markdown writes one section for each target: totals by group, and every deviation with the text of its
 // law and the beginning of its transcript. It fits a CI step summary.
 func Markdown(w io.Writer, o Options, results ...*conformance.Result) error {
-	m := o.join(results...)
+	m := o.forPeople(results...)
 	md := &markdown{m: m, level: 2}
 	for _, t := range m.Targets {
 		md.printf("# %s: %s\n\n", mdEscape(t.Header.Suite), mdEscape(t.heading(t.title())))

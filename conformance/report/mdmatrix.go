@@ -15,7 +15,7 @@ import (
 // MatrixMarkdown writes several targets side by side: what works on all, where they differ, and the worst defects of each.
 // The HTML page has every law and the evidence.
 func MatrixMarkdown(w io.Writer, o Options, results ...*conformance.Result) error {
-	m := o.join(results...)
+	m := o.forPeople(results...)
 	md := &markdown{m: m, level: 3}
 	md.printf("# Conformance of %s\n\n", count(len(m.Targets), "target"))
 	md.summary()

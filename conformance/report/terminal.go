@@ -25,7 +25,7 @@ const (
 // Terminal writes what a person at a terminal or in a CI log wants to know of each target: what was
 // judged, counts by group, every deviation as a block that stands alone, and last the totals.
 func Terminal(w io.Writer, o Options, results ...*conformance.Result) error {
-	m := o.join(results...)
+	m := o.forPeople(results...)
 	p := &terminal{o: o, m: m}
 	for i, t := range m.Targets {
 		if i > 0 {

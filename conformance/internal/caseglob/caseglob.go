@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"github.com/bmatcuk/doublestar/v4"
+
+	"github.com/assay/assay/spec"
 )
 
 // A Case is what a pattern can match.
@@ -44,7 +46,7 @@ func Select(cases []Case, only, skip []string) ([]bool, error) {
 			}
 		}
 		if !hit {
-			return nil, fmt.Errorf("%s %q matches no case: ids begin with %s, and --list shows them all", flag, pattern, commonPrefix(cases))
+			return nil, fmt.Errorf("%s %q matches no case: ids begin with %s, and --list shows them all", flag, pattern, spec.Display(commonPrefix(cases)))
 		}
 	}
 	return out, nil
@@ -77,13 +79,18 @@ func matcher(pattern string) (func(Case) bool, error) {
 	}
 	if strings.Contains(pattern, "/") {
 		return func(c Case) bool {
-			return doublestar.MatchUnvalidated(pattern, c.Versioned) || doublestar.MatchUnvalidated(pattern, c.ID)
+			return Match(pattern, c.Versioned) || Match(pattern, c.ID)
 		}, nil
 	}
 	upper := strings.ToUpper(pattern)
 	return func(c Case) bool {
 		return slices.ContainsFunc(c.Laws, func(law string) bool {
-			return doublestar.MatchUnvalidated(upper, law)
+			return Match(upper, law)
 		})
 	}, nil
+}
+
+// Match reports whether a valid pattern matches an id in either spelling; see [spec.Display].
+func Match(pattern, id string) bool {
+	return doublestar.MatchUnvalidated(pattern, id) || doublestar.MatchUnvalidated(pattern, spec.Display(id))
 }

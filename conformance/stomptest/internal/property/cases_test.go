@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/stomptest/internal/reference"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
@@ -197,7 +198,10 @@ func replayOn(t *testing.T, steps, id string) conformance.CaseResult {
 	return suitetest.One(t, suite, conformance.Config{Target: suitetest.Target(t, "ref"), Steps: json.RawMessage(steps)}, id)
 }
 
-func TestReplayPlaysExactlyItsSteps(t *testing.T) {
+// On a real clock, the end of a session sends more markers the longer the first one takes.
+func TestReplayPlaysExactlyItsSteps(t *testing.T) { virtual.Test(t, replayPlaysExactlyItsSteps) }
+
+func replayPlaysExactlyItsSteps(t *testing.T) {
 	moves := []move{
 		{Op: opSubscribe, Conn: 1, Sub: 2, Mode: "client"},
 		{Op: opBegin, Tx: 1, Bare: true},
