@@ -10,8 +10,9 @@ import (
 	"sync"
 )
 
-// effects are the store of the reference's receiver: a file with a JSON string for each. The substrate hands a message over again if
-// a kill came before its handler returned, so the last effect is also the mark by which that one is known. No other repeat is hidden.
+// effects are the store of the reference's receiver: a file with a JSON string for each. The substrate hands a message over again if a
+// kill came before its handler returned. So after a restart the first message is dropped if it equals the last effect; any other repeat
+// is stored.
 type effects struct {
 	handler Handler
 

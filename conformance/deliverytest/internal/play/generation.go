@@ -15,7 +15,8 @@ import (
 	"github.com/assay/assay/conformance/internal/longlock"
 )
 
-// A generation is one life of the driver. Most runs share one. A run that outlives its generation says nothing about the library.
+// A generation is the driver's processes from their start to their end. Most runs share one. A run that outlives its generation says
+// nothing about the library.
 type generation struct {
 	ctx   context.Context // ends with the reason
 	end   context.CancelCauseFunc

@@ -10,7 +10,7 @@ import (
 // MaxPoints is how many points of a handler are tried.
 const MaxPoints = 16
 
-// points is what a run knows of those in the receiver's handler. The run's lock guards it.
+// points is what a run knows of the points that the receiver's handler names. The run's lock guards it.
 type points struct {
 	over   <-chan struct{} // closed when the run has ended
 	named  []string        // in the order in which they were first reached

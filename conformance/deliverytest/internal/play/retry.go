@@ -112,7 +112,8 @@ func (s *Setup) AtOnce() (n int, backedOff bool) {
 	return s.atOnce, s.atOnce < cap(s.open)
 }
 
-// playAlone plays a schedule in a process of its own, so that an exit is its doing. Once some exit is explained, going may leave it out.
+// playAlone plays a schedule in a process of its own, so that an exit can be blamed on it. It skips the schedule if going reports false
+// and another schedule has explained an exit.
 func (s *Setup) playAlone(ctx context.Context, schedule Schedule, o Options, going func() bool) *Outcome {
 	release, ok := acquire(ctx, s.alone)
 	if !ok {

@@ -21,7 +21,7 @@ import (
 )
 
 const (
-	// moment is how long a library on loopback needs to react. No verdict rests on it.
+	// moment is how long a library on loopback needs to react. It paces a run, and no verdict depends on it.
 	moment    = 30 * time.Millisecond
 	maxProbes = 16
 	// What a run has room for, beyond the messages of its schedule.

@@ -203,7 +203,7 @@ func (r *run) settle(ctx context.Context, last bool) bool {
 		if !over() {
 			return false
 		}
-		// What was handed over is not what counts, so the store may give the run more to wait for.
+		// With a store, only its content counts. If it lacks a message that was handed over, the wait goes on.
 		if r.outcome.Err == nil && r.hasStore() {
 			r.readStore(ctx)
 			return r.outcome.Err != nil || over()
@@ -233,7 +233,7 @@ func (r *run) conclude(err error) *Outcome {
 		texts := r.history.Shows(a, r.Expect)
 		switch {
 		case texts == nil, o.voidedBy > 0:
-		// What an event after the wait has brought about was not waited for.
+		// An anomaly that only waiting can prove counts only if the run has waited for that kind of stall.
 		case a == deliverymodel.Stuck && (o.Err != nil || o.Stall <= Missing):
 		case a == deliverymodel.Lost && (o.Err != nil || r.Expect.Forbid(a) && o.Stall != Missing):
 		case a == deliverymodel.Unanswered && (o.Err != nil || o.Stall != Unanswered):

@@ -8,7 +8,7 @@ import (
 	"github.com/assay/assay/model/deliverymodel"
 )
 
-// A store is what a run knows of the receiver's. The run's lock guards it.
+// A store is what a run has read of the receiver's store. The run's lock guards it.
 type store struct {
 	read     func(context.Context) ([]string, error) // nil: the receiver has none
 	lastRead time.Time

@@ -185,7 +185,7 @@ type kind struct {
 	how       string
 }
 
-// law returns the one that forbids an anomaly; empty if such a case cannot show it.
+// law returns the law that forbids an anomaly; empty if such a case cannot show it.
 func (k kind) law(a deliverymodel.Anomaly) string {
 	switch {
 	case a == deliverymodel.Unnoticed && !k.silent, a == deliverymodel.Overlapped && !k.competing, a == deliverymodel.Reordered && k.competing:

@@ -55,7 +55,7 @@ func racing(c play.Crash) []series {
 func (w *sweep) kills() []series {
 	all := racing(play.Crash{Process: w.crash})
 	for _, link := range w.LinksOf(w.crash) {
-		// What has never been written may be stored in another way than what is in flight.
+		// A library may persist messages that it has queued offline in another way than those in flight.
 		all = append(all, series{name: "queued while the " + link + "'s link is down", offsets: []int{0}, schedule: func(int) play.Schedule {
 			return crashing(play.Crash{Process: w.crash, Offline: true}, link, exchange)
 		}})
@@ -83,7 +83,8 @@ func (w *sweep) playRounds(schedules []play.Schedule, going func() bool) []*play
 	return outcomes[:len(schedules)]
 }
 
-// needsCrash reports whether an anomaly stays away if the schedule's crash only cuts the links; otherwise on which link it shows.
+// needsCrash plays the schedule with a cut link in place of its crash. If the anomaly still shows, the crash is not needed, and link is
+// the one that was cut.
 func (w *sweep) needsCrash(a deliverymodel.Anomaly, s play.Schedule) (link string, needed bool) {
 	if !w.going() || a == deliverymodel.Crashed || s.Crash().PauseMS > 0 || s.Crash().Point != "" || w.competing {
 		return "", true
@@ -112,8 +113,8 @@ func (w *sweep) needsCrash(a deliverymodel.Anomaly, s play.Schedule) (link strin
 	return "", true
 }
 
-// repeatCrash is repeat for a crash, where each try at shrinking would take a restart. The smallest schedule may have shown the anomaly
-// by a race, so the same restart repeats a few of other kinds, and the most reliable is reported.
+// repeatCrash is repeat for a crash, without shrinking, since each try would take a restart. The smallest schedule may have shown the
+// anomaly by a race. So a few candidates share one restart, and the most reliable is reported.
 func (w *sweep) repeatCrash(a deliverymodel.Anomaly, bad tally) (best *play.Outcome, again string) {
 	candidates := crashCandidates(bad, max(1, w.RoundSize()/repeats))
 	var schedules []play.Schedule

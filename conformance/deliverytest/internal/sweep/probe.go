@@ -102,7 +102,7 @@ func (s *state) absent() map[string]string {
 	return absent
 }
 
-// newState returns one that has neither a library nor a broker yet. It is closed at the end of the run.
+// newState returns a state that has neither a library nor a broker yet. It is closed at the end of the run.
 func newState(t *conformance.T, settings Settings) *state {
 	runner := casecontext.From(t.Context())
 	s := &state{healthy: make(chan struct{}), smallest: map[string]play.Schedule{}, settings: settings}

@@ -47,7 +47,7 @@ func newSweep(t *conformance.T, group string, k kind) *sweep {
 	}
 }
 
-// options returns those of one run.
+// options returns the options for one run.
 func (w *sweep) options(s play.Schedule) play.Options {
 	r := &waiter{sweep: w, schedule: s}
 	o := play.Options{Timing: w.timing, Linger: 2 * w.timing.Quiet, Waits: r.waits, Ended: r.ended}

@@ -113,7 +113,7 @@ func symptom(a deliverymodel.Anomaly, c circumstance) conformance.Symptom {
 	if len(c.links) > 1 {
 		s = s.After(symptom(a, circumstance{links: c.links[:1]}), symptom(a, circumstance{links: c.links[1:]}))
 	}
-	// What loses the last messages of a run, or holds them back, looks stuck.
+	// A library that loses or holds back the last messages of a run also looks stuck.
 	if a == deliverymodel.Stuck {
 		s = s.After(symptom(deliverymodel.Lost, circumstance{}))
 	}

@@ -47,7 +47,7 @@ func (w *sweep) workloads() []series {
 	return []series{s}
 }
 
-// reportHandlers says what a driver has left untested that does not report them.
+// reportHandlers notes what stays untested if the driver does not report the start and end of its handlers.
 func (w *sweep) reportHandlers(played tally) {
 	if !w.competing || len(played) == 0 || len(played.where(func(o *play.Outcome) bool { return o.Timed || o.Err != nil })) > 0 {
 		return

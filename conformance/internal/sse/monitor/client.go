@@ -163,8 +163,8 @@ func (c *Client) compare(want, got []eventbusmodel.StreamEvent) (b conformance.B
 	return b, false
 }
 
-// dueBy returns the start of what was sent that accounts for what has arrived: as far as the last of it if events were only lost,
-// and else as many events.
+// dueBy returns the prefix of sent to compare got with. If got only lacks events, that ends at the last one which arrived; otherwise it
+// is as long as got.
 func dueBy[E any](sent, got []E, data func(E) string) []E {
 	n := 0
 	for _, e := range got {

@@ -21,7 +21,7 @@ const (
 	maxIDLength     = 2048
 )
 
-// An issue is a finished block with an id, by the hashes of that id and of its data.
+// An issue is one id that a stream has issued: the hashes of that id and of the data of its block.
 type issue struct{ id, data uint64 }
 
 // An idHistory is what a stream has said about ids.

@@ -105,7 +105,7 @@ func (l *Ledger) findings(streams []*Stream) (all []Finding) {
 			all = append(all, f)
 		}
 	}
-	// A change to a marked text shows that a value need not stand alone for it.
+	// Marked texts go first: if one of them is changed, the fault does not need the value to stand alone.
 	for _, unmarked := range []bool{false, true} {
 		for _, n := range slices.Sorted(maps.Keys(l.published)) {
 			if l.published[n].Unmarked == unmarked {

@@ -93,7 +93,7 @@ func (m *Monitor) found(f Finding) {
 // Missed says that exchanges may pass which the monitor is not shown.
 func (m *Monitor) Missed() { m.forgotten = true }
 
-// Events returns how many it has judged.
+// Events returns how many events the monitor has judged.
 func (m *Monitor) Events() int { return m.events }
 
 // Checked returns how often the traffic so far could have broken a law.

@@ -9,8 +9,8 @@ import (
 	"github.com/assay/assay/conformance/internal/sse/monitor"
 )
 
-// soon is a block of a stream that asks for a quick reconnect, in a block of its own event, since some libraries make an
-// event of a block that has only a retry.
+// soon asks for a quick reconnect. It goes into the block of an event, since some libraries make an event of a block that has only a
+// retry.
 const soon = "retry: 20\n"
 
 // ending is the setting that names how a stream has to end for the client to ask again: what the probe found.
@@ -26,8 +26,8 @@ const (
 	lawBroken = "EVENTBUS-WHATWG-026"
 )
 
-// over ends the stream in the way after which this client asks again, and returns when it began to. Something that yields an event
-// was sent on it: a reset may overtake what the client has not read yet, so that one waits for an event.
+// over ends the stream in the way that makes this client reconnect, and returns when it began to. The stream must have had an event:
+// before a reset it waits for that event, since a reset may discard what the client has not read.
 func (s *source) over() time.Time {
 	if s.c.Capabilities().Settings[ending] == endedByReset {
 		s.until(func() bool { return s.total > s.settled })
@@ -36,7 +36,7 @@ func (s *source) over() time.Time {
 	return s.request.end()
 }
 
-// drop is over for a stream on which nothing was sent that yields an event.
+// drop ends a stream that has had no event; see [source.over].
 func (s *source) drop() {
 	if s.c.Capabilities().Settings[ending] == endedByReset {
 		s.pause()
@@ -65,9 +65,8 @@ func (s *source) came() bool {
 	return r != nil
 }
 
-// again waits for the next request after an end. Cases that are about something else need the option again, so the client
-// is known to come back. One that has closed for good this time did so over what this case sent, which no other case reports.
-// One that is only silent may be waiting longer, and blocks.
+// again waits for the client to reconnect after the end of a stream. The probe has seen it do so. If it has closed for good this time,
+// what this case sent is the cause, and the case reports it. If it is only silent it may be waiting longer, and the case is blocked.
 func (s *source) again() *clientRequest {
 	if !s.came() {
 		s.collect(0, 0)
@@ -97,8 +96,8 @@ func (s *source) asksAgain(law, reason string) *clientRequest {
 	return s.request
 }
 
-// watch reports whether a further request comes. A client that says that it is closed is given one window in which to go
-// back on its word; any other is given more, in which one that had been told to be quick would have come.
+// watch reports whether a further request comes. It waits one window for a client that says that it is closed. For any other it waits
+// until a quick reconnect would have come.
 func (s *source) watch() bool {
 	start := time.Now()
 	for range 3 {

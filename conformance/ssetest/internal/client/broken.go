@@ -91,7 +91,7 @@ func clientBrokenCases() []conformance.Case {
 	}
 }
 
-// brief starts a client and has it show one event of a stream that asks it to be quick.
+// brief starts a client, and sends it a short retry and one event, which it has to deliver.
 func (c *client) brief(law string) *source {
 	s := c.start()
 	s.request.send(soon + "data: 1\n\n")
@@ -99,7 +99,7 @@ func (c *client) brief(law string) *source {
 	return s
 }
 
-// ends reports whether the client ends the connection of the newest request while we are patient.
+// ends reports whether the client closes the connection of its newest request in time.
 func (s *source) ends() bool {
 	for deadline := time.Now().Add(s.c.patience()); ; {
 		if _, ok := s.request.conn.Next(s.c.Context(), deadline); ok {

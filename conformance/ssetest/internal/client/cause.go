@@ -151,7 +151,7 @@ func (q search) find(reads []string) *misreading {
 			return found.named(reads)
 		}
 	}
-	// What the shortest stream shows is certain, which the case's own law is not.
+	// The shortest stream proves a break of the feature's law. Whether the case's own law is broken too is unknown.
 	q.unproven = true
 	return q.among(reads)
 }

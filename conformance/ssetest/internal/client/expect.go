@@ -11,7 +11,7 @@ import (
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
 )
 
-// A look chooses what of events a case is about. What a client gets wrong elsewhere is not held against it there.
+// A look chooses the fields of events that a case compares. A fault in another field is for another case.
 type look struct {
 	needs string // the option without which only the data can be seen
 	sees  func(sseclient.Event) eventdiff.Event
@@ -94,8 +94,8 @@ func (c *client) compares(by look, law, reason, body string, want ...sseclient.E
 	s.shut()
 }
 
-// gave sends the barrier on the open stream and compares what came before it. A client that does not get as far as the barrier
-// breaks the law as well, and ends the case.
+// gave sends the barrier on the open stream and compares the events before it. A client that never delivers the barrier breaks the law
+// as well, and ends the case.
 func (s *source) gave(by look, law, reason string, want ...sseclient.Event) {
 	got, complete := s.toBarrier()
 	s.differs(by, law, reason, got, complete, want)

@@ -45,7 +45,7 @@ type client struct {
 	kind         *crossed.Kind // of the values that a crossed case sends
 }
 
-// barrier is the data of the event behind whatever a case sends: what has not come when it comes does not come.
+// barrier is the data of an event that follows whatever a case sends. An event that has not come before it is lost, and not late.
 const barrier = "assay-end"
 
 // clientTypes are all types of events that cases send, for libraries that want to be asked for each.

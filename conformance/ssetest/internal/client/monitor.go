@@ -25,8 +25,8 @@ func (c *client) reportMonitored() {
 	}
 }
 
-// wholeBody returns the reads of a stream with its closing blocks, which the monitor has judged too. Their text is another, since an
-// experiment waits for a barrier of its own.
+// wholeBody returns the reads of a stream with its closing blocks, which the monitor has judged too. The barrier in them is renamed,
+// since an experiment waits for a barrier of its own.
 func (r *clientRequest) wholeBody() []string {
 	reads := slices.Clone(r.sent)
 	if len(reads) > 0 {

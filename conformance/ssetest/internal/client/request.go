@@ -75,7 +75,7 @@ func clientStateCases() []conformance.Case {
 	}
 }
 
-// becomes requires that the source reaches a state while we are patient.
+// becomes requires that the source reaches a state in time.
 func (s *source) becomes(want, law, reason string) {
 	s.c.Step()
 	if !s.until(func() bool { return s.state == want }) {

@@ -74,7 +74,8 @@ func clientRetryCases() []conformance.Case {
 				s.request.send("retry: 1500\ndata: 1\n\nretry: " + digits + "\ndata: 2\n\n")
 				s.until(func() bool { return s.total > 1 })
 				end := s.over()
-				// Whether it is taken for what it is or for too large, the client cannot be back long before the time set first.
+				// The client may take the huge value or ignore it. Either way it cannot be back long before the retry that was set
+				// first.
 				if r := c.next(s.path, time.Second); r != nil {
 					s.notBefore(r, end, roughly(1500*time.Millisecond), sets, "retry: "+digits+" sets no short time")
 					r.conn.Close()
@@ -124,5 +125,5 @@ func (c *client) waits(law, reason, body string, delay time.Duration) {
 	s.shut()
 }
 
-// roughly is the part of a delay that a client waits also when it scatters its delays by half, which is a case of its own.
+// roughly returns the least that a client waits of a delay if it adds up to 50 % of jitter. Another case judges jitter.
 func roughly(delay time.Duration) time.Duration { return delay * 9 / 20 }

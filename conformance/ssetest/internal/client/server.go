@@ -125,7 +125,7 @@ func (c *client) head(conn *conformance.Conn) *clientRequest {
 	return nil
 }
 
-// octets writes as it stands. A client that has gone away shows in what follows, not here.
+// octets writes text without any framing. It ignores errors: a client that has gone away shows in the next step.
 func (r *clientRequest) octets(text string) {
 	// Writing on behind a partial write would break the chunked coding, and the client would be blamed for that.
 	if !r.stalled {

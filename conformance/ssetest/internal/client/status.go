@@ -92,8 +92,7 @@ func clientStatusCases() []conformance.Case {
 	return cases
 }
 
-// refused requires that nothing was delivered of an answer and that the client asks no more. What came of streams before it is
-// given.
+// refused requires that the client delivers nothing of a response and does not reconnect. before are the events of earlier streams.
 func (s *source) refused(law, reason string, before ...sseclient.Event) {
 	s.asksNoMore(law, reason)
 	s.collect(0, 0)

@@ -123,7 +123,7 @@ func tooSoon(headline string) conformance.Symptom {
 	return s
 }
 
-// What a client may do with an answer that should end it.
+// What a client may wrongly do after a response that should have closed it.
 const (
 	readsIt    = "Reads a response as a stream although it has "
 	reconnects = "Reconnects after a response with "

@@ -97,7 +97,7 @@ func (t *T) report(b conformance.Break) {
 	}
 }
 
-// blame reports a difference, or in its place the simpler failure that explains it.
+// blame reports a difference. If a simpler stream with some of its features fails too, it reports that failure instead.
 func (t *T) blame(b conformance.Break, features []feature, simpler []sample) {
 	if res, ok := t.simplerFailure(features, simpler); ok {
 		t.adopt(res, b.Monitored)

@@ -33,7 +33,7 @@ type crossing struct {
 }
 
 func crossedCases() (cases []conformance.Case) {
-	// A Latin square has every pair of its three dimensions. Each case then takes all formats.
+	// A Latin square covers every pair of line end, size and coding with few cases. Each case then tries all formats.
 	for i, end := range crossed.LineEnds {
 		for j, size := range crossed.Sizes {
 			c := crossing{lineEnd: i, size: j, coding: coding((i + j + 2) % len(codingIDs))}
@@ -113,8 +113,8 @@ func (c crossing) checkFormats(t *T) {
 	}
 }
 
-// simplestHold returns the trial of c or, if that deviates, of as few of its features as the deviation needs. An undecided trial
-// counts as one that deviates, so that the case ends in doubt and names no condition that lacks its control.
+// simplestHold plays c as a trial. If that deviates, it removes the features that the deviation does not need, and returns the last
+// trial that deviated. An undecided trial counts as deviating, so that the case is inconclusive and names no unproven condition.
 func (t *T) simplestHold(c crossing) conformance.CaseResult {
 	var failed conformance.CaseResult
 	play := func(c crossing) cause.Outcome {
@@ -167,7 +167,8 @@ func (t *T) tryHold(c crossing) conformance.CaseResult {
 	return trial.res
 }
 
-// blameHold reports an event that the monitor found late, or in its place the crossing that explains it.
+// blameHold reports an event that the monitor found late. If a trial with the same or fewer features is late too, it reports that trial
+// instead, whose headline names the features that the delay needs.
 func (t *T) blameHold(b conformance.Break, x *exchange) {
 	if res := t.simplestHold(x.crossing); res.Verdict == conformance.Lax {
 		t.adopt(res, true)
@@ -176,7 +177,7 @@ func (t *T) blameHold(b conformance.Break, x *exchange) {
 	t.Broken(b)
 }
 
-// crossing returns the one that is nearest to the script.
+// crossing returns the crossing that is most like the script.
 func (s script) crossing() (c crossing) {
 	c.lineEnd = slices.IndexFunc(crossed.LineEnds, func(e crossed.LineEnd) bool { return e.Text == cmp.Or(s.LineEnd, "\n") })
 	if s.Gzip {

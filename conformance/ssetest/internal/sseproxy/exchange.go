@@ -68,7 +68,7 @@ func (t *T) tryOpen(name string, a ask, within time.Duration) (x *exchange, arri
 	token := cmp.Or(a.token, tokenPrefix+strings.ToLower(rand.Text()[:12]))
 	key := token
 	if t.tokenless {
-		// The relay passes on nothing of the request, so only its time tells whose it is.
+		// The relay drops the token, so a request can be matched only by when it arrives.
 		t.opening.Lock()
 		defer t.opening.Unlock()
 		key = ""

@@ -96,7 +96,7 @@ func (t *T) checkAnswers(f *format, plans []plan) {
 		}
 		found := x.judgeAnswer(p)
 		t.reportAnswer(x, p, found)
-		// What every answer shows must not hide what only a later plan does.
+		// Only a new defect ends the case: one that every answer has would hide those of the later plans.
 		if slices.ContainsFunc(found, t.isNews) {
 			return
 		}

@@ -40,8 +40,8 @@ func (p plan) without(f planFeature) (plan, bool) {
 	return less, toJSON(less) != toJSON(p)
 }
 
-// findCauses names what each new deviation of a plan needs. Those that need the same way of writing have one cause, and so do those
-// that derail the same least answer.
+// findCauses finds the features of the plan that each new deviation needs. Deviations get the same cause if they need the same way of
+// writing, or if the same smallest answer derails the reader in both.
 func (t *T) findCauses(p plan, all []deviation) {
 	if p.Failure != "" {
 		return // its headlines name the failure

@@ -124,7 +124,8 @@ func (x *exchange) judgeAnswer(p plan) (all []deviation) {
 	}
 	for i := range all {
 		all[i].Timed = !x.ended() && !r.Closed() && !r.Failed()
-		// The formats allow the first, but the official servers finish one call before they begin the next. They also heed include_usage.
+		// The formats allow tool calls that take turns, but the official servers finish one before they begin the next. They also heed
+		// include_usage.
 		if (p.Interleaved || x.played.Uncounted) && all[i].verdict == conformance.Fail && !x.t.always(all[i].Symptom) {
 			all[i].verdict, all[i].Symptom.Rare = conformance.Lax, true
 		}
@@ -255,7 +256,7 @@ func (x *exchange) judgeFailure(p plan, r *llmmodel.Reader) []deviation {
 	return []deviation{d}
 }
 
-// reportAnswer reports deviations, or in their place a simpler failure that explains them.
+// reportAnswer reports deviations. If a simpler stream fails in a way that explains them, it reports that failure instead.
 func (t *T) reportAnswer(x *exchange, p plan, all []deviation) {
 	if slices.ContainsFunc(all, func(d deviation) bool { return d.ofBytes && d.verdict != conformance.Info }) {
 		features := []feature{packed, split, nonASCII, multiLine, padded, fieldLike, withType}

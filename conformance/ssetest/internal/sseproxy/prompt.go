@@ -12,7 +12,7 @@ import (
 	"github.com/assay/assay/conformance/internal/sse/wire"
 )
 
-// A hold is something that a relay may keep back.
+// A hold is a part of a stream that a relay may delay: an event, the head or a comment.
 type hold struct {
 	id, title, law string
 	what           string // for a headline

@@ -13,7 +13,7 @@ import (
 	"github.com/assay/assay/conformance/internal/sse/monitor"
 )
 
-// A case blames what it is about only if the failure needs it. Before it reports, it runs controls that do with less.
+// Before a case reports a failure, it runs simpler experiments as controls. It blames its own subject only if they pass.
 
 // control runs a simpler experiment, and returns its first deviation if it has one. It closes the case's streams, which might
 // be the cause.

@@ -246,7 +246,7 @@ func bufferSize(h *history) {
 	h.Chose(lawResume, "the standard does not say how many events are kept", seen)
 }
 
-// outcome says what a stream brings whose id the server cannot know.
+// outcome describes what a stream brings when it is resumed from an id that the server never issued.
 func (s *subscriber) outcome() string {
 	before := s.h.last
 	s.sync()

@@ -131,7 +131,7 @@ func (h *history) subscribePlain(name string) *subscriber {
 	return s
 }
 
-// settle has the stream owed only what is published from now on.
+// settle makes the stream expect only the events that are published from now on.
 func (s *subscriber) settle() {
 	s.reaches(s.h.last, s.h.Timing().Quiet)
 	s.after, s.got = s.newest, nil

@@ -123,7 +123,7 @@ func SendsLate(none bool) conformance.Symptom {
 	return s
 }
 
-// ofClient words for a client the symptom of a rule that both sides have. f shows it, and may be absent.
+// ofClient returns the client's symptom for a rule that binds both sides. f is the frame that shows it, and may be absent.
 func (c *Conn) ofClient(r *rule, s conformance.Symptom, f frame) conformance.Symptom {
 	own := s
 	switch r {

@@ -169,7 +169,7 @@ func (m *Monitor) judgeHeaders(d delivery) {
 	if d.on.version == "1.0" || slices.ContainsFunc(d.msg.sends, func(s *send) bool { return s.from.version == "1.0" }) {
 		return
 	}
-	// That it came at all is the finding then, and may be another producer's doing.
+	// The finding is then that the MESSAGE came at all, and another producer may have sent it.
 	if !m.cfg.Cases && !slices.ContainsFunc(d.msg.sends, func(s *send) bool { return s.tx == nil || s.tx.end == "COMMIT" }) {
 		return
 	}
@@ -182,7 +182,7 @@ func (m *Monitor) judgeHeaders(d delivery) {
 	if !d.on.breaks(passesHeaders, true) {
 		return
 	}
-	// Of several SENDs with its body, it stems from the one that it has most of, whole or altered; or else from the latest.
+	// Of several SENDs with this body, take the one whose headers the MESSAGE has most of, whole or altered; or else the latest.
 	best := -1
 	for _, s := range d.msg.sends {
 		headers, fit := m.missing(s, d)

@@ -244,7 +244,8 @@ func (c *Conn) subscriptionOf(f frame) *subscription {
 	return sub
 }
 
-// subscriptionOf10 accuses of less, since 1.0 only recommends the subscription header, and a server may make an id up.
+// subscriptionOf10 is subscriptionOf for 1.0, which is more lenient: the subscription header is only recommended, and a server may make
+// an id up.
 func (c *Conn) subscriptionOf10(f frame) *subscription {
 	id, destination := f.Get("subscription"), f.Get("destination")
 	if sub := c.named(id); sub != nil {

@@ -34,8 +34,8 @@ const (
 	deflateWindow = 32 << 10
 )
 
-// A carried is a connection whose STOMP may be inside a WebSocket. WebSocket libraries need to be an end of the connection, so
-// the framing of RFC 6455 and the compression of RFC 7692 are read here.
+// A carried is a connection whose STOMP may be inside a WebSocket. WebSocket libraries cannot read somebody else's connection, so the
+// framing of RFC 6455 and the compression of RFC 7692 are read here.
 type carried struct {
 	*Conn
 	unread           func(conn, reason string) // may be nil
