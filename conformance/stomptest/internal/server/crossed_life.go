@@ -19,28 +19,38 @@ type livingClient struct {
 }
 
 func crossSignsOfLife(s *wire.T) {
-	// The server beats too, so that the monitor sees what it sends in their place.
-	connect := func(name string) *wire.Conn {
-		return s.Connect(name, "heart-beat", offer(s, 1, 1))
-	}
 	silent, interval := beating(s, "1", 0)
-	var clients []*livingClient
+	// Preparing takes many round trips, in which those that are connected already have to keep their promise.
+	var connected []*wire.Conn
 	keepAlive := func() {
-		for _, c := range clients {
-			c.conn.RawString("\n")
-			c.twin.RawString("\n")
+		for _, p := range connected {
+			if p.Silence() > interval/8 {
+				p.RawString("\n")
+			}
 		}
 	}
-	for _, kind := range available(s) {
-		c := &livingClient{command: kind.command, conn: connect(kind.command), twin: connect(kind.command + " and beats")}
-		clients = append(clients, c)
-		if kind.command == "ACK" || kind.command == "NACK" {
-			c.own, c.doubled = settlements(c.conn, kind.command), settlements(c.twin, kind.command)
-		}
-		for len(c.own) < signsSent && kind.command != "ACK" && kind.command != "NACK" {
-			c.own, c.doubled = append(c.own, kind.valid(c.conn)), append(c.doubled, kind.valid(c.twin))
-		}
+	connect := func(name string) *wire.Conn {
+		// The server beats too, so that the monitor sees what it sends in their place.
+		p := s.Connect(name, "heart-beat", offer(s, 1, 1))
+		connected = append(connected, p)
 		keepAlive()
+		return p
+	}
+	var clients []*livingClient
+	for _, kind := range available(s) {
+		prepare := func(p *wire.Conn) (frames []*wire.Frame) {
+			if kind.command == "ACK" || kind.command == "NACK" {
+				return settlements(p, kind.command, keepAlive)
+			}
+			for range signsSent {
+				frames = append(frames, kind.valid(p))
+				keepAlive()
+			}
+			return frames
+		}
+		c := &livingClient{command: kind.command, conn: connect(kind.command), twin: connect(kind.command + " and beats")}
+		c.own, c.doubled = prepare(c.conn), prepare(c.twin)
+		clients = append(clients, c)
 	}
 	began := time.Now()
 	for i := range signsSent {
@@ -55,7 +65,11 @@ func crossSignsOfLife(s *wire.T) {
 	}
 	for _, c := range clients {
 		s.Step()
-		if c.conn.Ends(0) && !c.twin.Ends(0) {
+		if !c.conn.Ends(0) {
+			continue
+		}
+		c.conn.RequireKept(interval)
+		if !c.twin.Ends(0) {
 			_, at := c.conn.Socket.Ending()
 			s.Broken(conformance.Break{
 				Law: "STOMP-HEARTBEAT-007", Reason: "any frame is a sign of life", Expected: "the connection stays open", Timed: true,
@@ -78,18 +92,22 @@ func signOfLife(p *wire.Conn, frames []*wire.Frame, i int) []byte {
 }
 
 // settlements has messages delivered to p, as many as the target lets be in flight, and returns the ACK or NACK of each.
-func settlements(p *wire.Conn, command string) (frames []*wire.Frame) {
+func settlements(p *wire.Conn, command string, keepAlive func()) (frames []*wire.Frame) {
 	s, place := p.T, p.T.Place()
 	mode := "client"
 	if s.Has(wire.ClientIndividual) {
 		mode = "client-individual"
 	}
 	p.Subscribe("s", place, mode)
+	keepAlive()
 	producer := s.Connect("producer")
 	defer producer.Close()
+	keepAlive()
 	for _, body := range wire.NumberedBodies("m", signsSent) {
 		producer.Deliver(place, body)
+		keepAlive()
 		m := p.Await(wire.HasBody(body), s.Timing().HeartBeat/4).Frame
+		keepAlive()
 		if m == nil {
 			break
 		}

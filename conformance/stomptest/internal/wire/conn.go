@@ -38,6 +38,9 @@ type Conn struct {
 
 	uncopied []*Frame // messages whose second copy has not come
 	numbered int      // messages of bursts so far
+
+	wroteAt        time.Time
+	longestSilence time.Duration // between two writes
 }
 
 // Bounds of what a peer keeps.
@@ -66,6 +69,7 @@ func (p *Conn) Raw(octets []byte) {
 		p.awaitRead(p.T.Timing().Reply, sleepAMoment)
 	}
 	p.traffic.sent(octets)
+	p.longestSilence, p.wroteAt = max(p.longestSilence, p.Silence()), time.Now()
 	if p.Tap != nil {
 		p.Tap(octets)
 	}
@@ -75,6 +79,18 @@ func (p *Conn) Raw(octets []byte) {
 	}
 	_, _ = p.Socket.Write(octets)
 }
+
+// Silence returns the time since the last write; 0 before the first.
+func (p *Conn) Silence() time.Duration {
+	if p.wroteAt.IsZero() {
+		return 0
+	}
+	return time.Since(p.wroteAt)
+}
+
+// RequireKept ends the case if two writes were further apart than a promise of heart-beats allows. A target that is slow to answer
+// can bring that about, and is then right to close the connection.
+func (p *Conn) RequireKept(promise time.Duration) { RequireWithin(p.T.T, p.longestSilence, promise) }
 
 // AwaitRead waits until the target has read what was written, as far as that can be known, so that what follows is another read for it.
 // meanwhile passes a moment, and reports whether to go on. A target that does not read is waited for only once.
