@@ -55,6 +55,12 @@ func run(ctx context.Context, assay, broker string, caught outcome, command ...s
 	args := append(command, "stomp", "tcp://"+address, "--profile", profileFile, "--out", out, "--start", fmt.Sprintf("exec '%s' %s", broker, address))
 	cmd := exec.CommandContext(ctx, assay, args...)
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) } // so that it stops the broker
+	printed, err := os.Create(filepath.Join(dir, "printed.txt"))
+	if err != nil {
+		return "", err
+	}
+	defer printed.Close()
+	cmd.Stdout, cmd.Stderr = printed, printed
 	if err := cmd.Start(); err != nil {
 		return "", err
 	}

@@ -1,5 +1,5 @@
 // Command yardstick measures how many mechanical mutants of the reference STOMP broker builds of assay catch. Each argument is such a
-// build. See docs/fuzzing.md.
+// build. See docs/generators.md.
 package main
 
 import (
@@ -12,6 +12,7 @@ import (
 	"os/exec"
 	"os/signal"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"sync"
 	"time"
@@ -21,6 +22,8 @@ var (
 	open     = flag.Bool("open", false, "take the half that checks may be written for, not the frozen one")
 	sample   = flag.Int("sample", 1000, "the most mutants to take")
 	skip     = flag.Int("skip", 0, "how many mutants to leave out first, such as those that have been read")
+	match    = flag.String("match", "", "take only the mutants whose place and change match this regular expression")
+	keep     = flag.String("keep", "", "a folder in which to keep each mutant with its reports")
 	parallel = flag.Int("parallel", 2, "how many mutants run at a time")
 	fuzzFor  = flag.Duration("for", 30*time.Second, "how long a mutant that passes test is fuzzed")
 )
@@ -42,7 +45,12 @@ func measure(ctx context.Context, builds []string) error {
 		return err
 	}
 	half := slices.DeleteFunc(slices.Clone(all), func(m mutant) bool { return m.frozen() == *open })
+	wanted, err := regexp.Compile(*match)
+	if err != nil {
+		return fmt.Errorf("-match: %w", err)
+	}
 	chosen := half[min(len(half), *skip):min(len(half), *skip+*sample)]
+	chosen = slices.DeleteFunc(slices.Clone(chosen), func(m mutant) bool { return !wanted.MatchString(m.String()) })
 	fmt.Printf("%d mutants, %d in this half, %d taken\n", len(all), len(half), len(chosen))
 	// A build that accuses the broker as it is would catch every mutant.
 	control, err := try(ctx, nil, builds)
@@ -89,11 +97,13 @@ func measure(ctx context.Context, builds []string) error {
 
 // try builds a broker, and returns what each build of assay makes of it; nothing if the mutant does not compile.
 func try(ctx context.Context, m *mutant, builds []string) (outcomes []outcome, err error) {
-	dir, err := os.MkdirTemp("", "assay-yardstick-")
+	dir, err := os.MkdirTemp(*keep, "assay-yardstick-")
 	if err != nil {
 		return nil, err
 	}
-	defer func() { _ = os.RemoveAll(dir) }()
+	if *keep == "" {
+		defer func() { _ = os.RemoveAll(dir) }()
+	}
 	overlay, err := writeOverlay(dir, m)
 	if err != nil {
 		return nil, err
