@@ -1,51 +1,16 @@
 package server
 
 import (
-	"bytes"
-	"io"
-	"sync"
 	"testing"
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/stomptest/internal/reference"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
 )
 
-// delay copies what one side sends, and how it ends, a fixed time later.
-func delay(to, from network.Conn, by time.Duration) {
-	type piece struct {
-		data []byte
-		err  error
-		due  time.Time
-	}
-	pieces := make(chan piece, 1<<10)
-	go func() {
-		defer close(pieces)
-		buffer := make([]byte, 64<<10)
-		for {
-			n, err := from.Read(buffer)
-			pieces <- piece{bytes.Clone(buffer[:n]), err, time.Now().Add(by)}
-			if err != nil {
-				return
-			}
-		}
-	}()
-	for p := range pieces {
-		time.Sleep(time.Until(p.due))
-		_, _ = to.Write(p.data)
-		if p.err == io.EOF {
-			_ = to.CloseWrite()
-		} else if p.err != nil {
-			_ = network.Reset(to)
-		}
-	}
-}
-
-// A pause ends, and a repeat clears the target. A broker that is far away or busy is slow in every repeat.
 func TestASlowBrokerIsNotAccused(t *testing.T) {
 	t.Parallel()
 	const ms = time.Millisecond
@@ -56,17 +21,7 @@ func TestASlowBrokerIsNotAccused(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer ref.Stop()
-			address := virtual.Serve(t, func(client network.Conn) {
-				broker, err := network.Dial(virtual.TargetContext(t), ref.Address)
-				if err != nil {
-					return
-				}
-				defer broker.Close()
-				var back sync.WaitGroup
-				back.Go(func() { delay(client, broker, latency) })
-				delay(broker, client, latency)
-				back.Wait()
-			})
+			address := virtual.Distant(t, ref.Address, latency)
 			ref.Profile.Deadlines.Case = conformance.Duration(5 * time.Minute) // the probe takes hundreds of round trips
 			only := testtier.Pick([]string{"heart-beat/*", "crossed/signs-of-life"}, nil)
 			res, err := conformance.Run(virtual.Context(t), Suite(), conformance.Config{
