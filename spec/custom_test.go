@@ -25,6 +25,13 @@ func TestParseCustom(t *testing.T) {
 	}
 }
 
+func TestALevelMayBeInLowerCase(t *testing.T) {
+	laws, err := spec.ParseCustom("laws.yaml", "resp", []byte(strings.Replace(customLaw, "MUST", "must", 1)))
+	if err != nil || laws[0].Level != spec.Must {
+		t.Errorf("%+v, %v", laws, err)
+	}
+}
+
 func TestWith(t *testing.T) {
 	builtIn, err := spec.Load()
 	if err != nil {

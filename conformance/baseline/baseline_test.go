@@ -115,3 +115,29 @@ func TestWhatHeldMustStayTestable(t *testing.T) {
 		}
 	}
 }
+
+func TestIDsMayBeSpelledAsReportsShowThem(t *testing.T) {
+	known := deviating("eventbus/proxy/end/break", result.Lax)
+	known.Findings[0].Law = "EVENTBUS-PROXY-006"
+	held := deviating("eventbus/proxy/intact/ids", result.Pass)
+	written := new(Baseline).Update("t", []result.CaseResult{known, held})
+	e := written.Entries[0]
+	e.Case, e.Checks, e.Fingerprint = "sse/proxy/end/break", strings.Replace(e.Checks, "EVENTBUS", "SSE", 1), ""
+	typed := &Baseline{Entries: []BaselineEntry{e}, Held: []string{"sse/proxy/intact/*"}}
+	if d := typed.Compare([]result.CaseResult{known, held}, time.Now(), false); d.Known != 1 || d.Exit() != result.ExitHeld || !typed.Holds(held.ID) {
+		t.Errorf("%+v", d)
+	}
+	if diff := cmp.Diff(written, typed.Update("t", []result.CaseResult{known, held})); diff != "" {
+		t.Error(diff)
+	}
+}
+
+func TestBaselineAsPeopleTypeIt(t *testing.T) {
+	const entry = "target: t\nentries:\n- {case: a, verdict: FAIL, reason: known, expires: DATE}\n"
+	if b, err := ParseBaseline([]byte(strings.Replace(entry, "DATE", "2027-03-04", 1))); err != nil || b.Entries[0].Verdict != result.Fail {
+		t.Errorf("%+v, %v", b, err)
+	}
+	if _, err := ParseBaseline([]byte(strings.Replace(entry, "DATE", "04/03/2027", 1))); err == nil || !strings.Contains(err.Error(), "such as 2027-03-31") {
+		t.Errorf("a date of another form: %v", err)
+	}
+}

@@ -101,3 +101,15 @@ func TestACommentFitsAndNamesTheProduct(t *testing.T) {
 		t.Errorf("%d bytes", b.Len())
 	}
 }
+
+func TestTheTerminalNamesTheVariablesOfAScript(t *testing.T) {
+	program := shortestProgram()
+	program.Names = []repro.Name{{Token: "LOGIN", Text: "login", Variable: "STOMP_LOGIN"}}
+	var out strings.Builder
+	if err := Terminal(&out, Options{Brief: true, Dir: "out"}, resultWith(failingWith("a", "Loses a message", program))); err != nil {
+		t.Fatal(err)
+	}
+	if !strings.Contains(out.String(), "set STOMP_LOGIN") {
+		t.Error(out.String())
+	}
+}

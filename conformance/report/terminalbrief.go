@@ -166,6 +166,9 @@ func gist(steps []Step) (shown []Step) {
 	for from > 0 && steps[from].Dir != ">" {
 		from--
 	}
+	if i := publisherOf(steps[:at], steps[at].Mark); i >= 0 {
+		from = i
+	}
 	shown = []Step{steps[at]}
 	if from < at && steps[from].Dir == ">" {
 		shown = []Step{steps[from], steps[at]}
@@ -198,6 +201,18 @@ func gist(steps []Step) (shown []Step) {
 		shown[i].Text = strings.Join(kept, `\n`)
 	}
 	return shown
+}
+
+// publisherOf returns the last HTTP request whose body has the text of a line of an event, or -1. Other requests may have followed it.
+func publisherOf(steps []Step, line string) int {
+	text := strings.TrimSpace(strings.TrimPrefix(line, "data:"))
+	for i, s := range slices.Backward(steps) {
+		_, body, _ := strings.Cut(s.Text, `\r\n\r\n`)
+		if _, isRequest := requestGist(s); isRequest && text != "" && strings.Contains(body, text) {
+			return i
+		}
+	}
+	return -1
 }
 
 // routineHeader matches the headers that every request of Assay has.

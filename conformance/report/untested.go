@@ -73,9 +73,8 @@ func untestedLine(t *Target) string {
 		return ""
 	}
 	commonest := slices.MaxFunc(reasons, func(a, b Reason) int { return len(a.Cases) - len(b.Cases) })
-	which := ""
 	if len(commonest.Cases) < total {
-		which = fmt.Sprintf("; %d of them", len(commonest.Cases))
+		return fmt.Sprintf("Not tested: %s. The commonest reason, in %d: %s.", count(total, "case"), len(commonest.Cases), gistOf(commonest.Text))
 	}
-	return fmt.Sprintf("Not tested: %s%s (%s).", count(total, "case"), which, gistOf(commonest.Text))
+	return fmt.Sprintf("Not tested: %s (%s).", count(total, "case"), gistOf(commonest.Text))
 }

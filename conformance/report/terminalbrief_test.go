@@ -1,0 +1,18 @@
+package report
+
+import (
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+func TestTheTerminalShowsTheRequestThatPublishedTheEvent(t *testing.T) {
+	post := func(body string) Step {
+		return Step{Conn: "p", Dir: ">", Text: `POST /publish HTTP/1.1\r\nHost: h\r\nContent-Length: 9\r\n\r\n` + body}
+	}
+	event := Step{Conn: "s", Dir: "<", Text: `data: first\nsecond`, Mark: "second"}
+	want := []Step{{Conn: "p", Dir: ">", Text: `POST /publish HTTP/1.1\r\n\r\nfirst+second`}, event}
+	if diff := cmp.Diff(want, gist([]Step{post("first+second"), post("marker"), event})); diff != "" {
+		t.Error(diff)
+	}
+}
