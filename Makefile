@@ -78,7 +78,7 @@ PARTS.eventbus := mutants lab-install lab-test llm-sdks
 PARTS.substrate := mutants explore lockstep faults
 PARTS.databus := mutants explore lockstep
 PARTS.delivery := lab-install lab-test
-PARTS.core := lab-install lab-test
+PARTS.core := lab-install lab-test platforms
 ifneq ($(filter-out $(PROTOCOLS),$(P))$(word 2,$(P)),)
 $(error P is one of: $(PROTOCOLS))
 endif
@@ -139,6 +139,10 @@ UNOPTIMISED := -gcflags='all=-N -l -dwarf=false'
 cross: ## Build and vet for Windows and macOS
 	for os in windows darwin; do GOOS=$$os go vet $(UNOPTIMISED) ./...; GOOS=$$os go build $(UNOPTIMISED) -ldflags=-w -o /dev/null ./cmd/assay; done
 
+.PHONY: platforms
+platforms: ## Run the Windows build under wine and the arm64 build under qemu; installs both
+	.ci/platforms
+
 .PHONY: dist
 dist: ## Write static archives, wheels and npm packages of VERSION for PLATFORMS, with checksums, into dist
 	.ci/dist $(VERSION) $(PLATFORMS)
@@ -180,7 +184,7 @@ lint: $(STATICCHECK) $(GOFUMPT) ## Vet, staticcheck, shellcheck, formatting, and
 	go vet ./...
 	$(STATICCHECK) ./...
 	cd $(EXAMPLE) && go vet . && $(STATICCHECK) .
-	shellcheck .ci/run .ci/full .ci/compat .ci/dist .ci/lint-scripts
+	shellcheck .ci/run .ci/full .ci/compat .ci/dist .ci/platforms .ci/lint-scripts
 	.ci/lint-scripts
 	@unformatted=$$($(GOFUMPT) -l cmd conformance corpus docs fuzz impl model spec); if [ -n "$$unformatted" ]; then echo "not formatted:"; echo "$$unformatted"; exit 1; fi
 

@@ -8,9 +8,10 @@ import (
 
 // Winsock has numbers of its own, which package syscall does not equate with the POSIX names. No other system uses them.
 const (
-	wsaConnAborted syscall.Errno = 10053
-	wsaConnReset   syscall.Errno = 10054
-	wsaConnRefused syscall.Errno = 10061
+	wsaConnAborted  syscall.Errno = 10053
+	wsaConnReset    syscall.Errno = 10054
+	wsaNotConnected syscall.Errno = 10057
+	wsaConnRefused  syscall.Errno = 10061
 )
 
 // Reset reports whether the peer reset the connection.
@@ -21,4 +22,9 @@ func Reset(err error) bool {
 // Refused reports whether nothing listens at the address.
 func Refused(err error) bool {
 	return errors.Is(err, syscall.ECONNREFUSED) || errors.Is(err, wsaConnRefused)
+}
+
+// Abandoned reports whether Accept has failed only because its client was gone already.
+func Abandoned(err error) bool {
+	return Reset(err) || errors.Is(err, syscall.ENOTCONN) || errors.Is(err, wsaNotConnected)
 }

@@ -6,6 +6,8 @@ import (
 	"context"
 	"net"
 	"time"
+
+	"github.com/assay/assay/conformance/internal/neterr"
 )
 
 // A Conn is a TCP connection, or one that acts like it.
@@ -78,7 +80,23 @@ func Listen(ctx context.Context, address string) (net.Listener, error) {
 	if n := From(ctx); n != nil {
 		return n.Listen(address)
 	}
-	return new(net.ListenConfig).Listen(ctx, "tcp", address)
+	l, err := new(net.ListenConfig).Listen(ctx, "tcp", address)
+	if err != nil {
+		return nil, err
+	}
+	return steadyListener{l}, nil
+}
+
+// A steadyListener skips the connections that were reset before they were accepted. Some systems report those as errors of Accept,
+// at which a server would stop.
+type steadyListener struct{ net.Listener }
+
+func (l steadyListener) Accept() (net.Conn, error) {
+	for {
+		if c, err := l.Listener.Accept(); !neterr.Abandoned(err) {
+			return c, err
+		}
+	}
 }
 
 // Reset closes a connection abruptly.

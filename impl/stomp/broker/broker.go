@@ -34,7 +34,6 @@ import (
 	"log/slog"
 	"net"
 	"sync"
-	"syscall"
 	"time"
 
 	"github.com/assay/assay/impl/stomp/broker/hub"
@@ -122,6 +121,9 @@ func (b *Broker) Serve(ctx context.Context, l net.Listener) error {
 		if ctx.Err() != nil || b.isClosed() {
 			return nil
 		}
+		if abandoned(err) {
+			continue
+		}
 		if !passing(err) {
 			return err
 		}
@@ -132,16 +134,6 @@ func (b *Broker) Serve(ctx context.Context, l net.Listener) error {
 		case <-time.After(pause):
 		}
 	}
-}
-
-// passing reports whether accepting may work again in a while: usually, when descriptors have been freed.
-func passing(err error) bool {
-	for _, e := range []error{syscall.EMFILE, syscall.ENFILE, syscall.ENOBUFS, syscall.ENOMEM, syscall.ECONNABORTED, syscall.ECONNRESET} {
-		if errors.Is(err, e) {
-			return true
-		}
-	}
-	return false
 }
 
 // ServeConn serves one connection, of any kind, and returns when it has ended and is closed. The error says

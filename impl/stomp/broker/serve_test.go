@@ -51,12 +51,13 @@ func TestAcceptOutlivesAShortage(t *testing.T) {
 			t.Fatal(err)
 		}
 		ours, theirs := net.Pipe()
-		shortage := func() (net.Conn, error) {
-			return nil, &net.OpError{Op: "accept", Net: "tcp", Err: syscall.EMFILE}
+		failure := func(errno syscall.Errno) func() (net.Conn, error) {
+			return func() (net.Conn, error) { return nil, &net.OpError{Op: "accept", Net: "tcp", Err: errno} }
 		}
+		shortage := failure(syscall.EMFILE)
 		broken := errors.New("broken")
 		l := &script{closed: make(chan struct{}), steps: []func() (net.Conn, error){
-			shortage, shortage, shortage,
+			shortage, failure(syscall.ECONNABORTED), shortage, failure(10057), failure(syscall.ENETDOWN),
 			func() (net.Conn, error) { return theirs, nil },
 			func() (net.Conn, error) { return nil, broken },
 		}}
