@@ -90,7 +90,9 @@ func matcher(pattern string) (func(Case) bool, error) {
 	}, nil
 }
 
-// Match reports whether a valid pattern matches an id in either spelling; see [spec.Display].
+// Match reports whether a valid pattern matches an id. Only a pattern that begins as the ids of [spec.Display] do is held against
+// those, or one such as *SSE* would select more than it does in a release.
 func Match(pattern, id string) bool {
-	return doublestar.MatchUnvalidated(pattern, id) || doublestar.MatchUnvalidated(pattern, spec.Display(id))
+	asShown := strings.HasPrefix(pattern, "sse/") || strings.HasPrefix(pattern, "SSE-")
+	return doublestar.MatchUnvalidated(pattern, id) || asShown && doublestar.MatchUnvalidated(pattern, spec.Display(id))
 }
