@@ -1,10 +1,14 @@
 package server
 
 import (
+	"bytes"
+	"io"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/stomptest/internal/reference"
 	"github.com/assay/assay/conformance/suitetest"
@@ -37,6 +41,48 @@ func TestASlowBrokerIsNotAccused(t *testing.T) {
 			}
 			if res.Footer.Counts[conformance.Pass] == 0 {
 				t.Errorf("nothing was tested: %v", res.Footer.Counts)
+			}
+		})
+	}
+}
+
+// ignoringBegin relays to a broker, and closes a client that has promised heart-beats and then sends nothing but BEGIN for a second.
+func ignoringBegin(t *testing.T, address string) string {
+	return virtual.Serve(t, func(client network.Conn) {
+		broker, err := network.Dial(virtual.TargetContext(t), address)
+		if err != nil {
+			return
+		}
+		defer broker.Close()
+		go func() {
+			_, _ = io.Copy(client, broker)
+			_ = client.CloseWrite()
+		}()
+		buffer, promised := make([]byte, 64<<10), false
+		for {
+			n, err := client.Read(buffer)
+			data := buffer[:n]
+			_, _ = broker.Write(data)
+			if err != nil {
+				return
+			}
+			promised = promised || bytes.Contains(data, []byte("heart-beat:500,500"))
+			if promised && !(bytes.HasPrefix(data, []byte("BEGIN")) && bytes.HasSuffix(data, []byte{0})) {
+				_ = client.SetReadDeadline(time.Now().Add(time.Second))
+			}
+		}
+	})
+}
+
+func TestAFrameThatIsNoSignOfLifeShowsOnASlowBrokerToo(t *testing.T) {
+	t.Parallel()
+	for _, latency := range []time.Duration{0, 60 * time.Millisecond} {
+		virtual.Run(t, latency.String(), func(t *testing.T) {
+			cfg := onReference(t)
+			cfg.Target = suitetest.Target(t, "tcp://"+virtual.Distant(t, ignoringBegin(t, cfg.Target.Address), latency))
+			c := suitetest.One(t, Suite(), cfg, "stomp/server/crossed/signs-of-life@1.2")
+			if c.Verdict != conformance.Fail || len(c.Findings) != 1 || !strings.HasSuffix(c.Findings[0].Headline, "that sends only BEGIN") {
+				t.Errorf("%.600s", suitetest.Told(c))
 			}
 		})
 	}
