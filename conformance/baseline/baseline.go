@@ -194,7 +194,7 @@ func (b *Baseline) Update(target string, cases []result.CaseResult) *Baseline {
 	for _, c := range cases {
 		e, listed := old[c.ID]
 		switch {
-		case c.Verdict == result.NotRun && listed, e.untestedBy(c):
+		case c.Verdict == result.NotRun && listed, e.untestedBy(c), hasID.MatchString(e.Checks) && e.matches(c):
 			out.Entries = append(out.Entries, e)
 		case c.Verdict.Deviation():
 			if !listed {

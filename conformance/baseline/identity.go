@@ -58,9 +58,18 @@ func (e BaselineEntry) matches(c result.CaseResult) bool {
 	case e.Verdict != c.Verdict:
 		return false
 	case hasID.MatchString(e.Checks):
-		return e.Checks == byID(c)
+		return byID(c) != "" && e.testedIn(c) == byID(c)
 	}
 	return e.Fingerprint == "" || e.Fingerprint == c.Fingerprint() || e.Checks != "" && e.Checks == byNumber(c)
+}
+
+// testedIn returns the checks of e, except those that c does not show and whose law it could not test.
+func (e BaselineEntry) testedIn(c result.CaseResult) string {
+	shown := strings.Fields(byID(c))
+	return strings.Join(slices.DeleteFunc(strings.Fields(e.Checks), func(check string) bool {
+		law, _, _ := strings.Cut(check, "#")
+		return slices.Contains(c.UntestedLaws, law) && !slices.Contains(shown, check)
+	}), " ")
 }
 
 // forAny returns e as the excuse for any deviation with that verdict.

@@ -61,3 +61,32 @@ func TestACheckWithAnIDIsKnownByItAlone(t *testing.T) {
 		t.Errorf("another check: %+v", d)
 	}
 }
+
+func TestAListedCheckThatCouldNotBeTestedIsNoChange(t *testing.T) {
+	const other = "STOMP-SEND-001"
+	one := deviating("a", result.Fail)
+	one.Findings[0].Check = "accepted"
+	both := one
+	both.Findings = append(slices.Clip(one.Findings), result.Finding{Law: other, Verdict: result.Lax, Check: "closes"})
+	b := new(Baseline).Update("x", []result.CaseResult{both})
+	compare := func(c result.CaseResult) *result.BaselineDelta {
+		return b.Compare([]result.CaseResult{c}, time.Now(), false)
+	}
+
+	if d := compare(one); len(d.Changed) != 1 {
+		t.Errorf("tested and gone: %+v", d)
+	}
+	one.UntestedLaws, both.UntestedLaws = []string{other}, []string{other}
+	for _, c := range []result.CaseResult{one, both} {
+		if d := compare(c); d.Known != 1 {
+			t.Errorf("%d findings: %+v", len(c.Findings), d)
+		}
+	}
+	if got := b.Update("x", []result.CaseResult{one}).Entries; !slices.Equal(got, b.Entries) {
+		t.Errorf("written again: %+v", got)
+	}
+	both.Findings[1].Check = "another"
+	if d := compare(both); len(d.Changed) != 1 {
+		t.Errorf("a check that is not listed: %+v", d)
+	}
+}

@@ -406,14 +406,12 @@ entries:
   link: STOMP-HDR-004
 - case: stomp/server/escape/every-octet-behind-a-backslash@1.1
   verdict: fail
-  fingerprint: 3ffdc74b3d1c
-  checks: "STOMP-ESC-003#528 STOMP-SEND-001#529/lax"
+  checks: "STOMP-ESC-003#accepted:an-undefined-escape-sequence-in-a-header STOMP-SEND-001#closes:ERROR/lax"
   reason: a frame with an undefined escape is not delivered
   link: STOMP-ESC-003
 - case: stomp/server/escape/every-octet-behind-a-backslash@1.2
   verdict: fail
-  fingerprint: 3ffdc74b3d1c
-  checks: "STOMP-ESC-003#528 STOMP-SEND-001#529/lax"
+  checks: "STOMP-ESC-003#accepted:an-undefined-escape-sequence-in-a-header STOMP-SEND-001#closes:ERROR/lax"
   reason: a frame with an undefined escape is not delivered
   link: STOMP-ESC-003
 - case: stomp/server/escape/r-in-1.1@1.1

@@ -121,6 +121,7 @@ func (r *relay) try(variants ...variant) []trial {
 		p.Close()
 		out = append(out, t)
 		if t.answer.Timed {
+			r.s.Untested("STOMP-SEND-001") // the target may yet close without an ERROR
 			unanswered++
 			if unanswered == patience {
 				r.s.Note("left out", "%d of %d variants, since %d got no answer at all", len(variants)-i-1, len(variants), patience)
