@@ -119,7 +119,7 @@ func playedAgain(earlier, res *conformance.Result) bool {
 // TestSimulation plays a scenario at the usual deadlines, first undisturbed and then with pauses.
 func TestSimulation(t *testing.T) {
 	t.Parallel()
-	virtual.Simulate(t, testtier.Pick[uint64](24, 2000), func(t *testing.T, r *rand.Rand) {
+	virtual.Simulate(t, testtier.Seeds(24, 2000), func(t *testing.T, r *rand.Rand) {
 		s := drawScenario(t, r)
 		calm, want := run(t, deliverytest.SuiteFor(s.library), s.cfg)
 		// Most connections of a run that finds something belong to its repeats.

@@ -52,7 +52,7 @@ func TestSimulation(t *testing.T) {
 	t.Parallel()
 	// That one moves megabytes.
 	light := slices.DeleteFunc(Suite(nil).Cases, func(c conformance.Case) bool { return strings.HasSuffix(c.ID, "/stalled-client") })
-	virtual.Simulate(t, testtier.Pick[uint64](20, 2000), func(t *testing.T, r *rand.Rand) {
+	virtual.Simulate(t, testtier.Seeds(20, 2000), func(t *testing.T, r *rand.Rand) {
 		y, path, only := relay{}, []string{"/", "/", chat, messages}[r.IntN(4)], simulation.Some(r, 2, light)
 		faulty := r.IntN(2) == 0
 		if faulty {

@@ -39,7 +39,7 @@ func TestSimulation(t *testing.T) {
 	light := slices.DeleteFunc(Suite().Cases, func(c conformance.Case) bool {
 		return strings.Contains(c.ID, "/stall/") || strings.HasSuffix(c.ID, "/buffer-size")
 	})
-	virtual.Simulate(t, testtier.Pick[uint64](20, 2000), func(t *testing.T, r *rand.Rand) {
+	virtual.Simulate(t, testtier.Seeds(20, 2000), func(t *testing.T, r *rand.Rand) {
 		p, cfg := byForm, conformance.Config{}
 		p.Ring = 100
 		var server func() http.Handler

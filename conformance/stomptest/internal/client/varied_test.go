@@ -34,7 +34,7 @@ func playRound(ctx context.Context, t *testing.T, suite *conformance.Suite, gene
 
 func TestVariedCasesAreQuietOnTheReference(t *testing.T) {
 	t.Parallel()
-	virtual.Simulate(t, testtier.Pick[uint64](1, 20), func(t *testing.T, r *rand.Rand) {
+	virtual.Simulate(t, testtier.Seeds(1, 20), func(t *testing.T, r *rand.Rand) {
 		got := playRound(virtual.Context(t), t, Suite(), "varied/*", r.Uint64(), testtier.Pick(20, 250))
 		if got.Verdict != conformance.Pass {
 			t.Errorf("%s\n%v", suitetest.Told(got), got.Notes)

@@ -53,7 +53,7 @@ var shownBy = map[string]string{
 	"escapes-for-1.0":            "escape/none-in-1.0@1.0",
 }
 
-func simulatedSeeds() uint64 { return testtier.Pick[uint64](10, 2000) }
+func simulatedSeeds() uint64 { return testtier.Seeds(10, 2000) }
 
 // A calmRun is one without pauses.
 type calmRun struct {

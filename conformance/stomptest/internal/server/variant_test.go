@@ -308,7 +308,8 @@ func TestFuzzingAcquitsLegalVariants(t *testing.T) {
 func TestStressAcquitsLegalVariants(t *testing.T) {
 	testtier.Long(t)
 	for _, v := range legal[:len(legal)-1] { // the slow one would drain for minutes
-		virtual.Run(t, v.name, func(t *testing.T) {
+		// On real time: the load never waits, so the virtual clock would never reach its end.
+		t.Run(v.name, func(t *testing.T) {
 			var s setup
 			v.apply(&s)
 			expect := slices.DeleteFunc(stress.Guarantees(), func(g string) bool { return g == "ordered" && s.swaps })

@@ -159,7 +159,7 @@ func TestCommandInLowerCaseHidesNoOtherDefect(t *testing.T) {
 
 func TestVariedCasesHoldOnTheReference(t *testing.T) {
 	t.Parallel()
-	virtual.Simulate(t, testtier.Pick[uint64](1, 20), func(t *testing.T, r *rand.Rand) {
+	virtual.Simulate(t, testtier.Seeds(1, 20), func(t *testing.T, r *rand.Rand) {
 		cfg := onReference(t, "varied/cases")
 		cfg.For, cfg.Sessions, cfg.Seed = 1, testtier.Pick(100, 600), r.Uint64()
 		if r.IntN(2) == 0 {
