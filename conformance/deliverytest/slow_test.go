@@ -35,7 +35,8 @@ func TestFaultWaitsForItsByteOrDecidesNothing(t *testing.T) {
 	const (
 		cut   = `{"burst":[8],"link":"sender","fault":{"at":6}}`
 		later = `{"burst":[0],"link":"sender","fault":{}},` + cut
-		kill  = `{"burst":[8],"link":"sender","crash":{"process":"receiver","at":6}}`
+		// Two messages, since a kill of the receiver excuses the loss of one.
+		kill = `{"burst":[8,0],"link":"sender","crash":{"process":"receiver","at":6}}`
 	)
 	type row struct {
 		program, only, steps string
