@@ -82,7 +82,7 @@ func faultyGateways() map[string]gateway {
 		`{"index":1,`, `{"index":2,`, `{"index":2,`, `{"index":3,`).Replace)}
 	return map[string]gateway{
 		"numbers calls from 1": {fromOne, chat, "fail Does not count choices[].delta.tool_calls[].index from 0 without gaps"},
-		"merges calls":         {edit(`\{"index":[12],`, `{"index":0,`), chat, "fail Gives two tool calls or items the same choices[].delta.tool_calls[].index"},
+		"merges calls":         {edit(`\{"index":[12],"(id|function)"`, `{"index":0,"$1"`), chat, "fail Gives two tool calls or items the same choices[].delta.tool_calls[].index"},
 		"writes Choices":       {edit(`"choices"`, `"Choices"`), chat, `fail Writes "Choices" for choices, in other letter case`},
 		"drops a call's id":    {edit(`"id":"call_\w+",`, ""), chat, "fail Omits choices[].delta.tool_calls[].id"},
 		"drops the role":       {edit(`"role":"assistant",?`, ""), chat, "fail Omits choices[].delta.role"},
