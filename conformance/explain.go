@@ -64,6 +64,9 @@ func (r *run) explained(ctx context.Context, res CaseResult) CaseResult {
 		}
 		for i, f := range res.Findings {
 			if f.Verdict.Deviation() {
+				if i > 0 && f.Kind == SymptomCrash && t.CanRevive() {
+					t.Killed() // by the experiments for an earlier finding
+				}
 				// An experiment that is interrupted shows nothing, which would be taken for the absence of the symptom.
 				t.reproduce = nil
 				if e := from.explain(t, f); ctx.Err() == nil {

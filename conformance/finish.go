@@ -24,8 +24,11 @@ func (r *run) windUp(ctx context.Context, alive bool) (remains string) {
 	}
 	reason := evidence.ErrNeedsRestart
 	if r.restartAfresh(ctx) {
-		r.programs.PlayAgain(ctx, programs, r.cfg.Parallel)
-		remains, reason = r.cleanUp(ctx, alive), evidence.ErrNeedsState
+		r.programs.PlayAgain(ctx, programs, r.cfg.Parallel, func(ctx context.Context) bool { return !r.health.Going(ctx) || r.health.Check(ctx) })
+		remains = r.cleanUp(ctx, alive)
+		if r.health.Dead() == "" {
+			reason = evidence.ErrNeedsState
+		}
 	}
 	for i, res := range r.result.Cases {
 		if r.programs.Pending(res) != nil {

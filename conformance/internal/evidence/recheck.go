@@ -45,8 +45,9 @@ func (p *Programs) Pending(res result.CaseResult) (programs []*repro.Repro) {
 	return programs
 }
 
-// PlayAgain plays side by side the programs that cannot meet each other. One that does not show its fault so is played alone too.
-func (p *Programs) PlayAgain(ctx context.Context, programs []*repro.Repro, parallel int) {
+// PlayAgain plays side by side the programs that cannot meet each other. One that does not show its fault so is played alone too, and
+// all are if one of them kills the target. check reports whether the target still answers, and restarts it if not.
+func (p *Programs) PlayAgain(ctx context.Context, programs []*repro.Repro, parallel int, check func(context.Context) bool) {
 	play := func(program *repro.Repro) (shows bool) {
 		before, _ := p.outcome(program)
 		outcome := before.Again(ctx)
@@ -68,9 +69,13 @@ func (p *Programs) PlayAgain(ctx context.Context, programs []*repro.Repro, paral
 		}
 	}
 	wg.Wait()
+	if !check(ctx) {
+		clear(shown)
+	}
 	for i, program := range programs {
 		if !shown[i] {
 			play(program)
+			check(ctx)
 		}
 	}
 }

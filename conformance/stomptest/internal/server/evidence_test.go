@@ -176,6 +176,34 @@ func TestAScriptIsTriedOnARestartedTarget(t *testing.T) {
 	}
 }
 
+func TestAProgramThatKillsTheTargetCostsNoOtherItsScript(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		var dead syncatomic.Bool
+		refusesAbort := faultNamed("refuses-abort").apply
+		cfg := configOf(t, func(l *link, f *passing) {
+			if f.is("SUBSCRIBE") && f.Get("destination") == "" {
+				dead.Store(true)
+			}
+			if f.drop = dead.Load(); f.drop {
+				_ = l.client.Close()
+				return
+			}
+			refusesAbort(l, f)
+		}, "error/failed-subscribe-disconnects-in-1.1", "transaction/abort-drops@1.2")
+		cfg.Revive = func(context.Context) error { dead.Store(false); return nil }
+		res, defects := stored(t, cfg)
+		if res.Footer.Stopped != "" {
+			t.Errorf("stopped: %s", res.Footer.Stopped)
+		}
+		for _, want := range []string{"ABORT", "Stops serving all clients after a SUBSCRIBE without destination"} {
+			if !slices.ContainsFunc(defects, func(d report.Defect) bool { return strings.Contains(d.Headline, want) && d.Repro != "" }) {
+				t.Errorf("no script for %q:%s", want, headlines(defects))
+			}
+		}
+	})
+}
+
 func TestAFailedRestartIsNoFaultOfTheTarget(t *testing.T) {
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
