@@ -184,7 +184,7 @@ lint: $(STATICCHECK) $(GOFUMPT) ## Vet, staticcheck, shellcheck, formatting, and
 	go vet ./...
 	$(STATICCHECK) ./...
 	cd $(EXAMPLE) && go vet . && $(STATICCHECK) .
-	shellcheck .ci/run .ci/full .ci/compat .ci/dist .ci/platforms .ci/lint-scripts
+	shellcheck .ci/run .ci/full .ci/compat .ci/dist .ci/platforms .ci/lab-reports .ci/lint-scripts
 	.ci/lint-scripts
 	@unformatted=$$($(GOFUMPT) -l cmd conformance corpus docs fuzz impl model spec); if [ -n "$$unformatted" ]; then echo "not formatted:"; echo "$$unformatted"; exit 1; fi
 
@@ -258,6 +258,10 @@ endif
 ifeq ($(filter-out core,$(P)),)
 	$(LAB_TEST) -run 'Lab|Broker|Browser|Profile|Client|Testee|Qwen|Daemon' -skip TestLabKeepsItsBaselines ./conformance/lab/... ./conformance/report ./cmd/assay
 endif
+
+.PHONY: lab-reports
+lab-reports: build ## Rewrite the lab's checked-in reports from the results of lab-test
+	.ci/lab-reports ./assay lab-report
 
 .PHONY: llm-sdks
 llm-sdks: ## Compare the models of LLM streams with the Python and JavaScript SDKs of OpenAI and Anthropic
