@@ -38,6 +38,8 @@ type BaselineEntry struct {
 	Reason      string         `yaml:"reason"`
 	Link        string         `yaml:"link,omitempty"`    // a law id or a URL
 	Expires     string         `yaml:"expires,omitempty"` // YYYY-MM-DD, the first day on which the entry no longer applies
+	// Intermittent says that the deviation shows only in some runs, as a race in the target does.
+	Intermittent bool `yaml:"intermittent,omitempty"`
 }
 
 // LoadBaseline reads a baseline file. It rejects unknown keys, duplicate cases, verdicts that are not deviations, missing reasons and
@@ -90,8 +92,8 @@ func ParseBaseline(data []byte) (*Baseline, error) {
 
 // Compare reports how cases differ from b on the given day. Cases that did not run are ignored. If the run ended early, so are
 // inconclusive and blocked cases, since their verdicts may only reflect the early end. An entry counts as fixed if its case no longer
-// deviates, is unsupported, or is not in cases. A monitor's finding is known in any case if a listed case shows its defect, and so is a
-// case that a listed one blocks. A case that held and is now unsupported has changed.
+// deviates (unless the entry is intermittent), is unsupported, or is not in cases. A monitor's finding is known in any case if a listed
+// case shows its defect, and so is a case that a listed one blocks. A case that held and is now unsupported has changed.
 func (b *Baseline) Compare(cases []result.CaseResult, today time.Time, endedEarly bool) *result.BaselineDelta {
 	b = b.spelledAs(cases)
 	entries := map[string]BaselineEntry{}
@@ -131,10 +133,11 @@ func (b *Baseline) Compare(cases []result.CaseResult, today time.Time, endedEarl
 		case !listed && c.Verdict == result.Unsupported && b.Holds(c.ID):
 			d.Changed = append(d.Changed, c.ID)
 		case !listed, !deviates && c.Sweeps != nil && e.showsInGroup(cases):
-		case !deviates:
+		case !deviates && !e.absentFrom(c):
 			d.Fixed = append(d.Fixed, c.ID)
 		case e.Expires != "" && day >= e.Expires:
 			d.Expired = append(d.Expired, c.ID)
+		case !deviates:
 		case !e.matches(c):
 			d.Changed = append(d.Changed, c.ID)
 		default:
@@ -181,9 +184,14 @@ func (e BaselineEntry) untestedBy(c result.CaseResult) bool {
 	return c.Verdict == result.Pass && slices.ContainsFunc(c.UntestedLaws, func(law string) bool { return strings.Contains(e.Checks, law+"#") })
 }
 
+// absentFrom reports whether e is intermittent and c is a run in which it did not show.
+func (e BaselineEntry) absentFrom(c result.CaseResult) bool {
+	return e.Intermittent && (c.Verdict == result.Pass || c.Verdict == result.Info)
+}
+
 // Update returns a baseline that lists exactly the deviations in cases, and what held. Entries that still deviate keep their reason, link
-// and expiry date, stale entries are dropped, and new entries take the headline of their finding as their reason. What it says of cases that did not
-// run is kept.
+// and expiry date, stale entries are dropped, and new entries take the headline of their finding as their reason. Intermittent entries
+// are kept, and so is what it says of cases that did not run.
 func (b *Baseline) Update(target string, cases []result.CaseResult) *Baseline {
 	b = b.spelledAs(cases)
 	old := map[string]BaselineEntry{}
@@ -194,7 +202,7 @@ func (b *Baseline) Update(target string, cases []result.CaseResult) *Baseline {
 	for _, c := range cases {
 		e, listed := old[c.ID]
 		switch {
-		case c.Verdict == result.NotRun && listed, e.untestedBy(c), hasID.MatchString(e.Checks) && e.matches(c):
+		case c.Verdict == result.NotRun && listed, e.untestedBy(c), e.absentFrom(c), hasID.MatchString(e.Checks) && e.matches(c):
 			out.Entries = append(out.Entries, e)
 		case c.Verdict.Deviation():
 			if !listed {

@@ -54,6 +54,10 @@ var hasID = regexp.MustCompile(`#\d*[^\d/ ]`)
 // matches reports whether c deviates as e says. Without ids either identity will do: rewording a check keeps its number, and adding a
 // check before it keeps its wording.
 func (e BaselineEntry) matches(c result.CaseResult) bool {
+	// Whether a second attempt confirms a race is chance too. The checks still tell a lax from a fail.
+	if e.Intermittent && e.Checks != "" && (e.Verdict == result.Inconclusive || c.Verdict == result.Inconclusive) {
+		c.Verdict = e.Verdict
+	}
 	switch {
 	case e.Verdict != c.Verdict:
 		return false

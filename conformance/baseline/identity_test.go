@@ -90,3 +90,44 @@ func TestAListedCheckThatCouldNotBeTestedIsNoChange(t *testing.T) {
 		t.Errorf("a check that is not listed: %+v", d)
 	}
 }
+
+func TestAnIntermittentEntry(t *testing.T) {
+	outcome := func(verdict, found result.Verdict, check string) []result.CaseResult {
+		c := deviating("a", found)
+		c.Verdict, c.Findings[0].Check = verdict, check
+		return []result.CaseResult{c}
+	}
+	confirmed, unconfirmed := outcome(result.Lax, result.Lax, "closes"), outcome(result.Inconclusive, result.Lax, "closes")
+	passed := []result.CaseResult{{ID: "a", Verdict: result.Pass}}
+	for _, first := range [][]result.CaseResult{confirmed, unconfirmed} {
+		b := new(Baseline).Update("x", first)
+		if exit := b.Compare(passed, time.Now(), false).Exit(); exit != result.ExitBaseline {
+			t.Errorf("an ordinary entry and a pass: exit %d", exit)
+		}
+		b.Entries[0].Intermittent = true
+		for name, c := range map[string]struct {
+			cases []result.CaseResult
+			exit  int
+		}{
+			"confirmed":         {confirmed, result.ExitHeld},
+			"unconfirmed":       {unconfirmed, result.ExitHeld},
+			"passed":            {passed, result.ExitHeld},
+			"another check":     {outcome(result.Inconclusive, result.Lax, "another"), result.ExitBroken},
+			"a fail":            {outcome(result.Fail, result.Fail, "closes"), result.ExitBroken},
+			"a fail, not again": {outcome(result.Inconclusive, result.Fail, "closes"), result.ExitBroken},
+			"a timeout":         {[]result.CaseResult{{ID: "a", Verdict: result.Inconclusive}}, result.ExitBroken},
+			"unsupported":       {[]result.CaseResult{{ID: "a", Verdict: result.Unsupported}}, result.ExitBaseline},
+		} {
+			if d := b.Compare(c.cases, time.Now(), false); d.Exit() != c.exit {
+				t.Errorf("listed as %s, %s: %+v, want exit %d", first[0].Verdict, name, d, c.exit)
+			}
+			if got := b.Update("x", c.cases).Entries; c.exit == result.ExitHeld && !slices.Equal(got, b.Entries) {
+				t.Errorf("listed as %s, %s, written again: %+v", first[0].Verdict, name, got)
+			}
+		}
+		b.Entries[0].Expires = "2020-01-01"
+		if d := b.Compare(passed, time.Now(), false); len(d.Expired) != 1 {
+			t.Errorf("past its date: %+v", d)
+		}
+	}
+}

@@ -304,6 +304,24 @@ entries:
   checks: "STOMP-SEND-003#34"
   reason: the user headers of a SEND stand unchanged in its MESSAGE
   link: STOMP-SEND-003
+- case: stomp/server/disconnect/abrupt-close-leaves-others-alone@1.0
+  verdict: inconclusive
+  checks: "STOMP-ERROR-014#refused:SEND/lax"
+  reason: now and then answers a SEND with the "Broken pipe" of a subscriber that has just reset its connection
+  link: STOMP-ERROR-014
+  intermittent: true
+- case: stomp/server/disconnect/abrupt-close-leaves-others-alone@1.1
+  verdict: inconclusive
+  checks: "STOMP-ERROR-014#refused:SEND/lax"
+  reason: now and then answers a SEND with the "Broken pipe" of a subscriber that has just reset its connection
+  link: STOMP-ERROR-014
+  intermittent: true
+- case: stomp/server/disconnect/abrupt-close-leaves-others-alone@1.2
+  verdict: inconclusive
+  checks: "STOMP-ERROR-014#refused:SEND/lax"
+  reason: now and then answers a SEND with the "Broken pipe" of a subscriber that has just reset its connection
+  link: STOMP-ERROR-014
+  intermittent: true
 - case: stomp/server/error/closes-the-connection@1.2
   verdict: fail
   fingerprint: 0fe8631040f0

@@ -102,6 +102,18 @@ entries:
   checks: "STOMP-ESC-006#4"
   reason: "1.1 has no escape for CR: it is written raw, never as \\r"
   link: STOMP-ESC-006
+- case: stomp/server/escape/dangling-backslash@1.1
+  verdict: inconclusive
+  checks: "STOMP-SEND-001#closes:ERROR/lax"
+  reason: now and then closes the connection without its ERROR after an undefined escape sequence
+  link: STOMP-SEND-001
+  intermittent: true
+- case: stomp/server/escape/dangling-backslash@1.2
+  verdict: inconclusive
+  checks: "STOMP-SEND-001#closes:ERROR/lax"
+  reason: now and then closes the connection without its ERROR after an undefined escape sequence
+  link: STOMP-SEND-001
+  intermittent: true
 - case: stomp/server/escape/decoded-for-1.0@1.0
   verdict: fail
   fingerprint: 1d38ccf97bcb
