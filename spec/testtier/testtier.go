@@ -51,7 +51,7 @@ func Bulk(d time.Duration) time.Duration { return slowdown * d }
 // AtOnce returns how many runs with deadlines may share the machine: n, and fewer under the race detector.
 func AtOnce(n int) int { return max(1, n/slowdown) }
 
-// Seeds returns how many seeds a simulation runs. The race detector slows one tenfold, and the full tier without it has run them all.
+// Seeds returns how many seeds a simulation runs. Under the race detector it runs fewer, since the full tier without it has run them all.
 func Seeds(quick, full uint64) uint64 {
 	if slowdown > 1 {
 		full = max(quick, full/20)
