@@ -68,8 +68,7 @@ func (r *run) explained(ctx context.Context, res CaseResult) CaseResult {
 					t.Killed() // by the experiments for an earlier finding
 				}
 				// An experiment that is interrupted shows nothing, which would be taken for the absence of the symptom.
-				t.reproduce = nil
-				if e := from.explain(t, f); ctx.Err() == nil {
+				if e := r.explainFinding(t, res, f); ctx.Err() == nil {
 					r.apply(&res, &res.Findings[i], e)
 					reported := r.cfg.Out != "" || r.cfg.Keep != ""
 					if t.reproduce != nil && reported && !res.Provisional && !r.cfg.Target.Reference() {
@@ -95,6 +94,21 @@ func (r *run) explained(ctx context.Context, res CaseResult) CaseResult {
 		}
 	}
 	return evidence.Masked(res, r.masker)
+}
+
+// explainFinding explains f once more on a restarted target, if another case has killed the target under the experiments.
+func (r *run) explainFinding(t *T, res CaseResult, f Finding) Explanation {
+	explain := func() Explanation {
+		t.reproduce = nil
+		return originOf(res).explain(t, f)
+	}
+	restarts := r.health.Restarts()
+	e := explain()
+	kills := slices.ContainsFunc(res.Findings, func(f Finding) bool { return f.Kind == SymptomCrash })
+	if t.CanRevive() && r.suite.Death != "" && !kills && !r.health.Outlived(t.ctx, restarts, time.Now()) && r.health.Going(t.ctx) {
+		return explain()
+	}
+	return e
 }
 
 func (r *run) apply(res *CaseResult, f *Finding, e Explanation) {

@@ -163,7 +163,8 @@ func (m *Monitor) MarkDead(ctx context.Context, why string) {
 }
 
 func (m *Monitor) markDead(ctx context.Context, why string) {
-	death := m.Unconfirmed(why)
+	// The first answer of the restarted target would clear the suspects that are older than the settling time.
+	death, suspects := m.Unconfirmed(why), m.Suspects.IDs()
 	if m.Restart == nil || m.MaxRestarts > 0 && m.restarts >= m.MaxRestarts || ctx.Err() != nil {
 		m.dead = death
 		return
@@ -180,7 +181,7 @@ func (m *Monitor) markDead(ctx context.Context, why string) {
 		return
 	}
 	if m.firstDeath == "" {
-		m.unblamed = m.Suspects.IDs()
+		m.unblamed = suspects
 	}
 	m.Suspects.clear()
 	if m.NamesSuspects {

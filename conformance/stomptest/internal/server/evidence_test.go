@@ -16,6 +16,7 @@ import (
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/suitetest"
 )
 
 const stoppageHeadline = "A destination stops working after its last subscriber has left"
@@ -176,32 +177,64 @@ func TestAScriptIsTriedOnARestartedTarget(t *testing.T) {
 	}
 }
 
-func TestAProgramThatKillsTheTargetCostsNoOtherItsScript(t *testing.T) {
+func TestACrashCostsNoOtherDefectItsHeadlineOrScript(t *testing.T) {
 	t.Parallel()
-	virtual.Test(t, func(t *testing.T) {
-		var dead syncatomic.Bool
-		refusesAbort := faultNamed("refuses-abort").apply
-		cfg := configOf(t, func(l *link, f *passing) {
-			if f.is("SUBSCRIBE") && f.Get("destination") == "" {
-				dead.Store(true)
+	for name, delay := range map[string]time.Duration{"at once": 0, "late": time.Duration(quickDeadlines.Close) / 4} {
+		virtual.Run(t, name, func(t *testing.T) {
+			var diesAt syncatomic.Pointer[time.Time]
+			refusesAbort := faultNamed("refuses-abort").apply
+			cfg := configOf(t, func(l *link, f *passing) {
+				fatal := f.is("SUBSCRIBE") && f.Get("destination") == ""
+				if fatal {
+					diesAt.CompareAndSwap(nil, new(time.Now().Add(delay)))
+				}
+				// Behind a port forwarder a dead target still accepts connections.
+				if at := diesAt.Load(); fatal || at != nil && !time.Now().Before(*at) {
+					f.drop = true
+					_ = l.client.Close()
+					return
+				}
+				refusesAbort(l, f)
+			}, "error/failed-subscribe-disconnects-in-1.1", "transaction/abort-drops@1.2")
+			cfg.Revive = func(context.Context) error { diesAt.Store(nil); return nil }
+			res, defects := stored(t, cfg)
+			if res.Footer.Stopped != "" {
+				t.Errorf("stopped: %s", res.Footer.Stopped)
 			}
-			if f.drop = dead.Load(); f.drop {
-				_ = l.client.Close()
-				return
+			for headline, needsScript := range map[string]bool{
+				"Answers a valid ABORT with ERROR":                                true,
+				"Stops serving all clients after a SUBSCRIBE without destination": delay == 0, // a script does not wait for a death
+			} {
+				if !slices.ContainsFunc(defects, func(d report.Defect) bool { return d.Headline == headline && (d.Repro != "" || !needsScript) }) {
+					t.Errorf("want %q, with a script: %v%s", headline, needsScript, headlines(defects))
+				}
 			}
-			refusesAbort(l, f)
-		}, "error/failed-subscribe-disconnects-in-1.1", "transaction/abort-drops@1.2")
-		cfg.Revive = func(context.Context) error { dead.Store(false); return nil }
-		res, defects := stored(t, cfg)
-		if res.Footer.Stopped != "" {
-			t.Errorf("stopped: %s", res.Footer.Stopped)
-		}
-		for _, want := range []string{"ABORT", "Stops serving all clients after a SUBSCRIBE without destination"} {
-			if !slices.ContainsFunc(defects, func(d report.Defect) bool { return strings.Contains(d.Headline, want) && d.Repro != "" }) {
-				t.Errorf("no script for %q:%s", want, headlines(defects))
+		})
+	}
+}
+
+func TestVariantsThatAreLeftOutLeaveTheLawsUntested(t *testing.T) {
+	t.Parallel()
+	for name, answers := range map[string]bool{"all are tried": true, "some are left out": false} {
+		virtual.Run(t, name, func(t *testing.T) {
+			var muted sync.Map
+			cfg := configOf(t, func(l *link, f *passing) {
+				if !answers && f.is("SEND") && f.Get("mute") != "" {
+					muted.Store(l, true)
+				}
+				_, f.drop = muted.Load(l)
+			})
+			c := neverCase("stomp/server/header/three", "three", wire.Only12, "STOMP-HDR-003", func(*wire.T, conformance.Break) {}, "", conformance.Symptom{},
+				func(r *relay) []variant {
+					return []variant{r.lines("a", "mute:a\n"), r.lines("b", "mute:b\n"), r.lines("c", "mute:c\n")}
+				})
+			c.Laws = append(c.Laws, "STOMP-SEND-001")
+			got := suitetest.One(t, Suite().WithCases(c), cfg, c.ID+"@1.2")
+			if answers && !slices.Equal(got.Laws, c.Laws) || !answers && len(got.Laws) > 0 {
+				t.Errorf("laws %v: %s", got.Laws, suitetest.Told(got))
 			}
-		}
-	})
+		})
+	}
 }
 
 func TestAFailedRestartIsNoFaultOfTheTarget(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -123,7 +124,8 @@ func (r *relay) try(variants ...variant) []trial {
 		if t.answer.Timed {
 			r.s.Untested("STOMP-SEND-001") // the target may yet close without an ERROR
 			unanswered++
-			if unanswered == patience {
+			if unanswered == patience && i < len(variants)-1 {
+				r.s.Untested(casecontext.From(r.s.Context()).Laws...) // a variant that is left out may break any of them
 				r.s.Note("left out", "%d of %d variants, since %d got no answer at all", len(variants)-i-1, len(variants), patience)
 				break
 			}
