@@ -24,7 +24,7 @@ var patience = flag.Int("patience", 1, "multiplies the deadlines of the suites")
 
 var whole = flag.String("suite", "", "run the fixed cases of this suite instead, and write result.jsonl")
 
-var fuzzFor = flag.Duration("fuzz", 0, "with -suite: run its generators instead, up to the first confirmed finding or this time")
+var fuzzFor = flag.Duration("fuzz", 0, "with -suite: run its generators instead, up to the first confirmed finding or this time of search")
 
 // runCampaign fuzzes the reference over its socket, as somebody else's server: nothing is demanded beyond the specification.
 func runCampaign(ctx context.Context, s *conformance.Suite) error {
@@ -40,7 +40,8 @@ func runCampaign(ctx context.Context, s *conformance.Suite) error {
 	if err != nil {
 		return err
 	}
-	ctx, stop := context.WithTimeout(ctx, *fuzzFor)
+	// As in assay fuzz, the time is that of the search. Confirming that an answer stays away takes ten reply deadlines on top.
+	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	s.Cleanup = nil
 	_, err = conformance.Run(ctx, s.Campaign(), conformance.Config{Target: target, Profile: ref.Profile, Out: ".", For: *fuzzFor, Progress: func(p conformance.Progress) {
