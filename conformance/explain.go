@@ -38,6 +38,16 @@ func (t *T) Killed() bool {
 	return !alive
 }
 
+// survival lets an explanation find out whether the target has died under its experiments.
+func (t *T) survival() (survived func() bool) {
+	if !t.CanRevive() || t.explaining.suite.Death == "" {
+		return func() bool { return true }
+	}
+	health := &t.explaining.health
+	restarts := health.Restarts()
+	return func() bool { return health.Outlived(t.ctx, restarts, time.Now()) }
+}
+
 // An origin is the case that a result stems from.
 type origin struct {
 	Instance
@@ -102,10 +112,10 @@ func (r *run) explainFinding(t *T, res CaseResult, f Finding) Explanation {
 		t.reproduce = nil
 		return originOf(res).explain(t, f)
 	}
-	restarts := r.health.Restarts()
+	survived := t.survival()
 	e := explain()
 	kills := slices.ContainsFunc(res.Findings, func(f Finding) bool { return f.Kind == SymptomCrash })
-	if t.CanRevive() && r.suite.Death != "" && !kills && !r.health.Outlived(t.ctx, restarts, time.Now()) && r.health.Going(t.ctx) {
+	if !kills && !survived() && r.health.Going(t.ctx) {
 		return explain()
 	}
 	return e

@@ -137,6 +137,7 @@ func newT(ctx context.Context, env *environment, a attempt) *T {
 		SawClose:      func() { t.sawClose.Store(true) },
 		Dial:          func(ctx context.Context) (transport.Stream, error) { return t.dialer().Dial(ctx) },
 		Reproduce:     func(maker repro.Maker) { t.reproduce = maker },
+		Survival:      t.survival,
 		Attach:        t.attach,
 		Target:        env.cfg.targetProcess(),
 		OnAdapterExit: func(handle func(string)) { t.onAdapterExit = handle },

@@ -179,17 +179,25 @@ func TestAScriptIsTriedOnARestartedTarget(t *testing.T) {
 
 func TestACrashCostsNoOtherDefectItsHeadlineOrScript(t *testing.T) {
 	t.Parallel()
-	for name, delay := range map[string]time.Duration{"at once": 0, "late": time.Duration(quickDeadlines.Close) / 4} {
+	late := time.Duration(quickDeadlines.Close) / 4
+	for name, c := range map[string]struct {
+		delay  time.Duration
+		greets bool // the dead target does, before it drops a connection
+	}{"at once": {0, false}, "late": {late, false}, "late, and greets": {late, true}} {
 		virtual.Run(t, name, func(t *testing.T) {
 			var diesAt syncatomic.Pointer[time.Time]
 			refusesAbort := faultNamed("refuses-abort").apply
 			cfg := configOf(t, func(l *link, f *passing) {
 				fatal := f.is("SUBSCRIBE") && f.Get("destination") == ""
 				if fatal {
-					diesAt.CompareAndSwap(nil, new(time.Now().Add(delay)))
+					diesAt.CompareAndSwap(nil, new(time.Now().Add(c.delay)))
 				}
 				// Behind a port forwarder a dead target still accepts connections.
-				if at := diesAt.Load(); fatal || at != nil && !time.Now().Before(*at) {
+				at := diesAt.Load()
+				if dead := at != nil && !time.Now().Before(*at); fatal || dead && !(c.greets && f.is("CONNECT")) {
+					if f.is("CONNECTED") && c.greets {
+						_, _ = l.client.Write([]byte(l.encode(f.Frame)))
+					}
 					f.drop = true
 					_ = l.client.Close()
 					return
@@ -203,7 +211,7 @@ func TestACrashCostsNoOtherDefectItsHeadlineOrScript(t *testing.T) {
 			}
 			for headline, needsScript := range map[string]bool{
 				"Answers a valid ABORT with ERROR":                                true,
-				"Stops serving all clients after a SUBSCRIBE without destination": delay == 0, // a script does not wait for a death
+				"Stops serving all clients after a SUBSCRIBE without destination": c.delay == 0, // a script does not wait for a death
 			} {
 				if !slices.ContainsFunc(defects, func(d report.Defect) bool { return d.Headline == headline && (d.Repro != "" || !needsScript) }) {
 					t.Errorf("want %q, with a script: %v%s", headline, needsScript, headlines(defects))
@@ -211,6 +219,30 @@ func TestACrashCostsNoOtherDefectItsHeadlineOrScript(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestADeathWithoutRestartIsNoRefusalOfConnect(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		// The target dies of the first experiment, whose ABORT is the third after the case's message: the case is played twice.
+		var aborts syncatomic.Int32
+		var begun syncatomic.Bool
+		refusesAbort := faultNamed("refuses-abort").apply
+		_, defects := stored(t, configOf(t, func(l *link, f *passing) {
+			begun.CompareAndSwap(false, string(f.Body) == "aborted")
+			if begun.Load() && f.is("ABORT") {
+				aborts.Add(1)
+			}
+			if f.drop = aborts.Load() > 2; f.drop {
+				_ = l.client.Close()
+				return
+			}
+			refusesAbort(l, f)
+		}, "transaction/abort-drops@1.2"))
+		if len(defects) != 1 || !strings.HasPrefix(defects[0].Headline, "Answers a valid ABORT with ERROR") {
+			t.Errorf("want the refusal of ABORT alone:%s", headlines(defects))
+		}
+	})
 }
 
 func TestVariantsThatAreLeftOutLeaveTheLawsUntested(t *testing.T) {

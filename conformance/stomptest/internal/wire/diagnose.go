@@ -120,7 +120,12 @@ func (x suspicion) explain(s *T, law string) explanation {
 	long := x.script.size() > oneRead
 	byChance := long && s.Known.failsSplits.Load() && (x.class == refusal || x.absent())
 	if d == nil && known.failures < maxFailures && !byChance {
+		survived := casecontext.From(s.Context()).Survival()
 		d = m.minimise()
+		// A target that dies drops connections at any point, and a diagnosis of that would be taken for all later findings too.
+		if !survived() {
+			return fallback
+		}
 		if d == nil {
 			known.failures++
 		} else {
