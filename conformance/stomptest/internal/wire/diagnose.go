@@ -123,7 +123,8 @@ func (x suspicion) explain(s *T, law string) explanation {
 		survived := casecontext.From(s.Context()).Survival()
 		d = m.minimise()
 		// A target that dies drops connections at any point, and a diagnosis of that would be taken for all later findings too.
-		if !survived() {
+		// Where Assay cannot restart the target, a plain CONNECT that has worked for the case and fails now shows as much.
+		if !survived() || d != nil && len(d.needs) == 0 && x.peer.connected && !d.peer.connected {
 			return fallback
 		}
 		if d == nil {

@@ -14,7 +14,6 @@ type minimiser struct {
 	*T
 	class    class
 	kind     conformance.SymptomKind
-	greeted  bool // the anomaly came on a connection whose CONNECT was accepted
 	script   script
 	wait     time.Duration
 	deadline time.Time
@@ -25,7 +24,7 @@ type minimiser struct {
 func newMinimiser(s *T, x suspicion) *minimiser {
 	return &minimiser{
 		T: s, class: x.class, kind: x.Kind, script: x.script.clone().tidy(), wait: s.Timing().Quiet + 4*s.Known.perFrame,
-		deadline: time.Now().Add(s.Timing().Case), tried: map[string]bool{}, greeted: x.peer.connected,
+		deadline: time.Now().Add(s.Timing().Case), tried: map[string]bool{},
 	}
 }
 
@@ -47,14 +46,7 @@ func (m *minimiser) play(sc script, wait time.Duration) (*anomaly, []conformance
 }
 
 func (m *minimiser) same(a *anomaly) bool {
-	if a == nil || a.class != m.class {
-		return false
-	}
-	// A target that has died meanwhile refuses every CONNECT, which would pass for the least exchange of any refusal.
-	if m.greeted && !a.peer.connected {
-		return false
-	}
-	return m.class != malformed || a.Kind == m.kind
+	return a != nil && a.class == m.class && (m.class != malformed || a.Kind == m.kind)
 }
 
 // edited returns the script after change has seen each step; nil if that changes nothing.
