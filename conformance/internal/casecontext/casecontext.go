@@ -38,8 +38,8 @@ type Values struct {
 	// Reproduce, called while a finding is explained, offers the way to a program that shows it. The runner takes it up if it writes a
 	// report and has no program for that headline yet.
 	Reproduce func(repro.Maker)
-	// Survival, called while a finding is explained, returns a function that reports whether the target has lived through all since then.
-	// That one restarts a target that has died. Where Assay cannot restart the target, it reports true.
+	// Survival is called before the experiments of an explanation, and survived after them. survived reports whether the same process
+	// of the target still answers, and restarts a dead one. If Assay cannot restart the target, it always reports true.
 	Survival func() (survived func() bool)
 	// Attach gives the findings with a headline the program that shows them, for a case that has found it by itself.
 	Attach func(headline string, program *repro.Repro)

@@ -122,9 +122,10 @@ func (x suspicion) explain(s *T, law string) explanation {
 	if d == nil && known.failures < maxFailures && !byChance {
 		survived := casecontext.From(s.Context()).Survival()
 		d = m.minimise()
-		// A target that dies drops connections at any point, and a diagnosis of that would be taken for all later findings too.
-		// Where Assay cannot restart the target, a plain CONNECT that has worked for the case and fails now shows as much.
-		if !survived() || d != nil && len(d.needs) == 0 && x.peer.connected && !d.peer.connected {
+		// The case has seen a plain CONNECT accepted. Without restarts, its refusal now is the only sign that the target has died.
+		refusesAll := d != nil && len(d.needs) == 0 && x.peer.connected && !d.peer.connected
+		// A dying target drops connections at any point. Such a diagnosis would be wrong, and reused for later findings.
+		if !survived() || refusesAll {
 			return fallback
 		}
 		if d == nil {
