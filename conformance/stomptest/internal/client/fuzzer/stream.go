@@ -231,15 +231,19 @@ func (r *streamCheck) nextEvent() driver.Event {
 	if enough == r.wait || r.large {
 		return r.Next(r.wait)
 	}
-	turn, socket := enough/8, r.Subjects[len(r.Subjects)-1].Socket
-	began := time.Now()
+	return nextUnlessIdle(r.Next, r.Subjects[len(r.Subjects)-1].Socket.Unread, enough, r.wait)
+}
+
+// nextUnlessIdle waits for an event for at most longest, or until the client has been idle for long enough.
+func nextUnlessIdle(next func(time.Duration) driver.Event, unread func() (int, bool), enough, longest time.Duration) driver.Event {
+	turn, began := enough/8, time.Now()
 	for idleSince := began; ; {
 		asked := time.Now()
-		e := r.Next(turn)
-		if unread, known := socket.Unread(); !known || unread > 0 || time.Since(asked) > 2*turn {
+		e := next(turn)
+		if n, known := unread(); !known || n > 0 || time.Since(asked) > 2*turn {
 			idleSince = time.Now()
 		}
-		if e.Kind != "none" || time.Since(idleSince) >= enough || time.Since(began) >= r.wait {
+		if e.Kind != "none" || time.Since(idleSince) >= enough || time.Since(began) >= longest {
 			return e
 		}
 	}
