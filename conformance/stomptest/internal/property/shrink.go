@@ -56,6 +56,7 @@ func (s shrinker) reduce() []feature {
 	}
 	s.edit(func(m *move) { m.Pick = 0 })
 	s.edit(func(m *move) { m.Churn = min(m.Churn, 1) })
+	s.try(unhurried(s.Least))
 	needs := slices.Concat(s.reduceTexts(), s.reduceNumbers())
 	s.dropMoves()
 	for _, f := range plainFeatures {

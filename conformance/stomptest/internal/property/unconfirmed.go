@@ -32,6 +32,22 @@ func (d *dialogue) churn(m move) bool {
 	return true
 }
 
+// unhurried replaces churn by one subscription that is confirmed before it ends. Merely removing the churn would take away its
+// UNSUBSCRIBE, so that a broker which ignores every one would seem to need the haste.
+func unhurried(moves []move) (calm []move) {
+	for _, m := range moves {
+		if m.Churn > 0 {
+			m.Churn = 0
+			calm = append(calm,
+				move{Op: opSubscribe, Conn: m.Conn, Sub: m.Sub, Dest: m.Dest, Mode: "auto"},
+				move{Op: opUnsubscribe, Conn: m.Conn, Sub: m.Sub, Unconfirmed: true},
+			)
+		}
+		calm = append(calm, m)
+	}
+	return calm
+}
+
 // retire keeps the id of a subscription that ends without a receipt from being used again, since nobody knows when it is free. Until
 // then the subscription may take messages of a queue along.
 func (d *dialogue) retire(conn int, id, dest string) {

@@ -166,3 +166,17 @@ func TestAUsersWordsAreSent(t *testing.T) {
 		})
 	}
 }
+
+func TestAnIgnoredUnsubscribeIsNotPutDownToHaste(t *testing.T) {
+	t.Parallel()
+	for seed := range testtier.Pick[uint64](2, 10) {
+		virtual.Test(t, func(t *testing.T) {
+			cfg := fuzzing("hurried", 4)
+			cfg.Seed = seed + 1
+			_, defects := night(t, cfg, faultNamed("ignores-unsubscribe"))
+			if len(defects) == 0 || strings.Contains(headlines(defects), "at once") {
+				t.Errorf("seed %d:%s", cfg.Seed, headlines(defects))
+			}
+		})
+	}
+}
