@@ -23,8 +23,8 @@ func FuzzBroker(f *testing.F, url string, o suitetest.Options) {
 
 var brokerInputs = gofuzz.Inputs{
 	SeedBytes: 41,
-	Slow:      named("heart-beats", "pauses"),
-	OnlyByID:  named("words", "related", "many", "hurried", "pauses"),
+	Slow:      named("heart-beats", "pauses", "counts"),
+	OnlyByID:  named("words", "related", "many", "hurried", "pauses", "counts"),
 	SeedCount: func(in conformance.Instance) int {
 		if strings.Contains(in.ID(), "/property/") {
 			return 12 // the model's sessions are quick, and have the most to vary

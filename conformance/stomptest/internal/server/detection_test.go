@@ -91,6 +91,7 @@ var fuzzBudget = []struct {
 	{30, []string{"fuzz/{words,related}"}},
 	{20, []string{"fuzz/{many,hurried}"}},
 	{1, []string{"fuzz/pauses"}},
+	{4, []string{"fuzz/counts"}},
 	{12, []string{"fuzz/{deliveries,heart-beats}@1.2"}},
 	{200, []string{"fuzz/acks@1.2"}},
 	{300, []string{"fuzz/sessions@1.2", "varied/cases"}},

@@ -34,6 +34,9 @@ func generators() []conformance.Case {
 	}, {
 		ID: "mutations", Title: "the broker survives mutated frames and cut connections",
 		Laws: []string{"STOMP-DISCONNECT-004"}, Versions: wire.AllVersions, Alone: true, Run: wire.Run(mutations),
+	}, {
+		ID: "counts", Title: "messages arrive among many connections, destinations or equal messages",
+		Laws: []string{lawDelivered}, Needs: conformance.Needs{Options: []string{wire.Delivery}}, Run: fuzzCounts,
 	}}
 	for i := range cases {
 		cases[i].ID, cases[i].Explores, cases[i].Monitored = "stomp/server/fuzz/"+cases[i].ID, true, true
