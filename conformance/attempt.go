@@ -19,7 +19,7 @@ type attempt struct {
 	timing   Timing
 	patience confirm.Patience // that timing has
 	number   int              // among the attempts of the case
-	// checked says that the caller looks for a crash afterwards, which a restart by a health check in between would hide.
+	// checked says that the caller looks for a crash afterwards. No health check may run before that, since its restart would hide the crash.
 	checked bool
 	// rest says that the case only waits from now on; nil: it is a trial or a session of a generator, which does not stay to listen.
 	rest func()

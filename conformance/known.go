@@ -9,7 +9,7 @@ import (
 
 // A nightly campaign meets the same defects every night. It spends as little time as it can on those that its baseline lists.
 
-// listed reports whether nothing that a campaign could find out about a finding would change its outcome.
+// listed reports whether the baseline excuses a finding, whatever conditions shrinking would give it.
 func (e *environment) listed(f Finding) bool {
 	if e.cfg.For == 0 {
 		return false
@@ -23,8 +23,8 @@ func (e *environment) allListed(res CaseResult) bool {
 	return confirm.Accuses(res) && !slices.ContainsFunc(res.Findings, func(f Finding) bool { return f.Verdict.Deviation() && !e.listed(f) })
 }
 
-// withoutRepeat returns the outcome of a result whose defects are all listed. A missed deadline is believed only of the very defect that
-// an earlier run has confirmed.
+// withoutRepeat returns the outcome of a result whose defects are all listed. A missed deadline stays unconfirmed, unless the baseline
+// lists that exact defect and not merely its symptom.
 func (e *environment) withoutRepeat(res CaseResult) CaseResult {
 	doubtful := func(f Finding) bool {
 		return f.Timed && f.Verdict.Deviation() && e.cfg.Baseline.Knows(f) != baseline.SameDefect

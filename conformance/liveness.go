@@ -22,7 +22,7 @@ func (r *run) settlingTime() time.Duration {
 	return r.timing.Close / 2
 }
 
-// ping runs the suite's health check. At its most patient it outlasts a refusal, too.
+// ping runs the suite's health check. The check with the longest deadlines also retries a refused connection.
 func (r *run) ping(ctx context.Context, scale float64, attempt int) (alive bool, why string) {
 	in := Instance{Case: &Case{ID: r.suite.Name + "/alive", Run: r.suite.Alive, Reuses: true, healthCheck: true}}
 	began := time.Now()

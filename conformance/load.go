@@ -83,12 +83,12 @@ func (r *run) secondLook(in Instance, res CaseResult) (with confirm.Patience, ne
 	return confirm.ForDoubt, contradicts || r.cfg.Accept && res.UntestedLaws != nil
 }
 
-// needsControl reports whether a baseline is about to get an undecided case as a trait of the target.
+// needsControl reports whether --write-baseline would record this undecided result as normal for the target.
 func (r *run) needsControl(res CaseResult) bool {
 	return r.cfg.Accept && r.cfg.For == 0 && confirm.Unsure(res) && !res.OutOfTime
 }
 
-// controlled plays a case again that has passed before, if res needs that. A target that has run out of slots or quota leaves every
+// controlled checks an undecided result by replaying a case that passed earlier. A target that has run out of slots or quota leaves every
 // later case undecided, and may still pass its health check. That ends the run, since a baseline would excuse all of those cases.
 func (r *run) controlled(ctx context.Context, in Instance, res CaseResult) CaseResult {
 	if !r.needsControl(res) || !r.health.Going(ctx) {
@@ -114,7 +114,7 @@ func (r *run) controlled(ctx context.Context, in Instance, res CaseResult) CaseR
 	return res
 }
 
-// controlFor returns the quickest of the passed cases that need most of what in needs.
+// controlFor returns the passed case that shares most required options with in, and of several such cases the quickest.
 func (r *run) controlFor(in Instance) (control Instance, found bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

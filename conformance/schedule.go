@@ -125,7 +125,7 @@ func (r *run) sideBySide(ctx context.Context, jobs []job, among company) (left [
 // judgeBeside judges a job while others run. Unless done, j holds what has been seen of it.
 func (r *run) judgeBeside(ctx context.Context, j *job, rest func(), explaining pool.Slots) (res CaseResult, done bool) {
 	tries, began := j.seen.Attempts, time.Now()
-	// postponed reports whether the job has to wait until less runs beside it. A campaign has no such time.
+	// postponed reports whether the job has to wait until fewer cases are running. A campaign never postpones a job.
 	postponed := func(res CaseResult) bool {
 		if j.in.Case.Lasts > 0 && !res.OutOfTime || r.cfg.For > 0 || ctx.Err() != nil {
 			return false

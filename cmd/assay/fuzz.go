@@ -103,7 +103,7 @@ func (c *fuzzCommand) Run(ctx context.Context, s streams) error {
 	return t.concludeWithBaseline(s, cfg, res, fault)
 }
 
-// words returns those of all dictionaries.
+// words returns the words of every --dict file.
 func (c *fuzzCommand) words(suite *conformance.Suite) (all []string, err error) {
 	if c.Dict != nil && suite.Protocol != "stomp" && !strings.HasPrefix(suite.Name, "sse-") {
 		return nil, fmt.Errorf("--dict is for the STOMP and SSE suites; the generators of %s draw no words", suite.Name)

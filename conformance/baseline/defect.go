@@ -73,7 +73,7 @@ func sightings(c result.CaseResult) (all []sighting) {
 
 func (d Defect) name() string { return cmp.Or(d.Cause, d.Headline) }
 
-// isCaseOf reports whether d has a headline, under some conditions.
+// isCaseOf reports whether the headline of d is the given one, perhaps followed by conditions.
 func (d Defect) isCaseOf(headline string) bool { return strings.HasPrefix(d.Cause, headline+" needs ") }
 
 // A Match says how well a baseline knows a finding of a campaign.
@@ -134,7 +134,7 @@ func closest(defects []Defect, s sighting) (best Defect, how Match) {
 	return best, how
 }
 
-// addsTo reports whether a sighting says more than the defects with its key do. A race, which names no condition, does not.
+// addsTo reports whether a sighting names a condition, or has a headline that no defect with its key has. A race names no condition.
 func (s sighting) addsTo(defects []Defect) bool {
 	return s.conditional || !slices.ContainsFunc(defects, func(d Defect) bool { return d.Key == s.Key && strings.HasPrefix(d.Headline, s.base) })
 }

@@ -24,7 +24,7 @@ func (c *campaign[R]) confirmInBackground(ctx context.Context, o *round[R]) bool
 	}
 	o.Steps = out.Steps
 	one := &confirmation[R]{round: o, over: make(chan struct{}), release: c.Reported.hold(c.unreported(out))}
-	// A rare crash would leave open whether the search or the confirmation has caused it.
+	// A target that has crashed before is not searched meanwhile, or its next crash could not be traced to either.
 	c.mustAwait = c.mustAwait || out.NeedsIdleTarget || c.Health.HasDied()
 	c.background = append(c.background, one)
 	go func() {
@@ -47,7 +47,8 @@ func (c *campaign[R]) mayConfirmEarly(ctx context.Context, o *round[R]) bool {
 	return c.Health.AnswersAtOnce(ctx)
 }
 
-// collect ends the confirmations in the background if all are over. What has not stood beside other rounds is confirmed alone.
+// collect takes the results of the background confirmations once all have ended. A finding that they did not confirm is repeated with no
+// other round running.
 func (c *campaign[R]) collect(ctx context.Context) {
 	for _, one := range c.background {
 		select {
@@ -61,7 +62,7 @@ func (c *campaign[R]) collect(ctx context.Context) {
 	c.awaitBackground(ctx)
 }
 
-// awaitBackground is collect that waits for them.
+// awaitBackground is like collect, but waits for the confirmations to end.
 func (c *campaign[R]) awaitBackground(ctx context.Context) {
 	if c.background == nil {
 		return

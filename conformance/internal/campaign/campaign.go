@@ -153,8 +153,8 @@ func (c *campaign[R]) playInStep(ctx context.Context, all []*generator[R]) {
 		if !c.Health.Going(ctx) || len(together)+len(alone) == 0 || !time.Now().Before(c.end()) {
 			break
 		}
-		// A long campaign leaves more than one cleanup can take within its deadline.
-		// It would also take the messages of a session that is being confirmed.
+		// A long campaign leaves more than one cleanup can take within its deadline. No cleanup runs during a confirmation, whose messages it
+		// would consume.
 		if time.Since(cleaned) > c.Patience && c.background == nil {
 			c.runner.CleanUp(ctx)
 			cleaned = time.Now()

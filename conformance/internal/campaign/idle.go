@@ -41,7 +41,7 @@ func (idle *idleRounds[R]) collect(ctx context.Context) {
 	}
 }
 
-// await is collect that waits for all of them.
+// await is like collect, but waits for every round to end.
 func (idle *idleRounds[R]) await(ctx context.Context) {
 	defer idle.cancel()
 	if !idle.Health.Going(ctx) {

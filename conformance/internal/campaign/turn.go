@@ -15,7 +15,7 @@ const (
 	extraRound = 2 * time.Second
 )
 
-// play runs rounds side by side, and then has what is new confirmed.
+// play runs rounds side by side, and then confirms their new findings.
 func (c *campaign[R]) play(ctx context.Context, rounds ...*round[R]) {
 	rounds = slices.DeleteFunc(rounds, func(o *round[R]) bool { return !o.first && o.late() })
 	if len(rounds) == 0 || !c.Health.Going(ctx) {

@@ -13,7 +13,8 @@ import (
 // A target that leaks something with each connection dies in whichever case opens many, and again when that case is repeated. So Assay
 // finds out how many connections a process lasts, and restarts it before it has had that many.
 
-// mostPlainConnections bounds the control of wear. A target that lasts longer survives any single case, so that none is blamed for it.
+// mostPlainConnections is how many connections the test for wear opens at most. No single case opens enough to wear out a target that lasts
+// longer.
 const mostPlainConnections = 2000
 
 // leastLasting is how many connections a process has to last for a run to get anywhere.
@@ -82,8 +83,8 @@ func (m *Monitor) ping(ctx context.Context, scale float64, attempt int) (alive b
 	return m.Ping(ctx, scale, attempt)
 }
 
-// measureWear is the control of a first death: the restarted target gets as many plain connections as the dead one had served. It has
-// to die of them twice, since a case that was still running may have killed it once.
+// measureWear checks whether connections alone explain a first death: the restarted target gets as many plain connections as the dead one
+// had served. It has to die of them twice, since a case that was still running may have killed it once.
 func (m *Monitor) measureWear(ctx context.Context, served int64) error {
 	if !m.NamesSuspects || m.Ping == nil {
 		return nil

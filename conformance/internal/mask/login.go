@@ -122,7 +122,7 @@ var (
 	placeholder   = regexp.MustCompile(`\{(session|version|request|name)\}`)
 )
 
-// minLoginValue is the length below which a value of a login is a switch.
+// A value in a login request that is shorter than minLoginValue is taken for a flag, and not for a credential.
 const minLoginValue = 3
 
 // InLogin returns the values in the query and the body of a request that logs in, whatever their names.

@@ -158,7 +158,7 @@ func (p *queuePlayer) stream(s *subscriber, n int) {
 }
 
 func (p *queuePlayer) drain(s *subscriber) {
-	// The model accepts anything old from a subscriber that has left, so the polls need a bound.
+	// The model lets a closed subscriber return any earlier event, so the number of polls needs a limit.
 	polls := s.Behind() + 1
 	for s.empty = false; polls > 0 && p.ok() && !s.empty && !s.ended; {
 		n := max(1, min(s.Behind(), p.Queues.Cap))

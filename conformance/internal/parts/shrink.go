@@ -46,8 +46,8 @@ func (s *shrinker) try(steps []Step) bool {
 	return false
 }
 
-// condense tries the last step after the sum of those like the first. Most failures at a large count come down to that, and each try of
-// such a sequence is slow.
+// condense tries a sequence of two steps: all steps of the first one's kind merged into one, and then the last step. Most failures at a
+// large count come down to that, and each try of such a sequence is slow.
 func (s *shrinker) condense() {
 	steps := s.best.Steps[:s.best.played]
 	if len(steps) < 2 {

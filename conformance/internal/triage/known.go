@@ -80,7 +80,7 @@ func (k *Known[I, F]) Claim(kind Kind, input I, version string) (release func(ne
 func (k *Known[I, F]) Avoid(input I, version string, r *rand.Rand) I {
 	for _, t := range k.All() {
 		if n := len(t.Needs); n > 0 && slices.Contains(t.versions, version) && hasAll(input, t.Needs) {
-			// Leaving out the most telling need costs least of the protocol.
+			// Prefer the first needs. They are the most specific, so removing one leaves most of the protocol tested.
 			input, _ = t.Needs[min(r.IntN(n), r.IntN(n))].Without(input)
 		}
 	}

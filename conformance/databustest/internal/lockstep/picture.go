@@ -50,7 +50,7 @@ func (p picture) normalise() picture {
 	return p
 }
 
-// differences returns the facets in which seen is not what p expects. A REGISTRY more does no harm.
+// differences returns the facets in which seen is not what p expects. Extra REGISTRY frames are ignored.
 func (p picture) differences(seen picture) (all []facet) {
 	for f := range facets {
 		if !slices.Equal(p[f], seen[f]) && (f != registries || len(p[f]) > 0) {

@@ -145,7 +145,7 @@ func (s *session) thaw(tab uint8) {
 // resume thaws a tab that is awake in the model, which runs its heartbeat if one is due.
 func (s *session) resume(tab uint8) {
 	if s.states[0].Awake(tab) && !s.step(databusmodel.Action{Op: databusmodel.OpBeat, Tab: tab}) && !s.over {
-		// A heartbeat that is due but has no room in the model would leave the two apart.
+		// If the model's state cannot hold the heartbeat that is due, only the target would run it.
 		s.over = s.overdue[tab]
 		s.tabs[tab].Thaw()
 	}

@@ -10,8 +10,8 @@ import (
 	"github.com/assay/assay/model/deliverymodel"
 )
 
-// How a second worker comes by the message of one that is held. Assay never sends a text twice itself: an application may rightly take
-// that for two messages.
+// The ways in which a second worker gets the message that a held worker has. Assay never sends a text twice itself: an application may
+// rightly take that for two messages.
 const (
 	ByRetry = "retry" // the sender's answer is lost, so that it sends the message again
 	ByLease = "lease" // the held worker is cut off from the broker until its lease runs out; without a broker the sender's timeout does

@@ -50,7 +50,7 @@ func (s side) reach(point Point, text string) error {
 		return nil
 	}
 	if c := s.outcome.Schedule.Crash(); c != nil && c.Idle && s.role == Sender {
-		// A relay that polls would else deliver the message before the kill.
+		// Otherwise a relay that polls would deliver the message before the kill.
 		link := s.links[s.LinksOf(Sender)[0]]
 		link.Break()
 		link.Refuse()

@@ -102,10 +102,10 @@ func (s *Setup) Reserve(ctx context.Context, slow bool) (release func(), ok bool
 	return acquireUnless(ctx, s.open, slow)
 }
 
-// manySlots is from how many runs at a time a driver bears a few more that only wait.
+// A driver that serves at least manySlots runs at a time can also take a few extra runs that only wait.
 const manySlots = 64
 
-// acquireUnless is acquire, except that a slow run takes none of many slots, and so neither waits for other runs nor holds them up.
+// acquireUnless is like acquire, but a slow run needs no slot if the driver has many. It then neither waits for other runs nor delays them.
 func acquireUnless(ctx context.Context, slots chan struct{}, slow bool) (release func(), ok bool) {
 	if slow && cap(slots) >= manySlots {
 		return func() {}, ctx.Err() == nil

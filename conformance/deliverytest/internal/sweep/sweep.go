@@ -86,7 +86,7 @@ func inRounds(schedules []play.Schedule) bool {
 	return len(schedules) > 0 && (schedules[0].Crash() != nil || schedules[0].Workers > 0 || schedules[0].Hold() != nil)
 }
 
-// betweenStarts lets cases that begin together take turns. The first would else reserve every run, and on a slow target keep them
+// betweenStarts lets cases that begin together take turns. Otherwise the first would reserve every run, and on a slow target keep them
 // until the time of the others is up.
 const betweenStarts = 2 * time.Millisecond
 

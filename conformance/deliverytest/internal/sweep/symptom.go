@@ -141,7 +141,7 @@ func symptom(a deliverymodel.Anomaly, c circumstance) conformance.Symptom {
 			s = s.After(symptom(a, circumstance{links: []string{play.Sender}}))
 		}
 	}
-	// A worker that is paused or cut off meets by chance the race that a held one meets for sure.
+	// Pausing or disconnecting a worker can trigger the same race as holding it at a point, so they are one defect.
 	if c.competing && c.crash != nil && (c.crash.How == play.Pause || c.crash.How == play.Cut) {
 		s = s.After(symptom(a, circumstance{hold: &play.Hold{Side: play.Receiver}, competing: true}))
 	}

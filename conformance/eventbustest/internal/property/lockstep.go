@@ -194,7 +194,7 @@ const nextID = "each event takes the next id, and nothing else does"
 const leastQueued = 16
 
 func (l *lockstep) subscribe(m Move) *conformance.Break {
-	// A miscounted subscriber would else be taken for a wrong limit.
+	// Otherwise a miscounted subscriber would look like a wrong limit.
 	if l.settings.MaxSubscribers != 0 {
 		if found := l.counts(); found != nil {
 			return found

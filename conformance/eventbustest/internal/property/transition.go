@@ -198,7 +198,7 @@ func (t *trace) read(slot int, got Items) {
 	sub := &t.subs[slot]
 	for _, f := range got.Frames {
 		c, complete := f.Control, f.Type == eventbusmodel.TypeReplayComplete
-		// These three stand for the comparison of the frame's data, which a port is spared.
+		// These three record that the frame's data was compared, which is not done for a port.
 		t.reach(f.Type == eventbusmodel.TypeWarning || f.Type == eventbusmodel.TypeEvicted, f.Type)
 		t.reach(c.Reason == eventbusmodel.ReasonEpochReset, c.Reason)
 		sub.expect(complete && c.ReplayedCount > 0, replayed)

@@ -53,7 +53,7 @@ func (h *history) undelivered(b conformance.Break) {
 	if kind := b.Symptom.Kind; !h.isControl && (h.resumes || kind == conformance.SymptomMissing || kind == conformance.SymptomStaysOpen) {
 		h.suspectWorkers()
 	}
-	// A long session meets the faults that other cases are about. It reports them as those do, and a baseline knows them by that name.
+	// A long session also hits faults that have cases of their own. It uses the same headlines, so that one baseline entry covers both.
 	incidental := h.feed != nil && h.when == ""
 	b.Monitored = b.Monitored || incidental
 	if earlier, ok := h.memory().symptoms.Load(b.Symptom.Key()); ok && incidental {

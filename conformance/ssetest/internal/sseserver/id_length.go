@@ -17,7 +17,7 @@ func idLengthCase() conformance.Case {
 	return newCase("session/longer-id", "a replay goes on where ids grow longer", lawResume, onFeed(longerID), hasPublish, hasIDs, hasReplay, hasLossless)
 }
 
-// textualIDs is the finding that a server compares ids as text. Ids grow longer ten times less often each time, so the case repeats its
+// textualIDs is the finding that a server compares ids as text. Each further digit takes ten times as many events, so the case repeats its
 // experiment at once, and a later attempt of the same run reports what it found.
 type textualIDs struct {
 	finding conformance.Break
@@ -38,7 +38,7 @@ func longerID(f *feed) {
 		f.Stopped(found.finding)
 	}
 	if f.memory().longerIDsHeld.Load() {
-		// The next longer id is ten times as far, so a repeat only shows that the server still delivers.
+		// The next longer id is ten times as many events away, so a repeat only shows that the server still delivers.
 		f.leave()
 		return
 	}

@@ -173,7 +173,7 @@ func (f *feed) overflow(st step) {
 	} else {
 		f.drain(s)
 	}
-	// So much at once may have left any reader behind.
+	// A burst this large may overflow the queue of any reader.
 	for _, name := range f.names() {
 		f.drain(f.readers[name])
 	}

@@ -74,7 +74,7 @@ func insteadOfLeaving(how, other string) func(*move) {
 
 var ackLaws = []string{"SUBSCRIBE-005", "SUBSCRIBE-006", "SUBSCRIBE-007", "SUBSCRIBE-011", "ACK"}
 
-// insisting goes without saying where a RECEIPT is missing.
+// insisting is left out of a headline about a missing RECEIPT, which implies that one was asked for.
 var insisting = ofSteps("a frame asks for a receipt", "RECEIPT", []string{"RECEIPT"}, func(m *move) { m.Insists = false })
 
 // plainFeatures are those without a number or a text. Shrinking takes them out in this order, and a headline names them in it.

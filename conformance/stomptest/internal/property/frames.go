@@ -249,7 +249,7 @@ func (d *dialogue) unknownBody(f *wire.Frame) *departure {
 	for _, sent := range d.sent {
 		body, likeness := string(sent.frame.Body), 0
 		difference := monitor.CompareBody(body, got)
-		// Any text is an empty one with bytes appended.
+		// Against an empty body, every other body would be reported as having bytes appended.
 		telling := difference.Headline != vague && (body != "" || strings.TrimSpace(got) == "")
 		for _, alike := range []bool{strings.Contains(got, sent.key), d.judge.book.deliveries(sent.key) == 0, telling, body != ""} {
 			if likeness *= 2; alike {

@@ -137,7 +137,7 @@ func (a application) hasMany(moves []move) []move {
 	case op == opSend && a.oneIn(2):
 		a.amend(m, func(m *move) { m.Headers = slices.Repeat([]header{{Value: "b"}}, min(a.count(), 65)) })
 	case op == opSubscribe && a.topics && !a.oneIn(4):
-		// Only there is each of the subscriptions owed a message.
+		// Only a topic owes a message to every subscription.
 		m.More, m.Dest, m.Mode = a.count()-1, topicDest, "auto"
 	default:
 		m.More = a.count() - 1

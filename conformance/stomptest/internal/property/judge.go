@@ -50,7 +50,7 @@ type judge struct {
 	// fresh means that consumers of their own ask for what is left. Before, what was delivered once already is not
 	// asked for again: it is enough that it comes back to them.
 	fresh bool
-	// mayLose are the destinations of which no message is demanded, for a reason that the machine does not know.
+	// mayLose are the destinations of which no message is demanded, for a reason that the model does not know.
 	mayLose map[string]bool
 }
 

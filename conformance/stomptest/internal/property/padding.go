@@ -16,14 +16,14 @@ var manyFrames = feature{
 	remove: func(moves []move) []move { return moves },
 }
 
-// endFrames is how many frames the end of a session may send on a connection. A feature takes those along that it has called for.
+// endFrames is how many frames the end of a session may send on a connection. Removing a feature may remove some of these too.
 const endFrames = 6
 
-// shortConnection is up to how many frames the fillers alone reach the old number. The frame at which a fault strikes could else be one
-// whose answer nobody waits for.
+// A connection with at most shortConnection frames gets as many fillers as it had frames. With fewer, a fault that counts frames could
+// strike at one whose answer nobody waits for.
 const shortConnection = 32
 
-// fillers are moves that leave a connection as it was. The second is for the features that the first has.
+// fillers are moves that leave a connection as it was. The second is used if the first has the very feature that is being removed.
 var fillers = [][]move{
 	{{Op: opSubscribe, Mode: "auto"}, {Op: opUnsubscribe}},
 	{{Op: opSend, Dest: 1}},

@@ -133,7 +133,7 @@ func (met *metPairs) countNew(set pairSet) (n int) {
 	return n
 }
 
-// candidates is from how many sessions one is chosen.
+// candidates is how many sessions are drawn for each one that is played.
 const candidates = 4
 
 // mostNovel returns the one of several drawn sessions that has most new pairs. A long session has more of everything, and is never preferred.

@@ -93,7 +93,8 @@ func (x *search) pursue(o outcome) (reported bool) {
 	finding, needs := f.Evidence.found[0], needsOf(learnt, f.Input)
 	// Experiments that were cut short say nothing of what it needs.
 	steady := learnt.Shows == triage.Always && !x.shared.TooLateFor(finding)
-	// Drop a failure that is not steady if framing was blamed after one control only, or if a delay or a reused destination would explain it.
+	// An intermittent failure is dropped if it blames framing, which rests on a single control. One that never came again is dropped if a
+	// delay or a reused destination could explain it.
 	if learnt.Shows != triage.Always && (!f.Races || f.Evidence.ofFraming) || learnt.Shows == triage.Never && (f.Timed || o.reused) {
 		release(nil, false)
 		return false

@@ -30,7 +30,7 @@ func (x *search) replay(raw json.RawMessage) {
 		if err := json.Unmarshal(raw, &found.Moves); err != nil || len(found.Moves) == 0 {
 			x.t.Inconclusive("the steps of the replay cannot be read: %v", err)
 		}
-		// They asked for every receipt, so the move with which one ends may be there for the receipt that the probe has missed too.
+		// Those releases asked for every receipt. Their finding may be the missing RECEIPT of the last move, so that move still asks for it.
 		if s, last := wire.NewT(x.t), &found.Moves[len(found.Moves)-1]; s.Has(wire.Receipts) {
 			last.Insists = unreceipted(s)[last.command()]
 		}

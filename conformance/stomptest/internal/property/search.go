@@ -95,7 +95,7 @@ func (x *search) play(moves []move, hasty bool) outcome {
 	return x.playOn(moves, hasty, false, func() bool { return false })
 }
 
-// playOn is play, on the destinations of earlier sessions if reuses says so. It breaks off once needless does.
+// playOn is like play. With reuses it takes the destinations of earlier sessions. It stops as soon as needless returns true.
 func (x *search) playOn(moves []move, hasty, reuses bool, needless func() bool) outcome {
 	o := outcome{moves: moves, reused: reuses}
 	var d *dialogue

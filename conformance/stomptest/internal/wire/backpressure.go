@@ -84,7 +84,7 @@ func (s *T) Blocked(prerequisite, format string, args ...any) {
 }
 
 func (s *T) excuseSilence(b conformance.Break) (consumed bool) {
-	// A refusal by closing is timed too, and is no silence.
+	// A closed connection also gives a timed finding, but flow control cannot explain it.
 	silence := b.Timed && !b.Monitored && b.Law != RefusalLaw
 	return silence && !b.Symptom.InvalidInput && s.RuleOutFlowControl()
 }

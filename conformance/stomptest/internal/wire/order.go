@@ -78,7 +78,7 @@ func (t *traffic) awaitsSession() bool { return t.refusals.opened && !t.refusals
 // askable reports whether one more valid frame changes nothing about what a connection is to show, and gets a RECEIPT.
 func (p *Conn) askable() bool { return p.takesFrames() && !p.traffic.refusals.done }
 
-// takesFrames is askable for a connection that may have sent an invalid frame.
+// takesFrames is like askable, but also accepts a connection that may have sent an invalid frame.
 func (p *Conn) takesFrames() bool {
 	t := p.traffic
 	how, _ := p.Socket.Ending()

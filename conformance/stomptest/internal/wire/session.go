@@ -17,7 +17,7 @@ type T struct {
 	Known *Behaviour // what the probe found
 	// Generated says that a generator plays the session, and finds out by itself what a failure needs.
 	Generated bool
-	// Hasty says that what is owed is missed after the quiet window, as while a finding is shrunk.
+	// Hasty says that a frame counts as missing after only the quiet window. That speeds up shrinking.
 	Hasty bool
 
 	recorder   *recorder  // nil: the suite plays the broker

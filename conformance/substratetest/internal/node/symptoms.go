@@ -8,7 +8,8 @@ import (
 // Symptoms returns the symptom of each law. Laws that one bug breaks together share theirs, so that the bug is one defect whichever
 // sequence finds it.
 func Symptoms() map[string]conformance.Symptom {
-	// The ledger, the expected seq and the gap buffer are hidden. A fault in one shows at whichever op or timer comes next, so all share a key.
+	// The ledger, the expected seq and the gap buffer cannot be observed directly. A fault in one shows at whichever op or timer comes next,
+	// so all share a key.
 	admission := suitedef.Loses(conformance.SymptomChanged, "admission", "Misjudges whether an op is new, early or a duplicate")
 	gapTimer := suitedef.Misbehaves(admission.Kind, admission.Subject, "Asks for a missing op at the wrong time or from the wrong seq").After(admission)
 	return suitedef.SymptomsByLaw("substrate", map[string]conformance.Symptom{

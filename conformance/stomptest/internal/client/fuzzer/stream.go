@@ -224,8 +224,8 @@ func (r *streamCheck) collect(done func() bool) bool {
 	return done()
 }
 
-// nextEvent waits for one. The repeat of a loss waits ten times as long, in case the client has stood still. That is ruled out sooner if
-// the client has read everything, and its testee keeps answering.
+// nextEvent waits for the client's next event. The repeat of a loss waits ten times as long, in case the client has stood still. That is
+// ruled out sooner if the client has read everything, and its testee keeps answering.
 func (r *streamCheck) nextEvent() driver.Event {
 	enough := r.WithoutUtmost(r.wait)
 	if enough == r.wait || r.large {
