@@ -66,7 +66,9 @@ func (c *campaign[R]) attemptAll(ctx context.Context, rounds []*round[R]) (playe
 		began   = time.Now()
 		slots   = make(chan struct{}, c.Parallel)
 	)
-	holdsUp := func(o *round[R]) bool { return !o.of.Endless || time.Since(o.Until) > extraRound }
+	// Further rounds can hold a turn up too, and must not keep each other going for ever.
+	mayHoldUp := func(o *round[R]) bool { return slices.Contains(rounds, o) || time.Since(began) < c.Patience }
+	holdsUp := func(o *round[R]) bool { return mayHoldUp(o) && (!o.of.Endless || time.Since(o.Until) > extraRound) }
 	next := func(o *round[R]) *round[R] {
 		early := len(rounds) > 1 && c.mayConfirmEarly(ctx, o)
 		mu.Lock()
@@ -75,9 +77,18 @@ func (c *campaign[R]) attemptAll(ctx context.Context, rounds []*round[R]) (playe
 		if early && len(running) > 0 && c.needsConfirming(o) {
 			o.confirming = c.confirmInBackground(ctx, new(*o)) // a confirmation changes the round
 		}
-		class, now := c.runner.Describe(o.res).Class, time.Now()
-		open := o.of.Endless && !o.Until.IsZero() && now.Before(c.end()) && now.Sub(began) < c.Patience && len(rounds) <= c.Parallel
-		if !open || o.final || class != Clean && class != Deviates || !slices.ContainsFunc(running, holdsUp) {
+		class := c.runner.Describe(o.res).Class
+		if !o.of.Endless || o.Until.IsZero() || len(rounds) > c.Parallel || o.final || class != Clean && class != Deviates {
+			return nil
+		}
+		// An endless round that has not ended yet may be finishing its last session, or beginning to shrink one.
+		for slices.ContainsFunc(running, mayHoldUp) && !slices.ContainsFunc(running, holdsUp) {
+			mu.Unlock()
+			time.Sleep(extraRound / 100)
+			mu.Lock()
+		}
+		now := time.Now()
+		if !now.Before(c.end()) || !slices.ContainsFunc(running, holdsUp) {
 			return nil
 		}
 		c.Corpus.Next += c.Corpus.stride
