@@ -55,7 +55,7 @@ func (r *run) mayBeOfLoad(res CaseResult, began time.Time) bool {
 		return true
 	case contradicts && !confirm.Suspicious(res):
 		return true
-	case contradicts && (res.Verdict == Blocked || confirm.Timed(res)), r.cfg.Accept && res.Unanswered:
+	case contradicts && (res.Verdict == Blocked || confirm.Timed(res)), r.cfg.Accept && res.Unanswered && res.Verdict != Unsupported:
 		return r.throttle.BehindSince(r.started) || r.doubted.Add(1) <= maxDoubted
 	}
 	doubtful := confirm.Unsure(res) || res.Verdict == Unsupported || confirm.MissedPromise(res)
@@ -73,7 +73,7 @@ func (r *run) secondLook(in Instance, res CaseResult) (with confirm.Patience, ne
 	behind, contradicts := r.throttle.BehindSince(r.started), r.cfg.Baseline.Contradicts(res)
 	switch {
 	case res.Verdict == Unsupported:
-		return confirm.ForDoubt, res.Reused || behind || contradicts
+		return confirm.ForDoubt, res.Reused || res.Unanswered || behind || contradicts
 	case confirm.Suspicious(res) || in.Case.Lasts > 0:
 		return confirm.Usual, false
 	// On a slow machine a case may skip its last checks. The baseline has to list their findings too, or a faster machine would call them new.

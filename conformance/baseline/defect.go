@@ -73,7 +73,7 @@ func sightings(c result.CaseResult) (all []sighting) {
 
 func (d Defect) name() string { return cmp.Or(d.Cause, d.Headline) }
 
-// isCaseOf reports whether the headline of d is the given one, perhaps followed by conditions.
+// isCaseOf reports whether d is the defect with that headline, narrowed by conditions.
 func (d Defect) isCaseOf(headline string) bool { return strings.HasPrefix(d.Cause, headline+" needs ") }
 
 // A Match says how well a baseline knows a finding of a campaign.

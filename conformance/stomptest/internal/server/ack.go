@@ -211,7 +211,7 @@ func comeBack(s *wire.T, q string, due ...string) map[string]bool {
 	for {
 		wait := s.Timing().Quiet * 2
 		if s.Has(wire.Redelivery) && slices.ContainsFunc(due, func(body string) bool { return !out[body] }) {
-			wait = s.Timing().Reply * 2
+			wait = max(s.Timing().Reply, s.WithoutUtmost(2*s.Timing().Reply))
 		}
 		m := b.Watch(wire.Is("MESSAGE"), wait)
 		if m == nil {

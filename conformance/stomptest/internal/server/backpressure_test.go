@@ -184,3 +184,24 @@ func TestVeryLargeFrameMayWaitForAConsumer(t *testing.T) {
 		}
 	})
 }
+
+func TestOnePauseIsNotTakenForFlowControl(t *testing.T) {
+	t.Parallel()
+	for pause := 3 * time.Second; pause <= 9*time.Second; pause += time.Second {
+		virtual.Test(t, func(t *testing.T) {
+			pauses := make(chan time.Duration, 1)
+			pauses <- pause + 300*time.Millisecond
+			close(pauses)
+			target := readingLate(t, func(read, _ []byte) (fatal bool) {
+				if bytes.Contains(read, []byte("from another version")) {
+					time.Sleep(<-pauses)
+				}
+				return false
+			})
+			got := suitetest.One(t, Suite(), conformance.Config{Target: target}, "stomp/server/escape/decoded-for-1.0@1.0")
+			if got.Verdict != conformance.Pass || len(pauses) > 0 {
+				t.Errorf("after a pause of %v: %s: %s", pause, got.Verdict, got.Reason)
+			}
+		})
+	}
+}

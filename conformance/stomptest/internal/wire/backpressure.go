@@ -205,6 +205,7 @@ func (e *flowExperiment) drainUntil(answered func() bool) {
 		switch {
 		case came && e.consumed && time.Since(active) < s.Timing().Quiet:
 			s.heldUp = true
+			casecontext.From(s.Context()).Unanswered() // a pause of the broker that ends just now looks the same
 			s.Unsupported("flow control: the broker makes a producer wait until messages are consumed, and this case leaves more of them waiting than it allows")
 		case came:
 			s.OutOfTime("a RECEIPT came late, after a consumer had subscribed; the broker may be slow, or apply flow control")
