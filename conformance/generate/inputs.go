@@ -106,6 +106,12 @@ func unreported(t *conformance.T, res conformance.CaseResult) []conformance.Find
 // report shrinks an input for as long as it keeps its first finding. alone says that no other input ran beside it.
 func (g Inputs[I]) report(t *conformance.T, input I, res conformance.CaseResult, alone bool) {
 	first := unreported(t, res)[0]
+	// Later inputs avoid nothing that shrinking finds here, so a listed defect is not worth the time.
+	if search := casecontext.From(t.Context()).Search; t.Replaying() == nil && !search.Until.IsZero() && allListed(search, unreported(t, res)) {
+		t.Steps([]I{input})
+		t.Adopt(res, unreported(t, res)...)
+		return
+	}
 	// Each step of shrinking waits out a silence. A promised time is no deadline of the profile, and cannot be hurried.
 	hurries := first.Timed && first.Kind != conformance.SymptomDelayed
 	play := func(input I, shrinking bool) (triage.Outcome, conformance.CaseResult) {
@@ -137,6 +143,10 @@ func (g Inputs[I]) report(t *conformance.T, input I, res conformance.CaseResult,
 		t.Inconclusive("seen only beside other inputs, so a limit on connections may be the cause: %s", first.Reason)
 	}
 	t.Adopt(res, unreported(t, res)...)
+}
+
+func allListed(search casecontext.Search, findings []conformance.Finding) bool {
+	return !slices.ContainsFunc(findings, func(f conformance.Finding) bool { return !search.Listed(f) })
 }
 
 func shrinkBudget(t *conformance.T, f conformance.Finding) time.Duration {
