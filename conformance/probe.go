@@ -32,6 +32,10 @@ func (r *run) probe(ctx context.Context) (failed *CaseResult, alive bool) {
 	res, fault := r.probeWithin(ctx, in, held, r.timing)
 	if fault == nil && ctx.Err() == nil && r.probeMayBeOfLoad(res) && !r.refuses(ctx) {
 		res, fault = r.probeWithin(ctx, in, held, confirm.ForDoubt.Of(r.measured()))
+		// A pause of the target may have lasted into the repeat.
+		if fault == nil && ctx.Err() == nil && res.Verdict == Pass && res.Unanswered {
+			res, fault = r.probeWithin(ctx, in, held, confirm.ForDoubt.Of(r.measured()))
+		}
 	}
 	reached := len(res.Transcript) > 0 && !res.Unreached
 	if fault == nil && reached && r.cfg.Revive != nil && r.suite.Death != "" && r.refuses(ctx) {
@@ -72,7 +76,7 @@ func (r *run) probeMayBeOfLoad(res CaseResult) bool {
 	if res.Verdict != Pass {
 		return res.OutOfTime && !res.Unreached || res.Unanswered
 	}
-	if r.throttle.BehindSince(r.started) {
+	if res.Unanswered || r.throttle.BehindSince(r.started) {
 		return true
 	}
 	for i, in := range r.instances {

@@ -28,7 +28,7 @@ type Values struct {
 	// Unrepeatable keeps a stall from voiding the attempt or trial, whose function cannot be called twice or sees to stalls itself.
 	Unrepeatable func()
 	// Unanswered says that the case is about to end undecided because an answer has not come. That is a trait of the target only if
-	// the answer stays away with ten times the reply deadline too. A case that ends as unsupported is repeated once.
+	// the answer stays away with ten times the reply deadline too. A case that ends as unsupported is repeated, and so is a probe.
 	Unanswered func()
 	// Hurry, called first in a trial, shortens the reply and close deadlines. What does not come then may only be late.
 	Hurry func()

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"regexp"
 	"strings"
 	"sync"
 	syncatomic "sync/atomic"
@@ -16,6 +17,7 @@ import (
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // The round trip is the least of those that the probe sees: the first session of a target can be slow for reasons that never
@@ -116,6 +118,37 @@ func TestDestinationsThatDeliverNothingAreNotGreen(t *testing.T) {
 					t.Errorf("%v, want %s", res.Footer.Counts, c.want)
 				}
 			})
+		}
+	}
+}
+
+// The broker keeps opening sessions during the pause, so that it does not look slow as a whole.
+func TestAPauseInRoutingDoesNotMisleadTheProbe(t *testing.T) {
+	t.Parallel()
+	probe := func(atRead int64, pause time.Duration) (seen string, reads int64) {
+		virtual.Test(t, func(t *testing.T) {
+			var count, end syncatomic.Int64
+			target := readingLate(t, func(read, _ []byte) (fatal bool) {
+				if !strings.HasPrefix(string(read), "CONNECT") {
+					if count.Add(1) == atRead {
+						end.Store(time.Now().Add(pause).UnixNano())
+					}
+					time.Sleep(time.Until(time.Unix(0, end.Load())))
+				}
+				return false
+			})
+			cfg := conformance.Config{Target: target, Selection: conformance.Selection{Only: []string{"connect/connected@1.2"}}}
+			seen, reads = fmt.Sprint(suitetest.Whole(t, Suite(), cfg, time.Hour).Header.Behaviour), count.Load()
+			seen = regexp.MustCompile(`burst of \d+`).ReplaceAllString(seen, "burst")
+		})
+		return seen, reads
+	}
+	want, reads := probe(0, 0)
+	for at := int64(1); at < reads; at += testtier.Pick[int64](7, 1) {
+		for _, pause := range []time.Duration{3500 * time.Millisecond, 7 * time.Second, 11 * time.Second} {
+			if got, _ := probe(at, pause); got != want {
+				t.Errorf("a pause of %v at read %d: %s", pause, at, got)
+			}
 		}
 	}
 }

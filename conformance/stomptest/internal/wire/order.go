@@ -53,6 +53,7 @@ func (p *Conn) wait(within time.Duration, look func(deadline time.Time) bool) {
 		if look(time.Now().Add(within)) {
 			return
 		}
+		s.checkForPause()
 		if s.CatchUp(p) {
 			break
 		}

@@ -25,6 +25,10 @@ func Probe(_ context.Context, t *conformance.T) conformance.Capabilities {
 	}
 	s.recorder = newRecorder(s)
 	defer s.offerExplanation() // of a crash
+	if s.Has(Receipts) && !s.Target().Reference() {
+		s.pauseCheck = &pauseCheck{}
+		defer s.reportPause()
+	}
 	s.probeBehaviour(&caps)
 	s.Known.leave(s.recorder.undrawn)
 	caps.Behaviour = s.Known.notes

@@ -177,6 +177,9 @@ func (s *T) tryDestinations() (queue, topic *trial) {
 			break
 		}
 	}
+	if slices.ContainsFunc(trials, (*trial).undecided) {
+		s.checkForPause()
+	}
 	for _, t := range trials {
 		for _, p := range t.conns {
 			t.refusal = cmp.Or(t.refusal, p.refusal())

@@ -20,6 +20,8 @@ type T struct {
 	// Hasty says that a frame counts as missing after only the quiet window. That speeds up shrinking.
 	Hasty bool
 
+	pauseCheck *pauseCheck // only in the probe
+
 	recorder   *recorder  // nil: the suite plays the broker
 	varying    *variation // nil: the case is played as it is written
 	markers    *markers
