@@ -256,6 +256,24 @@ func TestSearchGoesOnBesideASlowRoundAndEndsOnTime(t *testing.T) {
 	})
 }
 
+func TestSearchGoesOnWhileAnEndlessRoundShrinksForLong(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		sessions := 0
+		suite := new(digitTarget).suite().WithCases(
+			sleeper("shrinks", true, func(*conformance.T) { time.Sleep(50 * time.Second) }),
+			sleeper("searches", true, func(t *conformance.T) {
+				for ; !t.TimeUp(); sessions++ {
+					time.Sleep(101 * time.Millisecond)
+				}
+			}),
+		)
+		suitetest.Whole(t, suite, conformance.Config{Target: suitetest.Target(t, "ref"), For: 49 * time.Second}, time.Hour)
+		if sessions < 450 {
+			t.Errorf("%d sessions of 101 ms in 49 s", sessions)
+		}
+	})
+}
+
 func TestFindingsOfOneTurnAreConfirmedSideBySide(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var cases []conformance.Case

@@ -76,7 +76,8 @@ func (r *run) probeMayBeOfLoad(res CaseResult) bool {
 	if res.Verdict != Pass {
 		return res.OutOfTime && !res.Unreached || res.Unanswered
 	}
-	if res.Unanswered || r.throttle.BehindSince(r.started) {
+	// A campaign on a target that wrongly seems silent would spend all its time on nothing.
+	if res.Unanswered || r.throttle.BehindSince(r.started) || r.caps.Silent != "" && r.cfg.For > 0 {
 		return true
 	}
 	for i, in := range r.instances {

@@ -93,7 +93,13 @@ func (g Inputs[I]) inputs(t *conformance.T) (inputs []I) {
 
 func (g Inputs[I]) try(t *conformance.T, inputs []I) []conformance.CaseResult {
 	results := make([]conformance.CaseResult, len(inputs))
-	triage.SideBySide(len(inputs), len(inputs), func(i int) { results[i] = t.Try(g.Check(inputs[i])) })
+	triage.SideBySide(len(inputs), len(inputs), func(i int) {
+		results[i] = t.Try(g.Check(inputs[i]))
+		// The load of the search may have delayed the target. A repeat now is cheaper than a confirmation, for which the search must stop.
+		if found := unreported(t, results[i]); len(found) == 1 && found[0].Kind == conformance.SymptomDelayed && searching(t) {
+			results[i] = t.Try(g.Check(inputs[i]))
+		}
+	})
 	return results
 }
 
@@ -107,7 +113,7 @@ func unreported(t *conformance.T, res conformance.CaseResult) []conformance.Find
 func (g Inputs[I]) report(t *conformance.T, input I, res conformance.CaseResult, alone bool) {
 	first := unreported(t, res)[0]
 	// Later inputs avoid nothing that shrinking finds here, so a listed defect is not worth the time.
-	if search := casecontext.From(t.Context()).Search; t.Replaying() == nil && !search.Until.IsZero() && allListed(search, unreported(t, res)) {
+	if searching(t) && allListed(t, unreported(t, res)) {
 		t.Steps([]I{input})
 		t.Adopt(res, unreported(t, res)...)
 		return
@@ -145,7 +151,13 @@ func (g Inputs[I]) report(t *conformance.T, input I, res conformance.CaseResult,
 	t.Adopt(res, unreported(t, res)...)
 }
 
-func allListed(search casecontext.Search, findings []conformance.Finding) bool {
+// searching reports whether the inputs are drawn for a campaign that runs against the clock.
+func searching(t *conformance.T) bool {
+	return t.Replaying() == nil && !casecontext.From(t.Context()).Search.Until.IsZero()
+}
+
+func allListed(t *conformance.T, findings []conformance.Finding) bool {
+	search := casecontext.From(t.Context()).Search
 	return !slices.ContainsFunc(findings, func(f conformance.Finding) bool { return !search.Listed(f) })
 }
 

@@ -164,12 +164,13 @@ func (x *search) needsPause(o outcome) bool {
 	if !o.paused || x.isKnown(o.found[0], o.moves) {
 		return false
 	}
-	for range steadyPlays {
-		if control, shows := x.showsAgain(o, changed(o.moves, instead(opPause, opWatch))); shows || !control.ended {
-			return false
-		}
-	}
-	return true
+	// A race that has nothing to do with the pause may pass a few controls by luck.
+	passed := make([]bool, triage.RacyPlays)
+	triage.SideBySide(len(passed), min(steadyPlays, x.t.Parallel()), func(i int) {
+		control, shows := x.showsAgain(o, changed(o.moves, instead(opPause, opWatch)))
+		passed[i] = !shows && control.ended
+	})
+	return !slices.Contains(passed, false)
 }
 
 // reportSlow shrinks a session in two steps, since each takes a pause: it leaves out each move, side by side, and then all that were not needed.

@@ -1,6 +1,7 @@
 package property
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -243,8 +244,10 @@ func (c counterexample) name(f conformance.Finding) conformance.Finding {
 	if c.Racy && f.Headline != "" {
 		f.Symptom = f.For(strings.TrimSpace(f.When + " in some sessions"))
 	}
-	if c.Racy && f.Kind == conformance.SymptomRefused && f.Cause == "" {
-		f.Cause = "drops the connection in some sessions" // which frame was the last before that is chance
+	if c.Racy && f.Kind == conformance.SymptomRefused {
+		// Which frame was the last before a refusal is chance, and another run may have found conditions for the same ERROR.
+		f.Cause = cmp.Or(f.Cause, "drops the connection in some sessions")
+		f.Symptom = f.After(f.Symptom)
 	}
 	if c.Suspect != "" {
 		f.Symptom = f.After(conformance.Symptom{Cause: "needs " + c.Suspect})

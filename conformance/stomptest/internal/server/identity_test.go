@@ -1,6 +1,7 @@
 package server
 
 import (
+	"context"
 	"slices"
 	"strings"
 	"sync"
@@ -10,6 +11,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
 )
@@ -148,4 +150,45 @@ func TestABrokerThatWorksThroughManySubscriptionsIsNotAccused(t *testing.T) {
 			t.Errorf("%s: %s", got.Verdict, got.Reason)
 		}
 	})
+}
+
+func TestTheHeadlineNamesTheFrameThatIsAtFault(t *testing.T) {
+	t.Parallel()
+	copies := fault{apply: on("MESSAGE", func(l *link, f *passing) {
+		if len(f.Body) == 0 {
+			first := l.encode(f.Frame)
+			f.set("message-id", "copy")
+			f.out = []string{first, l.encode(f.Frame)}
+		}
+	})}
+	for want, c := range map[string]struct {
+		fault fault
+		play  func(p *wire.Conn, queue string)
+	}{
+		"Answers a valid ABORT with ERROR": {faultNamed("refuses-abort"), func(p *wire.Conn, queue string) {
+			p.SendAll(wire.NewFrame("ABORT", "transaction", "t", "receipt", "r"), wire.NewFrame("SEND", "destination", queue).Carrying("behind"))
+		}},
+		"Delivers a message twice": {copies, func(p *wire.Conn, queue string) {
+			p.Subscribe("s", queue, "auto")
+			p.SendAll(wire.NewFrame("SEND", "destination", queue, "transaction", "t").Carrying("\x01j"), wire.NewFrame("SEND", "destination", queue))
+		}},
+	} {
+		virtual.Run(t, want, func(t *testing.T) {
+			session := wire.Run(func(s *wire.T) {
+				s.Generated = true
+				p := s.Connect("a")
+				p.Confirmed(wire.NewFrame("BEGIN", "transaction", "t"))
+				c.play(p, s.Queue())
+				p.Ends(s.Timing().Quiet)
+			})
+			// As in a generator, the session is a trial, whose headline no later experiment corrects.
+			var got conformance.CaseResult
+			one := conformance.Case{ID: "stomp/server/test/session", Laws: []string{lawDelivered}, Monitored: true}
+			one.Run = func(_ context.Context, t *conformance.T) { got = t.Try(session) }
+			suitetest.One(t, Suite().WithCases(one), conformance.Config{Target: faulty(t, c.fault)}, one.ID)
+			if len(got.Findings) != 1 || got.Findings[0].Base() != want {
+				t.Errorf("%s: %+v", got.Verdict, got.Findings)
+			}
+		})
+	}
 }

@@ -145,7 +145,8 @@ func (l *ledger) delivery(s *sent, p *peer, header string) *anomaly {
 // particulars are the parts of an ERROR's message that differ between two sightings of one fault.
 var particulars = regexp.MustCompile(`\S*\d\S*|N?ACK`)
 
-// refusal returns the anomaly of a session that was refused for no reason. It takes the latest frame to be the one refused.
+// refusal returns the anomaly of a session that was refused for no reason. It blames the frame that the ERROR names by its
+// receipt-id, or else the latest.
 func (l *ledger) refusal(p *peer) *anomaly {
 	if !p.refuses() {
 		return nil
@@ -153,6 +154,11 @@ func (l *ledger) refusal(p *peer) *anomaly {
 	culprit := p.sent[0]
 	for _, s := range p.sent {
 		if !s.leaves && (!synchronises(&s.Frame) || culprit == p.sent[0]) && (p.connected || s == p.sent[0]) {
+			culprit = s
+		}
+	}
+	for _, s := range p.sent {
+		if id := s.Get("receipt"); p.erred != nil && id != "" && id == p.erred.Get("receipt-id") && !synchronises(&s.Frame) {
 			culprit = s
 		}
 	}

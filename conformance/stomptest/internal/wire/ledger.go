@@ -271,7 +271,8 @@ func (l *ledger) match(a *arrival) {
 				score = 2
 			}
 			// A body that was changed may look like an earlier one. It is no second copy unless more came than was sent.
-			if score == 2 && l.s.recorder.undrawn[a.listener.destination] >= 0 && !plainBody.Match(s.Body[:min(len(s.Body), 31)]) && (a.repeats == nil || !a.repeats.sameID(a)) {
+			mayBeFirst := s.withheld == "" && a.Get("redelivered") != "true"
+			if score == 2 && mayBeFirst && l.s.recorder.undrawn[a.listener.destination] >= 0 && !plainBody.Match(s.Body[:min(len(s.Body), 31)]) && (a.repeats == nil || !a.repeats.sameID(a)) {
 				score = 4
 			}
 		}
