@@ -237,9 +237,9 @@ func refusedForSize(s *wire.T, p *wire.Conn, what string, o wire.Reply) {
 
 func overLimit(what string, o wire.Reply) conformance.Symptom {
 	if o.Timed {
-		return wrong(conformance.SymptomMissing, "limit", "Neither processes nor refuses a very large frame").For("("+what+")").After(monitor.PackedFrames, monitor.SplitFrames)
+		return wrong(conformance.SymptomMissing, wire.SizeLimit, "Neither processes nor refuses a very large frame").For("("+what+")").After(monitor.PackedFrames, monitor.SplitFrames)
 	}
-	return wrong(conformance.SymptomCloses, "limit", "Drops the connection at a size limit without an ERROR").For("("+what+")").After(monitor.NoErrorAtAll, monitor.SplitFrames)
+	return wrong(conformance.SymptomCloses, wire.SizeLimit, "Drops the connection at a size limit without an ERROR").For("("+what+")").After(monitor.NoErrorAtAll, monitor.SplitFrames)
 }
 
 // referenceLimitCases measure the limits that the reference states. Others have limits of their own.
@@ -318,7 +318,7 @@ func boundary(s *wire.T, law, what string, octets func(n int) string) {
 	if !s.Target().Reference() {
 		s.Unsupported("the limit is the reference's own")
 	}
-	s.Means(wrong(conformance.SymptomChanged, "limit", "Does not apply its stated limit of "+what))
+	s.Means(wrong(conformance.SymptomChanged, wire.SizeLimit, "Does not apply its stated limit of "+what))
 	at, over := behind(s.Connect("at"), octets(0)), behind(s.Connect("over"), octets(1))
 	s.Check(at.Frame != nil, law, what+" is within the limit", "RECEIPT of the frame behind", at.String())
 	s.Check(over.Error != nil, law, what+" and one more is over the limit", "ERROR", over.String())

@@ -22,6 +22,9 @@ import (
 // Subprotocols are offered on a WebSocket, unless the profile names others.
 var Subprotocols = []string{"v12.stomp", "v11.stomp", "v10.stomp"}
 
+// SizeLimit is the subject of the symptoms of a target that mishandles a frame over its size limit.
+const SizeLimit = "limit"
+
 // A source is an exchange that has shown a symptom.
 type source struct {
 	recorder *recorder
@@ -49,6 +52,11 @@ func (s *T) reproducer(symptom conformance.Symptom, needs []need, sources ...sou
 		defer ref.Stop()
 		for _, from := range sources {
 			if from.recorder == nil {
+				continue
+			}
+			// The journal lacks the bulk of a very large frame, and trying the rest would only wait out one deadline after another.
+			if symptom.Subject == SizeLimit && from.recorder.s.ledgerSoFar().incomplete() {
+				err = repro.ErrLong
 				continue
 			}
 			f := s.finding(symptom, ref)
