@@ -36,6 +36,7 @@ type search struct {
 	played, ended int
 	lost          int            // sessions that left more states possible than the model may keep
 	departed      int            // sessions that a failure has ended
+	unsupported   int            // sessions that the target has ended as it may, such as by flow control
 	early         map[string]int // why sessions ended early
 	recent        [][]move
 	failed        []outcome
@@ -306,6 +307,9 @@ func (x *search) tally(o outcome, r *rand.Rand) {
 	if !o.ended && len(o.found) > 0 {
 		x.departed++
 	}
+	if o.res.Verdict == conformance.Unsupported {
+		x.unsupported++
+	}
 	o.found = slices.DeleteFunc(o.found, func(f conformance.Finding) bool { return x.isKnown(f, o.moves) })
 	if len(o.found) > 0 {
 		x.failed = append(x.failed, o)
@@ -386,6 +390,8 @@ func (x *search) conclude() {
 	case x.ended == 0 && 2*x.departed > x.played && x.known.All() != nil && !x.sample:
 		// A known defect has ended these sessions. Which generator reports it is chance, so the others do not count as undecided.
 		x.t.Untested(x.laws()...)
+	case x.ended == 0 && 2*x.unsupported > x.played && !x.sample:
+		x.t.Unsupported("none of %d sessions came to its end: %s", x.played, strings.Join(reasons, "; "))
 	case x.played == 0, x.ended == 0 && x.lost < x.played && (x.played > few || x.shared.Until.IsZero()):
 		undecided("none of %d sessions came to its end: %s", x.played, strings.Join(reasons, "; "))
 	case x.ended == 0 && x.lost < x.played:
