@@ -100,3 +100,14 @@ func reporting(hangs, limited bool) *conformance.Suite {
 	}
 	return suite
 }
+
+func TestAChosenHeaderThatHidesOneOfTheCaseAccusesNobody(t *testing.T) {
+	t.Parallel()
+	const steps = `[{"case":"stomp/client/decode/escapes-single-pass","version":"1.2","choices":{"header name":%q},"law":"STOMP-ESC-012"}]`
+	for name, want := range map[string]conformance.Verdict{"z": conformance.Inconclusive, "zz": conformance.Pass} {
+		cfg := conformance.Config{Target: suitetest.Target(t, "ref"), Steps: fmt.Appendf(nil, steps, name)}
+		if got := suitetest.One(t, Suite().Campaign(), cfg, "stomp/client/varied/cases"); got.Verdict != want {
+			t.Errorf("%s: want %s, got %s", name, want, suitetest.Told(got))
+		}
+	}
+}

@@ -38,8 +38,12 @@ func (c *T) Monitored(conn *conformance.Conn) *wire.Conn {
 	}
 	p, judge := c.Wrap(conn.Name, conn), t.monitor.Open(conn.Name)
 	t.conns[p] = judge
+	watchHeader := c.watchChosenHeader()
 	// An error only says that the monitor has stopped, after it has reported why if that is the client's fault.
-	p.Tap = func(octets []byte) { _ = judge.Wrote(conformance.ServerSide, octets, time.Now()) }
+	p.Tap = func(octets []byte) {
+		watchHeader(octets)
+		_ = judge.Wrote(conformance.ServerSide, octets, time.Now())
+	}
 	p.Heard = func(chunk conformance.Chunk) { _ = judge.Wrote(conformance.ClientSide, chunk.Data, chunk.At) }
 	return p
 }

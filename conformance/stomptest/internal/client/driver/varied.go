@@ -1,6 +1,7 @@
 package driver
 
 import (
+	"bytes"
 	"cmp"
 	"math/rand/v2"
 	"regexp"
@@ -76,6 +77,7 @@ func withWords(source grammar.WordSource, d vary.Dimension) vary.Dimension {
 type variation struct {
 	active  bool                // false also where frames are made outside a case
 	ids     map[string][]string // by dimension: those of the case, in the order of their first use
+	header  string              // the name that it has added to a MESSAGE
 	delayed int                 // answers
 }
 
@@ -122,9 +124,39 @@ func (c *T) addChosenHeader(f *wire.Frame) {
 	}
 	if name := vary.Choice(c.Context(), headerName); name != "" {
 		f.With(name, "v")
+		c.varied.header = name
 	}
 	if value := vary.Choice(c.Context(), headerValue); value != "" {
 		f.With("x-varied", value)
+	}
+}
+
+// watchChosenHeader returns a tap that spoils a varied case if a frame has the chosen name twice. The chosen header would hide the case's
+// own. Cases add theirs later, some as raw bytes, so only the writes show that.
+func (c *T) watchChosenHeader() func(octets []byte) {
+	var line []byte
+	count := 0
+	return func(octets []byte) {
+		if c.varied.header == "" {
+			return
+		}
+		start := []byte(c.varied.header + ":")
+		for _, b := range octets {
+			switch {
+			case b == 0:
+				line, count = line[:0], 0
+			case b == '\n':
+				line = line[:0]
+			case len(line) < len(start):
+				if line = append(line, b); bytes.EqualFold(line, start) {
+					count++
+				}
+			}
+			if count > 1 {
+				vary.Spoil(c.Context())
+				return
+			}
+		}
 	}
 }
 
