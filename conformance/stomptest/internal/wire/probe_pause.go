@@ -9,8 +9,8 @@ import (
 )
 
 // The probe takes silence for a missing feature, and the run then skips that feature's cases. But a broker may stop routing for seconds
-// while it still opens sessions, as RabbitMQ does when many queues expire. So each silence is followed by a SEND on a separate
-// connection. If its RECEIPT is late, the broker has paused, and the runner repeats the probe.
+// while it still opens sessions. So each silence is followed by a SEND on a separate connection. If its RECEIPT is late, the broker has
+// paused, and the runner repeats the probe.
 
 // A pauseCheck holds those SENDs.
 type pauseCheck struct {
