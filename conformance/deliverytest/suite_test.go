@@ -179,6 +179,18 @@ func TestFuzzingShrinksAndReplays(t *testing.T) {
 	})
 }
 
+func TestACampaignCountsItsRandomSchedules(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		cfg := config(suitetest.InGo(), sound)
+		cfg.Selection.Only, cfg.For, cfg.Sessions = []string{"delivery/fuzz/schedules"}, time.Second, 5
+		res, _ := run(t, deliverytest.SuiteFor(toy{}).Campaign(), cfg)
+		if s := res.Footer.Search; s.Sessions < cfg.Sessions || s.Sessions > cfg.Sessions*s.Rounds {
+			t.Errorf("%d sessions in %d rounds of %d", s.Sessions, s.Rounds, cfg.Sessions)
+		}
+	})
+}
+
 // It runs alone, because a flood takes a core.
 func TestBrokenDriverIsNoDefect(t *testing.T) {
 	const floods, floodsLine = "floods its output", "1 MiB in one line"

@@ -147,7 +147,11 @@ func sweepLine(t *Target) string {
 		return ""
 	}
 	skipped := with(conformance.SweepSkipped)
-	line := fmt.Sprintf("%s played, %d of them clean", count(all-skipped, "schedule"), with(conformance.SweepClean))
+	noun := "schedule"
+	if t.fuzzed() {
+		noun = "fixed schedule" // the random ones are the sessions of the searchLine
+	}
+	line := fmt.Sprintf("%s played, %d of them clean", count(all-skipped, noun), with(conformance.SweepClean))
 	if n := with(conformance.SweepAllowed); n > 0 {
 		line += fmt.Sprintf(", %d with anomalies that are allowed or announced", n)
 	}

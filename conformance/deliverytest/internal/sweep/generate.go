@@ -7,6 +7,7 @@ import (
 	"github.com/assay/assay/conformance/deliverytest/internal/play"
 	"github.com/assay/assay/conformance/deliverytest/internal/proxy"
 	"github.com/assay/assay/conformance/generate"
+	"github.com/assay/assay/conformance/internal/casecontext"
 )
 
 // Generator returns the case of a campaign. A round plays random schedules with several faults, on either link.
@@ -21,7 +22,13 @@ func Generator() conformance.Case {
 		for i := range schedules {
 			schedules[i] = w.draw(w.t.Rand())
 		}
-		w.report(w.decide(schedules, func() bool { return !w.t.TimeUp() }))
+		outcomes := w.decide(schedules, func() bool { return !w.t.TimeUp() })
+		for _, o := range outcomes {
+			if o != nil {
+				casecontext.From(w.ctx).Search.Coverage.Played()
+			}
+		}
+		w.report(outcomes)
 	})
 	c.Explores = true
 	return c
