@@ -281,13 +281,13 @@ func (m *Matrix) label() {
 	}
 	taken := map[string]bool{}
 	for _, t := range m.Targets {
-		t.Label = short(t.Header.Name, 60)
+		t.Label = shortName(t.Header.Name)
 		if uses[t.Header.Name] > 1 {
 			switch {
 			case t.Header.Software != "" && !strings.Contains(t.Label, t.Header.Software):
 				t.Label += " (" + short(t.Header.Software, 60) + ")"
 			default:
-				t.Label += " (" + short(t.Header.Target, 60) + ")"
+				t.Label += " (" + shortName(t.Header.Target) + ")"
 			}
 		}
 		for base, n := t.Label, 2; taken[t.Label]; n++ {

@@ -51,9 +51,11 @@ func (d Deviation) markExpected(steps []Step) int {
 	case expect.Wanted:
 		return -1
 	}
+	lacks := conformance.Escape([]byte(program.Shown(expect.Match.Lacks.Raw())))
 	for i, s := range slices.Backward(steps) {
 		concerned := s.Dir == dir && (dir == ">" || s.Conn == expect.Conn) && strings.Contains(s.Text, conformance.Escape([]byte(part)))
-		if concerned && markEvidence(steps[i:i+1], evidence) == 0 {
+		excused := lacks != "" && s.Dir == "<" && strings.Contains(s.Text, lacks)
+		if concerned && !excused && markEvidence(steps[i:i+1], evidence) == 0 {
 			return i
 		}
 	}

@@ -113,3 +113,19 @@ func TestTheTerminalNamesTheVariablesOfAScript(t *testing.T) {
 		t.Error(out.String())
 	}
 }
+
+func TestTheMarkIsOnTheFrameThatLacksAHeader(t *testing.T) {
+	program := shortestProgram()
+	program.Expect = repro.Expectation{Conn: "a", Match: repro.Matching("MESSAGE", "\x00")}
+	program.Expect.Match.Lacks = repro.TextOf("\ncontent-length:")
+	c := failingWith("a", "Sends no length", program)
+	c.Findings[0].Evidence = "MESSAGE"
+	c.Minimal = map[string][]conformance.Record{"Sends no length": {
+		{Conn: "a", Dir: "<", Text: `MESSAGE\n\na\0`},
+		{Conn: "a", Dir: "<", Text: `MESSAGE\ncontent-length:1\n\nb\0`},
+	}}
+	m := Join(nil, resultWith(c))
+	if steps := m.Defects(m.Targets[0])[0].Exchange; steps[0].Mark == "" || steps[1].Mark != "" {
+		t.Errorf("%+v", steps)
+	}
+}

@@ -3,6 +3,7 @@ package report
 import (
 	"fmt"
 	"math"
+	"regexp"
 	"strings"
 	"unicode/utf8"
 
@@ -64,4 +65,15 @@ func quoted(output []string) (lines []string) {
 		lines = append(lines, "| "+line)
 	}
 	return lines
+}
+
+var folders = regexp.MustCompile(`[^\s'"=]*[/\\]`)
+
+// shortName fits the name of a target into a title. A command loses its folders first, since its files say what it is.
+func shortName(name string) string {
+	const limit = 60
+	if command, ok := strings.CutPrefix(name, "exec:"); ok && utf8.RuneCountInString(name) > limit {
+		name = "exec:" + folders.ReplaceAllString(command, "")
+	}
+	return short(name, limit)
 }

@@ -127,3 +127,16 @@ func TestASuiteIsTitled(t *testing.T) {
 		}
 	}
 }
+
+func TestALongCommandIsNamedByItsFiles(t *testing.T) {
+	deep := strings.Repeat("/folder", 9)
+	for name, want := range map[string]string{
+		"exec:node test/driver.mjs": "exec:node test/driver.mjs",
+		"exec:" + deep + "/python " + deep + "/driver.py --config=" + deep + "/a.yaml": "exec:python driver.py --config=a.yaml",
+		"http://host" + deep: short("http://host"+deep, 60),
+	} {
+		if got := shortName(name); got != want {
+			t.Errorf("%s: %q, want %q", name, got, want)
+		}
+	}
+}
