@@ -14,9 +14,11 @@ import (
 func TestResumeWhilePublishing(t *testing.T) { // EVENTBUS-CONCURRENCY-002 EVENTBUS-REPLAY-008
 	b := newBus(t, eventbus.Config{RingSize: 1 << 16})
 	const publishers, each, readers = 3, 4000, 6
-	var publishing, reading sync.WaitGroup
+	var subscribing, publishing, reading sync.WaitGroup
+	subscribing.Add(readers)
 	for i := range publishers {
 		publishing.Go(func() {
+			subscribing.Wait() // on a busy machine all could be published before a reader runs
 			for n := range each {
 				if i == 0 && n%50 == 0 {
 					b.PublishAll(make([]eventbus.Input, 20))
@@ -29,7 +31,7 @@ func TestResumeWhilePublishing(t *testing.T) { // EVENTBUS-CONCURRENCY-002 EVENT
 	var total atomic.Int64
 	for range readers {
 		reading.Go(func() {
-			cursor := int64(0)
+			cursor, subscribed := int64(0), sync.OnceFunc(subscribing.Done)
 			for {
 				ctx, cancel := context.WithCancel(context.Background())
 				s, err := b.Subscribe(ctx, eventbus.Options{After: eventbus.After(cursor), MaxQueued: 1 << 20})
@@ -37,6 +39,7 @@ func TestResumeWhilePublishing(t *testing.T) { // EVENTBUS-CONCURRENCY-002 EVENT
 					t.Error(err)
 				}
 				ended := s.Ended()
+				subscribed()
 				for n := 0; n < 700; n++ {
 					e, err := s.Next(context.Background())
 					if errors.Is(err, eventbus.ErrEnded) {
