@@ -342,3 +342,13 @@ func (b *book) subscribers(dest string) (subs []*pageSub) {
 func (b *book) idle(sub *pageSub) bool {
 	return sub.mode == "auto" || !slices.ContainsFunc(b.hands, func(h *handed) bool { return h.sub == sub && (h.state != handAcked || !h.confirmed) })
 }
+
+// unsettled returns the deliveries of a session that may still need an ACK, also those of subscriptions that have ended.
+func (b *book) unsettled(s *pageSession) (held []*handed) {
+	for _, h := range b.hands {
+		if h.session == s && h.sub.mode != "auto" && h.state != handAcked && h.state != handNacked {
+			held = append(held, h)
+		}
+	}
+	return held
+}
