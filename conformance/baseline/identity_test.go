@@ -131,3 +131,34 @@ func TestAnIntermittentEntry(t *testing.T) {
 		}
 	}
 }
+
+func TestAListedRaceIsKnownInAnotherCase(t *testing.T) {
+	outcome := func(id string, verdict, found result.Verdict, check string) result.CaseResult {
+		c := deviating(id, found)
+		c.Verdict, c.Findings[0].Check, c.Intermittent = verdict, check, verdict == result.Inconclusive
+		return c
+	}
+	race := outcome("b", result.Inconclusive, result.Lax, "closes")
+	for name, c := range map[string]struct {
+		other  result.CaseResult
+		change func(*BaselineEntry)
+		known  bool
+	}{
+		"the same check":        {other: race, known: true},
+		"another check":         {other: outcome("b", result.Inconclusive, result.Lax, "another")},
+		"a fail, not again":     {other: outcome("b", result.Inconclusive, result.Fail, "closes")},
+		"confirmed":             {other: outcome("b", result.Lax, result.Lax, "closes")},
+		"the entry is no race":  {other: race, change: func(e *BaselineEntry) { e.Intermittent = false }},
+		"the entry has expired": {other: race, change: func(e *BaselineEntry) { e.Expires = "2020-01-01" }},
+		"the entry has no ids":  {other: race, change: func(e *BaselineEntry) { e.Checks = "" }},
+	} {
+		b := new(Baseline).Update("x", []result.CaseResult{outcome("a", result.Inconclusive, result.Lax, "closes")})
+		if c.change != nil {
+			c.change(&b.Entries[0])
+		}
+		d := b.Compare([]result.CaseResult{{ID: "a", Verdict: result.Pass}, c.other}, time.Now(), false)
+		if slices.Contains(d.New, "b") == c.known {
+			t.Errorf("%s: %+v", name, d)
+		}
+	}
+}

@@ -18,10 +18,11 @@ type knownDefects struct {
 	byHeadline map[string]BaselineEntry // by the verdict and the whole headline, with its conditions
 	byLaw      map[string]BaselineEntry // of listed cases that did not run, so that nothing else is known of them
 	byCase     map[string]BaselineEntry // by the id without its version
+	races      []BaselineEntry          // the intermittent entries that name their checks by id
 }
 
 func (b *Baseline) knownDefects(cases []result.CaseResult, day string) knownDefects {
-	known := knownDefects{map[string]BaselineEntry{}, map[string]BaselineEntry{}, map[string]BaselineEntry{}, map[string]BaselineEntry{}}
+	known := knownDefects{map[string]BaselineEntry{}, map[string]BaselineEntry{}, map[string]BaselineEntry{}, map[string]BaselineEntry{}, nil}
 	results := map[string]result.CaseResult{}
 	for _, c := range cases {
 		results[c.ID] = c
@@ -33,6 +34,9 @@ func (b *Baseline) knownDefects(cases []result.CaseResult, day string) knownDefe
 		}
 		name, _, _ := strings.Cut(e.Case, "@")
 		known.byCase[name] = e
+		if e.Intermittent && hasID.MatchString(e.Checks) {
+			known.races = append(known.races, e)
+		}
 		if unknown(c) {
 			for _, law := range e.ListedLaws() {
 				known.byLaw[law] = e
@@ -84,6 +88,14 @@ func (k knownDefects) excuse(c result.CaseResult, own BaselineEntry, listed bool
 	if prerequisite, _ := c.Blocker(); c.Verdict == result.Blocked && !listed {
 		entry, ok = k.byCase[prerequisite]
 		return entry, ok
+	}
+	// A race can strike any case that makes its checks, and seldom the listed one in the same run.
+	if !listed && c.Intermittent && c.Verdict == result.Inconclusive {
+		for _, race := range k.races {
+			if race.matches(c) {
+				return race, true
+			}
+		}
 	}
 	// A listed case is compared check by check, and so are the laws of a watch and the links of a sweep.
 	if listed || c.InWatch || c.Sweeps != nil {
