@@ -323,3 +323,9 @@ entries:
   checks: "STOMP-SUBSCRIBE-010#6"
   reason: a MESSAGE carries destination and message-id
   link: STOMP-SUBSCRIBE-010
+- case: stomp/server/varied/sessions
+  verdict: fail
+  checks: "STOMP-DISCONNECT-004#serves-others"
+  reason: the process ends if a SEND meets a subscriber whose WebSocket is closing
+  link: STOMP-DISCONNECT-004
+  intermittent: true
