@@ -225,7 +225,8 @@ type Capabilities struct {
 	Missing map[string]string
 	// Absent maps options that the target lacks, as the specification allows, to the reason. A case that needs one is unsupported.
 	Absent map[string]string
-	// Pointless maps options that mean nothing for this kind of target to the reason. A case that needs one is not run.
+	// Pointless maps options that mean nothing for this kind of target to the reason. A case that needs one is not run, or is
+	// unsupported if the baseline says that it has held.
 	Pointless map[string]string
 	Settings  map[string]string // values that the probe chose, such as the host header
 	RTT       time.Duration     // round trip of one request
@@ -249,7 +250,11 @@ func (e *environment) unmet(in Instance) (res CaseResult, unmet bool) {
 		return blank(in, Unsupported, "the target does not negotiate version "+in.Version), true
 	}
 	for _, option := range in.Case.Needs.Options {
-		if reason, ok := e.caps.Pointless[option]; ok {
+		reason, pointless := e.caps.Pointless[option]
+		switch {
+		case pointless && e.cfg.Baseline.Holds(in.ID()):
+			return blank(in, Unsupported, reason), true // the target has lost a feature, which has to be red
+		case pointless:
 			return blank(in, NotRun, reason), true
 		}
 	}
@@ -264,7 +269,8 @@ func (e *environment) unmet(in Instance) (res CaseResult, unmet bool) {
 		}
 	}
 	if n := in.Case.Needs.Transports; n != nil && !slices.ContainsFunc(e.transports(), func(by string) bool { return slices.Contains(n, by) }) {
-		return blank(in, Unsupported, "the experiment cannot be made over "+strings.Join(e.transports(), " or ")), true
+		reason := "needs a run over " + strings.Join(n, " or ") + ", and this one is over " + strings.Join(e.transports(), " and ")
+		return blank(in, Unsupported, reason), true
 	}
 	for _, option := range in.Case.Needs.Options {
 		if reason, ok := e.caps.Missing[option]; ok {

@@ -170,3 +170,26 @@ func TestDeviationsComeFirst(t *testing.T) {
 		}
 	}
 }
+
+func TestCasesAboutTheReferenceAreNotCountedAsUntested(t *testing.T) {
+	laws, err := spec.Load()
+	if err != nil {
+		t.Fatal(err)
+	}
+	lacking := func(id, reason, law string) conformance.CaseResult {
+		c := plainCase(id, conformance.Unsupported, law)
+		c.Reason = reason
+		return c
+	}
+	r := result(header("Alpha"),
+		plainCase("a/w", conformance.Pass, "STOMP-SEND-001"), lacking("a/x", "it has no ACK", "STOMP-ACK-001"),
+		lacking("a/y", "our own limit", "STOMP-LIMIT-001"), lacking("a/z", "our own limit", "STOMP-LIMIT-003"),
+	)
+	var page bytes.Buffer
+	if err := report.HTML(&page, report.Options{Laws: laws}, r); err != nil {
+		t.Fatal(err)
+	}
+	if want := "Not tested: 1 case (it has no ACK)."; !strings.Contains(page.String(), want) {
+		t.Errorf("the page lacks %q", want)
+	}
+}

@@ -98,7 +98,7 @@ func newPageTarget(m *Matrix, t *Target) pageTarget {
 		}
 		out.Undecided = append(out.Undecided, u)
 	}
-	out.Untested, out.Remarks = untestedLine(t), m.remarks(t)
+	out.Untested, out.Remarks = m.untestedLine(t), m.remarks(t)
 	out.baseline(t)
 	out.facts(t)
 	out.Searches = searches(t)

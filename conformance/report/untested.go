@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/spec"
 )
 
 // What a run has not tested stands at the top of every format, so that no reader takes it for a pass.
@@ -75,14 +76,19 @@ func (t *Target) changeNote(id string) string {
 	return fmt.Sprintf(" from %s to %s (%s)", short(t.Baseline.Listed[was].Reason, 200), c.Verdict, short(firstOf(strings.Join(headlines, "; "), c.Reason), 300))
 }
 
-// untestedLine counts the cases that were not judged, with the commonest reason; empty if there are none.
-func untestedLine(t *Target) string {
+// untestedLine counts the cases that could apply to the target and were not judged, with the commonest reason; empty if there are none.
+func (m *Matrix) untestedLine(t *Target) string {
 	var reasons []Reason
 	total := 0
 	for _, v := range []conformance.Verdict{conformance.Inconclusive, conformance.Blocked, conformance.Unsupported} {
-		reasons, total = append(reasons, t.Reasons(v)...), total+t.Counts[v]
+		for _, r := range t.Reasons(v) {
+			if v == conformance.Unsupported {
+				r.Cases = slices.DeleteFunc(r.Cases, m.bindsOnlyReference)
+			}
+			reasons, total = append(reasons, r), total+len(r.Cases)
+		}
 	}
-	if len(reasons) == 0 {
+	if total == 0 {
 		return ""
 	}
 	commonest := slices.MaxFunc(reasons, func(a, b Reason) int { return len(a.Cases) - len(b.Cases) })
@@ -90,6 +96,15 @@ func untestedLine(t *Target) string {
 		return fmt.Sprintf("Not tested: %s. For %d of them: %s.", count(total, "case"), len(commonest.Cases), gistOf(commonest.Text))
 	}
 	return fmt.Sprintf("Not tested: %s (%s).", count(total, "case"), gistOf(commonest.Text))
+}
+
+// bindsOnlyReference reports whether all laws of a case are about Assay's own implementation.
+func (m *Matrix) bindsOnlyReference(c Case) bool {
+	bindsOthers := func(id string) bool {
+		law, known := m.laws.Law(id)
+		return !known || law.Level != spec.Reference
+	}
+	return len(c.Laws) > 0 && !slices.ContainsFunc(c.Laws, bindsOthers)
 }
 
 // plainReason leaves out how Assay has learnt that the target lacks an option, and names the option only once.

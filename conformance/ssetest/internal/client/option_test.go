@@ -113,6 +113,8 @@ func TestEveryOptionHasAnEffect(t *testing.T) {
 				for i := range suite.Cases {
 					suite.Cases[i].Run = func(context.Context, *conformance.T) {}
 				}
+				// Otherwise the cases about envelopes would be left out.
+				cfg.Baseline = &conformance.Baseline{Held: []string{"**"}}
 				if !slices.ContainsFunc(run(t, suite, cfg), func(c conformance.CaseResult) bool {
 					return c.Verdict == conformance.Unsupported && strings.HasSuffix(c.Reason, ": listed")
 				}) {
@@ -200,8 +202,10 @@ func TestClientThatIgnoresEnvelopesIsNotAccused(t *testing.T) {
 	t.Parallel()
 	library := parser("lines decide")
 	delete(library.Absent, sseclient.Envelope)
-	if got := runOne(t, Suite(), configFor(library), "eventbus/client/parse/frames-lf"); got.Verdict != conformance.Unsupported {
-		t.Error(suitetest.Told(got))
+	cfg := configFor(library)
+	cfg.Selection.Only = []string{"eventbus/client/parse/frames-lf"}
+	for _, got := range run(t, Suite(), cfg) {
+		t.Error("it is not left out:", suitetest.Told(got))
 	}
 }
 

@@ -45,6 +45,10 @@ func clientProbe(_ context.Context, t *conformance.T) conformance.Capabilities {
 	if !c.lacks(carries) && !c.lacks(sseclient.Envelope) && c.ignoresEnvelopes() {
 		c.absent[sseclient.Envelope] = "hands out an envelope as text"
 	}
+	if c.lacks(sseclient.Envelope) {
+		// Only a client of the qwen-code daemon has a use for them.
+		caps.Pointless = map[string]string{sseclient.Envelope: "it parses no envelopes: " + c.absent[sseclient.Envelope]}
+	}
 	return caps
 }
 

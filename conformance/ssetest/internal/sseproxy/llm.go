@@ -91,8 +91,12 @@ func (t *T) checkAnswers(f *format, plans []plan) {
 		switch {
 		case x.up.format == anthropic && (p.Interleaved || p.Compact):
 			t.Unsupported("%s have no such way to write an answer", anthropic.name)
-		case x.played.Others < p.Others, p.Logprobs && !x.played.Logprobs, p.Uncounted && !x.played.Uncounted:
-			t.Unsupported("the relay does not ask its upstream for that")
+		case x.played.Others < p.Others:
+			t.Unsupported("the relay does not ask its upstream for several choices")
+		case p.Logprobs && !x.played.Logprobs:
+			t.Unsupported("the relay does not ask its upstream for log probabilities")
+		case p.Uncounted && !x.played.Uncounted:
+			t.Unsupported("the relay does not ask its upstream for usage")
 		}
 		found := x.judgeAnswer(p)
 		t.reportAnswer(x, p, found)

@@ -55,7 +55,7 @@ func probe(base *conformance.T, listener net.Listener, played *upstreams) confor
 			"Assay plays plain events, and the answers of an LLM if both paths end in %s, %s or %s",
 			x.call.URL.Path, x.up.name, openAI.model.Path(), anthropic.model.Path(), responses.model.Path())
 	}
-	caps := conformance.Capabilities{State: t.known, Absent: map[string]string{}}
+	caps := conformance.Capabilities{State: t.known, Absent: map[string]string{}, Pointless: map[string]string{}}
 	caps.Software, _ = x.client.Resp.Field("Server")
 	caps.Behaviour = []conformance.Note{{Key: "relays", Value: t.format.name}, {Key: "asks the upstream with", Value: x.call.Proto}}
 	if x.up.format != x.down {
@@ -66,7 +66,7 @@ func probe(base *conformance.T, listener net.Listener, played *upstreams) confor
 	}
 	for option, f := range map[string]*format{anyEvents: plainText, openAI.option: openAI, anthropic.option: anthropic, responses.option: responses} {
 		if t.format != f && t.format != plainText {
-			caps.Absent[option] = "this relay is tested with " + t.format.name
+			caps.Pointless[option] = "this relay is tested with " + t.format.name
 		}
 	}
 	t.shown = t.monitor.Headlines()
