@@ -10,6 +10,7 @@ import (
 
 // STOMP-FRAME-012: a short stream comes to the same in every way to cut it, on the reference and on the machine.
 func TestStompVectorsInEveryChunking(t *testing.T) {
+	testtier.Slow(t)
 	seen := map[string]bool{}
 	var c cutter
 	for _, v := range testtier.Sample(stompVectors(t, corpus.Decode), 5) {

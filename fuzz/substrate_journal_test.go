@@ -15,6 +15,7 @@ import (
 	"github.com/assay/assay/impl/substrate/store"
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/substratemodel"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // A journalMachine is the machine in the steps of a page whose engine puts a row on the wire as soon as it may be there, and whose file has only one end: what is synced
@@ -207,6 +208,7 @@ const journalSteps = 8
 
 // TestSubstrateJournalReachesEveryWay takes pages and the machine through many random lives in step, and sees every action and every way that one can go.
 func TestSubstrateJournalReachesEveryWay(t *testing.T) {
+	testtier.Slow(t)
 	reached := ways{}
 	if err := journalsTogether(t, draws{rand.New(rand.NewPCG(9, 1)).IntN}, *steps/journalSteps, journalFaults{}, reached); err != nil {
 		t.Fatal(err)

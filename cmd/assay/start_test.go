@@ -179,6 +179,7 @@ func eventually(t *testing.T, holds func() bool) {
 }
 
 func TestFailedCleanupIsOneSentence(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	address, stop, err := startBroker()
 	if err != nil {

@@ -14,6 +14,7 @@ import (
 	"github.com/coder/websocket"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // ticking is a stream that has one event, with the fields that head returns, and stays open.
@@ -52,6 +53,7 @@ func TestFeatureThatDisappearsIsRed(t *testing.T) {
 }
 
 func TestSilentStreamGetsNoBaseline(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	dir := t.TempDir()
 	known := filepath.Join(dir, "known.yaml")

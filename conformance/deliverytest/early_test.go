@@ -23,6 +23,7 @@ import (
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/suitetest/peer"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // watched is a library that calls got after each delivery.
@@ -235,6 +236,7 @@ func (run printedEvents) Failed(text string) { run.print("failed", text) }
 func (run printedEvents) Gap()               { run.print("gap", "") }
 
 func TestTakenPortCostsNoVerdict(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	thief := peer.Serve(t, func(c *net.TCPConn, _ <-chan struct{}) {
 		var address string

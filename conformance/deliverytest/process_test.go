@@ -182,6 +182,7 @@ func TestAnotherConnectionIsNoNoticeOfSilence(t *testing.T) {
 }
 
 func TestDriverThatCannotServeManyRuns(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	atOnce(t, map[string]int{"crowded": conformance.ExitHeld, "dies in a crowd": conformance.ExitInconclusive}, func(t *testing.T, exit int) {
 		cfg := config(program(strings.ReplaceAll(filepath.Base(t.Name()), "_", " ")), sound)

@@ -118,6 +118,7 @@ func playedAgain(earlier, res *conformance.Result) bool {
 
 // TestSimulation plays a scenario at the usual deadlines, first undisturbed and then with pauses.
 func TestSimulation(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	virtual.Simulate(t, testtier.Seeds(24, 2000), func(t *testing.T, r *rand.Rand) {
 		s := drawScenario(t, r)

@@ -193,6 +193,7 @@ func TestACampaignCountsItsRandomSchedules(t *testing.T) {
 
 // It runs alone, because a flood takes a core.
 func TestBrokenDriverIsNoDefect(t *testing.T) {
+	testtier.Slow(t)
 	const floods, floodsLine = "floods its output", "1 MiB in one line"
 	// answer is ready for every open, and does this for every send.
 	answer := func(send string) string {

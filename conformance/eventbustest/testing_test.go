@@ -17,12 +17,14 @@ import (
 // TestBusOfAUser judges the reference as a user's own bus is, where nothing is held against it that is about the
 // reference alone.
 func TestBusOfAUser(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	TestBus(t, bridge.Reference, suitetest.Options{Only: []string{testtier.Pick("EVENTBUS-ID-003", "EVENTBUS-ID-*")}})
 }
 
 // A server of a user's own is judged as the reference is.
 func TestServerOfAUser(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	ref, err := server.Reference(t.Context())
 	if err != nil {

@@ -64,6 +64,7 @@ func TestSeedsFindAnAbortThatCommits(t *testing.T) {
 
 // These generators only watch for a frame that must not come, so they need some time to watch.
 func TestQuickSessionsStillSeeWhatMustNotCome(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	ref, err := Server().Reference(t.Context())
 	if err != nil {

@@ -29,6 +29,7 @@ func TestReference(t *testing.T) {
 
 // A peer, a store and a sink of a user's own are judged by the entries that they have.
 func TestTargetsOfAUser(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	address, stop, err := peer.ServeReference(peer.Unchanged[http.Handler], peer.Unchanged)
 	if err != nil {

@@ -9,6 +9,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/suites"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // A fault of a section names its field, and a key that no suite reads is one.
@@ -57,6 +58,7 @@ func TestNamesAreUnique(t *testing.T) {
 }
 
 func TestSelfTestsPass(t *testing.T) {
+	testtier.Slow(t)
 	laws, err := suites.Laws()
 	if err != nil {
 		t.Fatal(err)

@@ -12,6 +12,7 @@ import (
 // TestEveryLawCanFail: each fault is seen by an invariant, or where fair steps no longer lead to where all is well, and each invariant is
 // broken by a fault.
 func TestEveryLawCanFail(t *testing.T) {
+	testtier.Slow(t)
 	machinetest.Faults(t, model.Bounds{States: testtier.Pick(500, 4000)}, bugCount, func(cfg Config, b bug) *Cluster { return mustCluster(t, cfg, b) }, faults(t))
 }
 

@@ -11,6 +11,7 @@ import (
 
 // TestEveryBusInvariantCanFail: each fault breaks a law, and each invariant is broken by a fault.
 func TestEveryBusInvariantCanFail(t *testing.T) {
+	testtier.Slow(t)
 	machinetest.Faults(t, model.Bounds{States: testtier.Pick(500, 4000)}, busBugCount, func(cfg BusConfig, bug busBug) *Bus {
 		m := mustBus(t, cfg)
 		m.bug = bug

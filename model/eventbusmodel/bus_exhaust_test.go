@@ -58,6 +58,7 @@ func TestBusScopesHold(t *testing.T) {
 
 // TestBusWalks takes random walks through every scope in both dialects, and sees every law that the bus machine states put to the test on the way.
 func TestBusWalks(t *testing.T) {
+	testtier.Slow(t)
 	var machines []*Bus
 	for _, d := range []Dialect{Seed, Later} {
 		for _, sc := range BusScopes(d) {

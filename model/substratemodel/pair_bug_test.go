@@ -19,6 +19,7 @@ func mustPair(t testing.TB, cfg PairConfig, bug pairBug) *Pair {
 
 // TestEveryPairInvariantCanFail: each fault is seen by an invariant, or where fair steps no longer lead to an end, and each invariant is broken by a fault.
 func TestEveryPairInvariantCanFail(t *testing.T) {
+	testtier.Slow(t)
 	machinetest.Faults(t, model.Bounds{States: testtier.Pick(500, 4000)}, pairBugCount, func(cfg PairConfig, bug pairBug) *Pair { return mustPair(t, cfg, bug) }, pairFaults(t))
 }
 

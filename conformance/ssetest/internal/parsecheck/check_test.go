@@ -14,6 +14,7 @@ import (
 	"github.com/assay/assay/corpus"
 	"github.com/assay/assay/model/eventbusmodel"
 	"github.com/assay/assay/spec"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // A parser is written apart from the model. Its zero value is correct, and each field changes one thing.
@@ -130,6 +131,7 @@ func inPieces(size int, change func([]byte) []byte) parser {
 }
 
 func TestSeedsFindFaults(t *testing.T) {
+	testtier.Slow(t)
 	laws, err := spec.Load()
 	if err != nil {
 		t.Fatal(err)

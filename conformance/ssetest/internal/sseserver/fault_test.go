@@ -215,6 +215,7 @@ var serverFaults = []struct{ fault, cases, headline string }{
 }
 
 func TestOneFaultHasOneHeadline(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	p := byForm
 	p.Ring = 100

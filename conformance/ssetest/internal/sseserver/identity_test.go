@@ -9,6 +9,7 @@ import (
 )
 
 func TestTheBaselineOfTestServesFuzz(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	server := func(more ...string) *faulty { return &faulty{faults: append(more, "does not split")} }
 	tested := judge(t, Suite(), server(), byForm, conformance.Selection{Only: []string{"data/*"}})

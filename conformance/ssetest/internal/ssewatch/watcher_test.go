@@ -15,6 +15,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/spec/testtier"
 	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
 
@@ -245,6 +246,7 @@ var plays = map[string]struct {
 }
 
 func TestTrafficIsJudgedAlikeInAnyPieces(t *testing.T) {
+	testtier.Slow(t)
 	for name, c := range plays {
 		t.Run(name, func(t *testing.T) {
 			rapid.Check(t, func(t *rapid.T) {

@@ -89,6 +89,7 @@ func fuzzed(t *testing.T, suite *conformance.Suite, generator string, findings i
 }
 
 func TestFuzzingPassesTheReference(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	if _, res := fuzzed(t, Suite(), "{headers,bodies,framing,packets,sends,orders}", 0); res.Footer.Counts[conformance.Pass] != len(fuzzer.Generators()) {
 		t.Error(res.Footer.Counts, res.Cases)

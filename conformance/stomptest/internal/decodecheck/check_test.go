@@ -12,6 +12,7 @@ import (
 	"github.com/assay/assay/corpus"
 	"github.com/assay/assay/model/stompmodel"
 	"github.com/assay/assay/spec"
+	"github.com/assay/assay/spec/testtier"
 )
 
 var corpusSeeds = sync.OnceValues(func() ([][]byte, error) { return corpus.Seeds("stomp") })
@@ -46,6 +47,7 @@ func changesHeaders(change func(h *stompmodel.Header)) decoder {
 }
 
 func TestSeedsFindFaults(t *testing.T) {
+	testtier.Slow(t)
 	laws, err := spec.Load()
 	if err != nil {
 		t.Fatal(err)

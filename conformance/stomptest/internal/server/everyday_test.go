@@ -100,6 +100,7 @@ func fuzzing(generator string, sessions int) conformance.Config {
 }
 
 func TestEverydayFaultsAreNamed(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	generators := map[string]string{"typed-json": "words", "unsubscribes-by-prefix": "related", "loses-after-silence": "pauses"}
 	if testtier.Full() {
@@ -168,6 +169,7 @@ func TestAUsersWordsAreSent(t *testing.T) {
 }
 
 func TestAnIgnoredUnsubscribeIsNotPutDownToHaste(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	for seed := range testtier.Pick[uint64](2, 10) {
 		virtual.Test(t, func(t *testing.T) {

@@ -44,6 +44,7 @@ func night(t *testing.T, cfg conformance.Config, faults ...fault) (*conformance.
 }
 
 func TestAFaultThatCountsFramesBlamesNoKindOfFrame(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	for seed := range testtier.Pick[uint64](2, 10) {
 		virtual.Test(t, func(t *testing.T) {
@@ -57,6 +58,7 @@ func TestAFaultThatCountsFramesBlamesNoKindOfFrame(t *testing.T) {
 }
 
 func TestALargeMessageThatOneSubscriberMissesIsFound(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	for seed := range testtier.Pick[uint64](1, 3) {
 		virtual.Test(t, func(t *testing.T) {
@@ -116,6 +118,7 @@ func TestARefusedAckIsNotPutDownToAHeaderThatItDoesNotUse(t *testing.T) {
 }
 
 func TestAnOvertakenReceiptIsConfirmedAndMarkedWithoutTheLongWait(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		cfg := conformance.Config{Sessions: 200, Out: t.TempDir(), Selection: conformance.Selection{Only: []string{"fuzz/sessions@1.2"}}}

@@ -19,6 +19,7 @@ import (
 )
 
 func TestABaselineHoldsOnAnySlowMachine(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	names := []string{"trims", "no-receipt-for-unsubscribe", "ignores-ack", "drops-empty-bodies", "abort-commits", "no-errors"}
 	virtual.Simulate(t, testtier.Seeds(1, 18), func(t *testing.T, r *rand.Rand) {
@@ -72,6 +73,7 @@ func lingering(t *testing.T, address string, by time.Duration) string {
 }
 
 func TestNoLoadStretchesALateCloseIntoAPass(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	const id = "stomp/server/error/closes-the-connection@1.2"
 	for after, want := range map[time.Duration]conformance.Verdict{

@@ -124,6 +124,7 @@ func TestDestinationsThatDeliverNothingAreNotGreen(t *testing.T) {
 
 // The broker keeps opening sessions during the pause, so that it does not look slow as a whole.
 func TestAPauseInRoutingDoesNotMisleadTheProbe(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	probe := func(atRead int64, pause time.Duration) (seen string, reads int64) {
 		virtual.Test(t, func(t *testing.T) {

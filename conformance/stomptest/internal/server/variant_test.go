@@ -260,6 +260,7 @@ func TestLegalVariants(t *testing.T) {
 }
 
 func TestLegalCombinations(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	r := rand.New(rand.NewPCG(testtier.Seed(), 0))
 	for range testtier.Pick(1, 3) {

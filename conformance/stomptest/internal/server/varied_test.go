@@ -97,6 +97,7 @@ func unwrittenFaults() []fault {
 }
 
 func TestSessionsFindWhatNoCaseHas(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	for _, f := range testtier.Sample(unwrittenFaults(), 3) {
 		virtual.Run(t, f.name, func(t *testing.T) {
@@ -134,6 +135,7 @@ func beatsUntilAMessage(t *testing.T) conformance.Target {
 }
 
 func TestVariedCasesFindWhatNeedsAHistory(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	virtual.Run(t, "beats", func(t *testing.T) {
 		defects := fuzzUntilFound(t, conformance.Config{Target: beatsUntilAMessage(t), Seed: testtier.Seed()}, "varied/cases")

@@ -18,6 +18,7 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/impl/substrate/engine"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // A nodeDeviant is the reference with hooks that break a law.
@@ -397,6 +398,7 @@ func callDeviants() []nodeDeviant {
 
 // For each law here there is a node that breaks it, and the suite says so.
 func TestNodesThatBreakALawAreFoundOut(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	var all []suitetest.Broken
 	for _, d := range nodeDeviants() {

@@ -17,6 +17,7 @@ import (
 
 	"github.com/assay/assay/impl/substrate/store"
 	"github.com/assay/assay/impl/substrate/store/sqlite"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // The test binary starts itself anew to be another process. These name what it is to do, and with which file.
@@ -147,6 +148,7 @@ func (p *process) kill(t *testing.T, last string) string {
 
 // A process that is killed while it writes leaves every batch that it reported as durable, whole, and no other by half.
 func TestKill(t *testing.T) { // SUBSTRATE-DEDUPE-007 SUBSTRATE-OUTBOX-001 SUBSTRATE-ACK-002
+	testtier.Slow(t)
 	const kills = 20
 	path := filepath.Join(t.TempDir(), "s.db")
 	reported := uint64(0)

@@ -106,12 +106,14 @@ func TestFile(t *testing.T) {
 
 // A store that holds little has to write while others hold.
 func TestFileThatHoldsLittle(t *testing.T) {
+	testtier.Slow(t)
 	storetest.Run(t, func(t *testing.T) store.Store {
 		return open(t, filepath.Join(t.TempDir(), "s.db"), sqlite.Options{HeldBatches: 2})
 	}, storetest.Options{LedgerSize: testtier.Pick(300, 0)})
 }
 
 func TestHostDatabase(t *testing.T) { // as TestFile, and SUBSTRATE-STORE-002
+	testtier.Slow(t)
 	dbs := map[store.Store]*sql.DB{}
 	storetest.Run(t, func(t *testing.T) store.Store {
 		db := hostDB(t, filepath.Join(t.TempDir(), "host.db"))
