@@ -54,7 +54,7 @@ func Probe(library driver.Library) func(context.Context, *conformance.T) conform
 		s.findUnusedLinks(t)
 		s.Works()
 		expected := conformance.Note{Key: "expected", Value: strings.Join(s.Expect, ", ")}
-		caps := conformance.Capabilities{State: s, Absent: s.absent(), Behaviour: []conformance.Note{expected}}
+		caps := conformance.Capabilities{State: s, Absent: s.absent(), Pointless: s.missingLinks(), Behaviour: []conformance.Note{expected}}
 		if !t.Target().Reference() { // which has its stores only in the cases that need them
 			caps.Caveat = s.caveat()
 		}
@@ -102,31 +102,39 @@ func (s *state) probe(ctx context.Context, t *conformance.T, schedule play.Sched
 	return o
 }
 
-// absent returns why cases do not apply, by the option that they need.
+// missingLinks returns why a side has no link to break, by the option that its cases need.
+func (s *state) missingLinks() map[string]string {
+	missing := map[string]string{}
+	for _, link := range []string{play.Sender, play.Receiver} {
+		if !s.Dials(link) {
+			missing[link+"-link"] = "the " + link + " listens, so there is only the other side's link"
+		} else if slices.Contains(s.Unused, link) {
+			missing[link+"-link"] = "the " + link + " uses only its database link"
+		}
+	}
+	return missing
+}
+
+// absent returns what the run lacks for further cases, by the option that they need.
 func (s *state) absent() map[string]string {
 	absent := map[string]string{}
 	for _, link := range []string{play.Sender, play.Receiver} {
-		if !s.Dials(link) {
-			absent[link+"-link"] = "the " + link + " listens, so there is only the other side's link"
-		} else if slices.Contains(s.Unused, link) {
-			absent[link+"-link"] = "the " + link + " uses only its database link"
-		}
 		if database := play.DatabaseOf(link); s.Database == "" {
-			absent[database] = "it runs with --database tcp://HOST:PORT"
+			absent[database] = "pass --database tcp://HOST:PORT to test faults of the link to a database"
 		} else if slices.Contains(s.Unused, database) {
 			absent[database] = "the " + link + " does not use its database link"
 		}
 	}
 	for _, process := range processes {
 		if !slices.Contains(s.settings.Crash, process) {
-			absent[process+"-crash"] = "it runs with --crash " + process
+			absent[process+"-crash"] = "pass --crash " + process + " to test that messages survive a kill of the " + process
 		}
 	}
 	if s.settings.Receivers < 2 {
-		absent["workers"] = "it runs with --receivers N"
+		absent["workers"] = "pass --receivers 3 to test workers that compete for messages"
 	}
 	if s.settings.Keepalive == 0 {
-		absent["keepalive"] = "it runs with --keepalive TIME"
+		absent["keepalive"] = "pass --keepalive TIME to test that the library notices a silent link"
 	}
 	return absent
 }
