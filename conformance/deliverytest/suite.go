@@ -150,7 +150,7 @@ func SuiteFor(library Library) *conformance.Suite {
 		Name: "delivery", Protocol: "delivery", Title: "Delivery", Schemes: schemes, Section: Section{}, Parallel: 32,
 		Laws:  suitedef.LawsOf("delivery"),
 		Cases: sweep.Cases(), Generators: append([]conformance.Case{sweep.Generator()}, sweep.TimerGenerators()...),
-		SelfTest: []string{"delivery/*/{bursts,reset,half-open,held-handshake,long-outage,second-cut}"},
+		SelfTest: []string{"delivery/*/{bursts,reset,half-open,held-handshake,long-outage,second-cut,backlog,keepalive,no-fault,rollback}"},
 		Check:    sweep.Check, Probe: sweep.Probe(library), Alive: sweep.Alive,
 		Reference: func(context.Context) (*conformance.Reference, error) {
 			return &conformance.Reference{Stop: func() {}}, nil
