@@ -17,6 +17,7 @@ type Change struct {
 var Changes = slices.Concat(removed, substrate, databus)
 
 var removed = []Change{
+	{Released: "the experiment cannot be made over "},
 	{Released: "three messages arrive before the "},
 	{Released: "five messages arrive before the first ACK"},
 	{Released: "DISCONNECT is answered"},
