@@ -10,7 +10,8 @@ import (
 	"github.com/assay/assay/conformance/suitetest"
 )
 
-func TestAPointlessCaseIsLeftOutUnlessItHasHeld(t *testing.T) {
+// withAPointlessCase returns a suite whose case stomp/test/1 is meant for another kind of target.
+func withAPointlessCase() *conformance.Suite {
 	holds := func(_ context.Context, t *conformance.T) { t.Check(true, loadLaw, "it holds", "", "") }
 	suite := &conformance.Suite{Name: "stomp", Protocol: "stomp", Schemes: []string{"tcp"}}
 	suite.Probe = func(context.Context, *conformance.T) conformance.Capabilities {
@@ -20,6 +21,11 @@ func TestAPointlessCaseIsLeftOutUnlessItHasHeld(t *testing.T) {
 		{ID: "stomp/test/0", Laws: []string{loadLaw}, Run: holds},
 		{ID: "stomp/test/1", Laws: []string{loadLaw}, Run: holds, Needs: conformance.Needs{Options: []string{"option"}}},
 	}
+	return suite
+}
+
+func TestAPointlessCaseIsLeftOutUnlessItHasHeld(t *testing.T) {
+	suite := withAPointlessCase()
 	for held, want := range map[string]struct {
 		verdict conformance.Verdict
 		exit    int
@@ -40,4 +46,14 @@ func TestAPointlessCaseIsLeftOutUnlessItHasHeld(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestOnePointlessCaseIsUnsupported(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		cfg := conformance.Config{Target: suitetest.Target(t, "tcp://127.0.0.1:1")}
+		got := suitetest.One(t, withAPointlessCase(), cfg, "stomp/test/1")
+		if got.Verdict != conformance.Unsupported || got.Reason != "it is another kind of target" {
+			t.Error(suitetest.Told(got))
+		}
+	})
 }

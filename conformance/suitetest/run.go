@@ -90,14 +90,22 @@ func Run(t *testing.T, suite *conformance.Suite, cfg conformance.Config) {
 	}
 }
 
-// One runs one instance of a case, named by its id with the version, and returns its result.
+// One runs one instance of a case, named by its id with the version, and returns its result. A case that is meant for another kind of
+// target is unsupported.
 func One(t testing.TB, suite *conformance.Suite, cfg conformance.Config, id string) conformance.CaseResult {
 	t.Helper()
 	cfg.Selection = conformance.Selection{Only: []string{id}}
 	for _, c := range run(t, suite, cfg).Cases {
-		if c.ID == id && c.Verdict != conformance.NotRun {
-			return c
+		if c.ID != id {
+			continue
 		}
+		if c.Unfinished {
+			t.Fatalf("%s did not end: %s", id, oneline.Safe(c.Reason))
+		}
+		if c.Verdict == conformance.NotRun {
+			c.Verdict = conformance.Unsupported
+		}
+		return c
 	}
 	t.Fatalf("%s is not among the cases", id)
 	return conformance.CaseResult{}
