@@ -127,7 +127,11 @@ func (d *dialogue) demandService(dest int, markers []string) {
 			return // it has got an earlier message, and has no room for a marker
 		}
 		if time.Since(began) > within {
-			if d.mayWaitForAck(queue) {
+			if d.acknowledgeHeld(queue) {
+				began = time.Now()
+				continue
+			}
+			if !d.going() || d.holding(queue) != nil {
 				return
 			}
 			d.s.Watched(within)
@@ -174,8 +178,14 @@ func (d *dialogue) demand(markers []string) {
 		if d.drain(); settled() || !d.going() {
 			return
 		}
-		if p := d.judge.book.posts[owed.body]; p != nil && !d.overtaken(owed, markers) && d.mayWaitForAck(p.dest) {
-			return
+		if p := d.judge.book.posts[owed.body]; p != nil && !d.overtaken(owed, markers) {
+			if d.acknowledgeHeld(p.dest) {
+				began = time.Now()
+				continue
+			}
+			if !d.going() || d.holding(p.dest) != nil {
+				return
+			}
 		}
 		d.s.Watched(limit)
 		d.judge.found = owed
@@ -184,22 +194,6 @@ func (d *dialogue) demand(markers []string) {
 	if d.mute["SEND"] {
 		d.linger()
 	}
-}
-
-// mayWaitForAck reports whether a prefetch limit for the whole connection could explain that an idle subscriber of dest gets nothing.
-// STOMP leaves such limits to the broker, and the model knows only those for one subscription.
-func (d *dialogue) mayWaitForAck(dest string) bool {
-	b, smallestLimit := d.judge.book, 1
-	if d.s.Has(wire.Prefetch) {
-		smallestLimit = 2
-	}
-	return slices.ContainsFunc(b.sessions, func(s *pageSession) bool {
-		held := b.unsettled(s)
-		waits := func(sub *pageSub) bool {
-			return sub.dest == dest && !sub.closing && !slices.ContainsFunc(held, func(h *handed) bool { return h.sub == sub })
-		}
-		return !s.gone && len(held) >= smallestLimit && slices.ContainsFunc(s.subs, waits)
-	})
 }
 
 // overtaken reports whether a message that has never come was passed by a later one on each way that it could take.

@@ -9,19 +9,29 @@ import (
 	"github.com/assay/assay/conformance/suitetest"
 )
 
-// whileHolding withholds messages of a connection that has so many unacknowledged ones, but no more than most. It never delivers them,
-// which only a session with an ACK could tell.
-func whileHolding(limit, most int) fault {
-	type counts struct{ held, withheld int }
-	return fault{apply: perLink(func(n *counts, _ *link, f *passing) {
+// whileHolding withholds the messages of a connection that has so many unacknowledged ones, until it has fewer. It loses the first of
+// them, as many as loses says.
+func whileHolding(limit, loses int) fault {
+	type window struct {
+		held, lost int
+		withheld   []string
+	}
+	return fault{apply: perLink(func(w *window, l *link, f *passing) {
 		switch {
 		case f.is("ACK", "NACK"):
-			n.held--
-		case f.is("MESSAGE") && n.held >= limit && n.withheld < most:
+			w.held--
+			for _, message := range w.withheld {
+				_, _ = l.client.Write([]byte(message))
+			}
+			w.withheld = nil
+		case f.is("MESSAGE") && w.held >= limit && w.lost < loses:
 			f.drop = true
-			n.withheld++
+			w.lost++
+		case f.is("MESSAGE") && w.held >= limit:
+			f.drop = true
+			w.withheld = append(w.withheld, l.encode(f.Frame))
 		case f.is("MESSAGE") && f.Get("ack") != "":
-			n.held++
+			w.held++
 		}
 	})}
 }
@@ -36,18 +46,19 @@ func TestAPrefetchLimitOfTheConnectionIsNoLoss(t *testing.T) {
 		all   = 1000
 	)
 	for name, c := range map[string]struct {
-		limit, withholds int
-		then             string
-		want             conformance.Verdict
+		limit, loses int
+		then         string
+		want         conformance.Verdict
 	}{
-		"one, on another subscription":  {1, all, other, conformance.Pass},
-		"one, on an ended subscription": {1, all, ended, conformance.Pass},
-		"five":                          {5, all, other, conformance.Pass},
+		"one, on another subscription":  {1, 0, other, conformance.Pass},
+		"one, on an ended subscription": {1, 0, ended, conformance.Pass},
+		"five":                          {5, 0, other, conformance.Pass},
 		"a later message arrives":       {5, 1, other, conformance.Fail},
+		"nothing comes after the ACK":   {5, all, other, conformance.Fail},
 	} {
 		virtual.Run(t, name, func(t *testing.T) {
 			steps := fmt.Appendf(nil, `{"moves":[`+holds+`,%s,{"op":"end"}]}`, c.limit-1, c.then)
-			cfg := conformance.Config{Target: faulty(t, whileHolding(c.limit, c.withholds)), Steps: steps}
+			cfg := conformance.Config{Target: faulty(t, whileHolding(c.limit, c.loses)), Steps: steps}
 			if got := suitetest.One(t, Suite(), cfg, id); got.Verdict != c.want {
 				t.Error(suitetest.Told(got))
 			}
