@@ -238,7 +238,11 @@ func (x *player) await(p *Conn, st step, last bool) {
 	switch {
 	case last:
 	case st.Command == "CONNECT":
-		x.noSession = p.Await(Is("CONNECTED"), x.Timing().Reply).Timed || x.noSession
+		// A target that comes out of a pause may end the connection for its own timeout, which is no refusal of the script.
+		deadline := time.Now().Add(x.Timing().Reply)
+		if p.Await(Is("CONNECTED"), x.Timing().Reply).Timed || time.Now().After(deadline) {
+			x.noSession = true
+		}
 	case asks && x.Receipts(st.Command):
 		p.Await(Is("RECEIPT"), x.wait)
 	default:
