@@ -93,15 +93,18 @@ FUZZ_TESTS := "^($$(go test ./fuzz -list . | grep -E '^(Test|Fuzz)' | { $(OWN_NA
 test-full: ## Run the long checks of one protocol, as in P=stomp, or of all, for hours; what has passed on this source is not run again
 	@.ci/full $(foreach p,$(or $(P),$(PROTOCOLS)),$(addprefix $(p):,test-long test-long+RACE=1 fuzz-smoke $(PARTS.$(p))))
 
+# The tests of STOMP's broker cases take most of an hour on two slow cores.
+LONG_TEST := ASSAY_FULL=1 GOGC=400 go test -count 1 -timeout 90m
+
 .PHONY: test-long
 test-long: ## Run the full tier of every package's tests, with new seeds; takes P; RACE=1: under the race detector
 ifndef RACE
-	ASSAY_FULL=1 go test -count 1 -timeout 40m $(PACKAGES)
-	ASSAY_FULL=1 go test -count 1 -timeout 40m ./fuzz -run $(FUZZ_TESTS)
+	$(LONG_TEST) $(PACKAGES)
+	$(LONG_TEST) ./fuzz -run $(FUZZ_TESTS)
 else
 # The protocol models start no goroutines, and their full tier would take an hour here.
-	ASSAY_FULL=1 go test -race -count 1 -timeout 40m $$(printf '%s\n' $(PACKAGES) | grep -v /model/)
-	ASSAY_FULL=1 go test -race -count 1 -timeout 40m ./fuzz -run $(FUZZ_TESTS)
+	$(LONG_TEST) -race $$(printf '%s\n' $(PACKAGES) | grep -v /model/)
+	$(LONG_TEST) -race ./fuzz -run $(FUZZ_TESTS)
 	printf '%s\n' $(PACKAGES) | sed -n '\|/model/|p' | xargs -r go test -race -timeout 40m
 endif
 
