@@ -86,6 +86,10 @@ func probe(base *conformance.T, listener net.Listener, played *upstreams) confor
 		alone, _ := t.interleave(1)
 		t.oneAtATime = !slices.ContainsFunc(alone, changed)
 	}
+	// The first response may only have ended late, or its connection stood still.
+	until := time.Now().Add(t.Timing().Reply)
+	ends := func(x *exchange) bool { return x.await(time.Until(until), x.ended) }
+	t.passesEndOn = t.passesEndOn || slices.ContainsFunc(streams, ends)
 	return caps
 }
 

@@ -71,3 +71,25 @@ func TestSimulation(t *testing.T) {
 		})
 	})
 }
+
+func TestARelayThatEndsEveryResponseLateIsWatchedToTheEnd(t *testing.T) {
+	t.Parallel()
+	endsLate := func() func(string, bool) string {
+		repeat := repeatsLate()
+		return func(read string, last bool) string {
+			if last {
+				time.Sleep(700 * time.Millisecond) // the behaviour under test
+			}
+			return repeat(read, last)
+		}
+	}
+	virtual.Test(t, func(t *testing.T) {
+		res, _ := serveAndJudge(t, relay{pass: endsLate}, "/", func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
+			cfg.Selection, cfg.Profile.Deadlines = conformance.Selection{Only: []string{"eventbus/proxy/intact/plain"}}, conformance.ProfileDeadlines{}
+			return s
+		})
+		if res.Footer.Counts[conformance.Fail] != 1 {
+			t.Errorf("the repeated event is missed: %v", res.Footer.Counts)
+		}
+	})
+}
