@@ -99,8 +99,8 @@ func exploreDeviants() []deviant {
 		{law: "DATABUS-LIVE-005", name: "what 0.1.0 does", only: "explore/faults@fenced", factory: unfenced},
 		{law: "DATABUS-LIVE-005", name: "what 0.1.0 does", only: "explore/late@fenced", factory: unfenced},
 		{law: "DATABUS-LIVE-005", name: "what 0.1.0 does", only: "explore/lagging@fenced", factory: unfenced},
-		{law: "DATABUS-INV-001", name: "routes without a generation", only: "explore/lagging-raced@v010", hooks: storing("route", func(_ *bridge.Page, m map[string]any) map[string]any {
-			m["generation"] = 0
+		{law: "DATABUS-INV-001", name: "routes with a negative generation", only: "explore/lagging-raced@v010", hooks: storing("route", func(_ *bridge.Page, m map[string]any) map[string]any {
+			m["generation"] = -1
 			return m
 		})},
 		{law: "DATABUS-LIVE-004", name: "a server that goes on", only: "explore/prompt@v010", hooks: viewing(func(p *bridge.Page, v *driver.TabView) {
@@ -111,8 +111,8 @@ func exploreDeviants() []deviant {
 		{law: "DATABUS-INV-004", name: "a server that sends to all", only: "explore/prompt@fenced", hooks: viewing(func(_ *bridge.Page, v *driver.TabView) {
 			v.Server = []string{property.TopicName(0), property.TopicName(1)}
 		})},
-		{law: "DATABUS-INV-001", name: "routes without a generation", only: "explore/raced@v010", hooks: storing("route", func(_ *bridge.Page, m map[string]any) map[string]any {
-			m["generation"] = 0
+		{law: "DATABUS-INV-001", name: "routes with a negative generation", only: "explore/raced@v010", hooks: storing("route", func(_ *bridge.Page, m map[string]any) map[string]any {
+			m["generation"] = -1
 			return m
 		})},
 		{law: "DATABUS-INV-001", name: "a load of its own", only: "explore/faults@fenced", hooks: storing("worker", func(_ *bridge.Page, m map[string]any) map[string]any {
@@ -179,5 +179,18 @@ func TestExploredFindAndShrink(t *testing.T) {
 			}
 			t.Log(moves, got.Notes)
 		})
+	}
+}
+
+// Its first route looks like that of a bus that counts from 0, which is legal.
+func TestAGenerationThatStaysZeroIsFound(t *testing.T) {
+	t.Parallel()
+	d := deviant{hooks: storing("route", func(_ *bridge.Page, m map[string]any) map[string]any {
+		m["generation"] = 0
+		return m
+	})}
+	cfg := conformance.Config{Target: suitetest.InGo(), Adapter: d.adapter()}
+	if got := suitetest.One(t, Suite(), cfg, "databus/tab/generation/follows-what-is-read@v010"); got.Verdict != conformance.Fail {
+		t.Error(suitetest.Told(got))
 	}
 }
