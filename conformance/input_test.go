@@ -11,6 +11,8 @@ import (
 
 	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/unicode"
+
+	"github.com/assay/assay/spec/testtier"
 )
 
 func TestScalarsKeepTheirText(t *testing.T) {
@@ -80,6 +82,7 @@ func TestLimitsOfYAML(t *testing.T) {
 }
 
 func TestBaselineLoadsInLinearSpace(t *testing.T) {
+	testtier.Slow(t)
 	cost := func(n int) uint64 {
 		data := []byte("entries:\n")
 		for i := range n {

@@ -8,6 +8,7 @@ import (
 	"github.com/assay/assay/corpus"
 	"github.com/assay/assay/model/eventbusmodel"
 	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // Every vector has its one right outcome on the reference.
@@ -24,6 +25,7 @@ func TestVectors(t *testing.T) {
 // Every vector of something that a machine describes has its one right outcome on the machine too. What a send wrote is
 // compared where the vector gives the octets; that they decode is the reference's to show.
 func TestVectorsOnMachines(t *testing.T) {
+	testtier.Slow(t)
 	for op, run := range map[corpus.StompOp]func(*corpus.StompVector, stompmodel.Version) error{
 		corpus.Decode: machineDecode, corpus.Encode: machineEncode, corpus.DecoderLimits: machineLimits, corpus.RunSession: machineSession,
 	} {

@@ -15,6 +15,7 @@ import (
 	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/conformance/suites"
 	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // needing returns the suite with only one case that needs the option, and needs as little else as any.
@@ -41,6 +42,7 @@ func wantUnsupported(t *testing.T, suite *conformance.Suite, cfg conformance.Con
 }
 
 func TestEveryOptionOfAProfileHasAnEffect(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	tables, _ := profilePage(t)
 	for _, suite := range suites.All() {
@@ -56,6 +58,7 @@ func TestEveryOptionOfAProfileHasAnEffect(t *testing.T) {
 
 // The client suites have tests of their own for this, since their options also change what the remaining cases ask.
 func TestEveryOptionOfAnAdapterHasAnEffect(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	for _, name := range []string{"eventbus", "substrate", "databus"} {
 		suite, _ := suites.Named(name)

@@ -149,6 +149,7 @@ http:
 const mediaTypeLaw = "EVENTBUS-STREAM-002"
 
 func TestGeneratedSecretsOfALogin(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	for name, row := range map[string]struct {
 		status         int
@@ -240,6 +241,7 @@ func TestGeneratedSecretsOfARefusedProfile(t *testing.T) {
 }
 
 func TestGeneratedSecretsOfProcesses(t *testing.T) {
+	testtier.Slow(t)
 	secrets := newSecretSource()
 	t.Setenv("BROKER_URL", "redis://:"+secrets.next()+"@127.0.0.1")
 	t.Setenv("MY_TOKEN", secrets.next())
@@ -264,6 +266,7 @@ func TestGeneratedSecretsOfProcesses(t *testing.T) {
 }
 
 func TestGeneratedSecretsOfAStompLogin(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	secrets := newSecretSource()
 	echo := peer.Serve(t, func(c *net.TCPConn, _ <-chan struct{}) {

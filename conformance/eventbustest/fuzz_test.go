@@ -51,6 +51,7 @@ func randomInputs(tb testing.TB, f eventbustest.Factory) func() conformance.Case
 }
 
 func TestAFaultHasOneKeyWhateverInputFindsIt(t *testing.T) {
+	testtier.Slow(t)
 	for bug, key := range map[string]string{
 		"never warns": "changed:warning", "warns again": "changed:warning", "never re-arms": "changed:warning", "never evicts": "changed:eviction",
 		"short ring": "changed:replay", "silent gap": "changed:replay", "panics": "refused:next",

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/assay/assay/spec/testtier"
 )
 
 // A small disk is a file system of its own, in memory, of 2 MiB.
@@ -59,6 +61,7 @@ func (d *small) free(t *testing.T, _ *sql.DB) {
 
 // SUBSTRATE-OUTBOX-009, SUBSTRATE-STORE-008, SUBSTRATE-DEDUPE-007: a disk that has no room left, ENOSPC in the middle of a commit.
 func TestFullDiskOfAPeer(t *testing.T) {
+	testtier.Slow(t)
 	mountSmall(t) // or skip all of it
 	fullDisk(t, *fullPoints, 4, func(t *testing.T) disk { return mountSmall(t) })
 }

@@ -15,6 +15,7 @@ import (
 
 	"github.com/assay/assay/impl/substrate"
 	"github.com/assay/assay/impl/substrate/store/sqlite"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // A disk is where a database lies whose growth can be ended.
@@ -239,5 +240,6 @@ var fullPoints = flag.Int("full-points", 12, "at how many points of its growth a
 
 // SUBSTRATE-OUTBOX-009, SUBSTRATE-STORE-008, SUBSTRATE-DEDUPE-007: a file that may not grow.
 func TestFullFileOfAPeer(t *testing.T) {
+	testtier.Slow(t)
 	fullDisk(t, *fullPoints, 1, func(t *testing.T) disk { return &capped{t.TempDir()} })
 }

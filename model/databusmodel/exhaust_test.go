@@ -70,6 +70,7 @@ const large = 100_000
 // TestScopesHold explores the scopes to their ends: DATABUS-INV-001 to -007, DATABUS-LIVE-001 to -004 in both versions, and
 // DATABUS-LIVE-005 where no race is left.
 func TestScopesHold(t *testing.T) {
+	testtier.Slow(t)
 	if v, f := len(V010Scopes()), len(FencedScopes()); v >= f || f != len(explored) {
 		t.Errorf("%d and %d scopes, want %d of the latter", v, f, len(explored))
 	}
@@ -140,6 +141,7 @@ func TestKeys(t *testing.T) {
 
 // TestKeysTellStatesApart: whatever is different in two states is in their keys.
 func TestKeysTellStatesApart(t *testing.T) {
+	testtier.Slow(t)
 	for _, scope := range []string{"refusal", "freeze", "hide and crash", "users and loss", "lag and loss"} {
 		m := mustCluster(t, machinetest.Named(t, FencedScopes(), scope), 0)
 		var seen sync.Map

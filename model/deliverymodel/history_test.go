@@ -103,6 +103,7 @@ func TestAnswersAndCrashes(t *testing.T) {
 // Every history that the substrate's model allows is accepted: no state shows an anomaly that cannot be taken back, and no state in
 // which all has settled shows any.
 func TestAcceptsWhatTheSubstrateAllows(t *testing.T) {
+	testtier.Slow(t)
 	scopes := substratemodel.PairScopes()
 	// The scope in which a crash cuts a handler short has a request, which delivery does not know.
 	i := slices.IndexFunc(scopes, func(s model.Scope[substratemodel.PairConfig]) bool { return s.Config.Handler })

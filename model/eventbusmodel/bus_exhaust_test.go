@@ -40,6 +40,7 @@ var exploredBuses = []struct {
 // TestBusScopesHold explores the scopes to their ends. The others of the later dialect are those of the seed, and its episodes have
 // those of the seed in them.
 func TestBusScopesHold(t *testing.T) {
+	testtier.Slow(t)
 	for _, tc := range exploredBuses {
 		t.Run(tc.dialect.String()+" "+tc.scope, func(t *testing.T) {
 			cfg := machinetest.Named(t, BusScopes(tc.dialect), tc.scope)

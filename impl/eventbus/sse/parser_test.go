@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/assay/assay/impl/eventbus/sse"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // A heard is a message that outlives the parser's memory.
@@ -243,6 +244,7 @@ func TestBuffered(t *testing.T) {
 
 // Memory is used again by the next event, unless there was much of it: then it is let go.
 func TestParserKeepsLittleMemory(t *testing.T) {
+	testtier.Slow(t)
 	for what, kept := range map[string]string{"a line in pieces": "data: %s", "two lines of data": "data: %s\ndata:", "a line that is not UTF-8": "data: \xff%s"} {
 		feed := func(p *sse.Parser, size int) {
 			stream := []byte(fmt.Sprintf(kept, strings.Repeat("x", size)) + "\n\n")

@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/assay/assay/spec/testtier"
 	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
 
@@ -162,6 +163,7 @@ func FuzzServerResponse(f *testing.F) {
 
 // A block without end, and a body without end, are given up.
 func TestEndlessBlocksAndBodies(t *testing.T) {
+	testtier.Slow(t)
 	for name, c := range map[string]struct {
 		chunk string
 		fault string

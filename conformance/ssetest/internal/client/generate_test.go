@@ -60,6 +60,7 @@ func TestFuzzingIsQuietOnLegalClients(t *testing.T) {
 }
 
 func TestFuzzingFindsAndNamesFaults(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	all := []struct{ fault, want string }{
 		{"takes NUL", "018 " + takesNUL},

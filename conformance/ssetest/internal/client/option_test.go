@@ -94,6 +94,7 @@ func documentedOptions(t *testing.T) (options []string) {
 
 // Each documented option, in hello or in a profile, keeps cases from running that run otherwise.
 func TestEveryOptionHasAnEffect(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	documented := documentedOptions(t)
 	if all := slices.Sorted(slices.Values(append(documented, again, retried, carries))); !slices.Equal(all, Suite().Options()) {

@@ -216,6 +216,7 @@ func TestCrossedCasesCoverAllPairs(t *testing.T) {
 }
 
 func TestFuzzingNamesTheCause(t *testing.T) {
+	testtier.Slow(t)
 	for want, y := range map[string]relay{
 		"": {pass: replacing("\n", "\r")},
 		"fail Destroys a multi-byte character that is split between reads": {pass: eachRead(func(s string) string { return string([]rune(s)) })},

@@ -9,6 +9,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/spec/testtier"
 )
 
 type verdicts = map[string]conformance.Verdict
@@ -61,6 +62,7 @@ func wantHeadline(t *testing.T, res *conformance.Result, headline string) {
 }
 
 func TestCorruptionInsideAnEnvelope(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	const destroys, splits = "Destroys multi-byte characters in the data when the text is long", "Takes characters other than CR and LF for line ends in the data"
 	const fail, info, pass = conformance.Fail, conformance.Info, conformance.Pass

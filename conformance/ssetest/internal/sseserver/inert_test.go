@@ -16,6 +16,7 @@ import (
 	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/impl/eventbus"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // An inert variant is the reference without one feature. No case about that feature may pass on it.
@@ -124,6 +125,7 @@ func setsID(line string) func([]byte) []byte {
 }
 
 func TestInertVariants(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	undecided := verdicts{"stream/events-arrive": conformance.Inconclusive, "stream/events-arrive-with-gzip": conformance.Inconclusive}
 	noPromise, hugePromise := referenceHTTP, referenceHTTP

@@ -7,9 +7,11 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/spec/testtier"
 )
 
 func TestSlowPublishingChangesNoBaseline(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	p := byForm
 	p.Ring = 100

@@ -10,6 +10,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // A trial is a server, what its profile adds to byForm, and what must come of it.
@@ -87,6 +88,7 @@ func TestBase64(t *testing.T) {
 }
 
 func TestLargestEvent(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	limit := func(size int) func(*wire.HTTP) { return func(p *wire.HTTP) { p.LargestEvent = size } }
 	cutsAt := func(size int) *relay {

@@ -321,6 +321,7 @@ func TestFindingsKeepNoSecretAndDataOnlyOnRequest(t *testing.T) {
 }
 
 func TestMemoryIsFlat(t *testing.T) {
+	testtier.Slow(t)
 	x, id := newTraffic(false), 0
 	x.ask("endless", get(""))
 	x.answer("endless", head)

@@ -7,10 +7,12 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // Each fault shows only where one kind of text or header meets one path.
 func TestCrossedCasesFindPairs(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	inTransaction := func(old, spoilt string) func(string) string {
 		return func(f string) string {

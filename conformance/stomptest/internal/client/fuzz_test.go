@@ -114,6 +114,7 @@ func TestAPassNamesOnlyTheLawsThatItsInputsTested(t *testing.T) {
 }
 
 func TestFuzzingNamesTheCause(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	transaction := regexp.MustCompile(`transaction:.*`)
 	for _, c := range []struct {
@@ -158,6 +159,7 @@ func TestFuzzingNamesTheCause(t *testing.T) {
 }
 
 func TestFuzzingGoesOnBehindADefect(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	found, _ := fuzzed(t, misreading(strings.NewReplacer(`x-twice:first`, `x-twice:other`, `X-Case`, `x-case`, `\cz`, `\\cz`).Replace), "headers", 2)
 	var reasons []string

@@ -14,6 +14,7 @@ import (
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/suitetest/peer"
 	"github.com/assay/assay/conformance/testees/assay/testee"
+	"github.com/assay/assay/spec/testtier"
 )
 
 func TestTesteeThatCannotConnectStopsTheRun(t *testing.T) {
@@ -96,6 +97,7 @@ func saysInHello(name, instead string) *conformance.Suite {
 }
 
 func TestEveryDocumentedOptionHasAnEffect(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	if got := documented(t, "testee.md", "## Capabilities"); !slices.Equal(got, slices.Sorted(slices.Values(driver.Options))) {
 		t.Errorf("testee.md has %v, and hello may list %v", got, driver.Options)

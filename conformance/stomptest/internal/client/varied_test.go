@@ -65,6 +65,7 @@ func TestVariedCasesFindAndNameFaults(t *testing.T) {
 
 // A hang is held against a library only if its testee has set the time limits.
 func TestSilenceIsJudgedOnlyWithTimeLimits(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	const steps = `[{"case":"stomp/client/disconnect/with-receipt","version":"1.2","choices":{"answer to DISCONNECT":"none"},"law":"STOMP-RECEIPT-008"}]`
 	for _, c := range []struct {

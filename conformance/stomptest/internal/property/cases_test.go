@@ -16,6 +16,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/reference"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // everything is what a target without limits can do.
@@ -39,6 +40,7 @@ func sequence(t *testing.T, a abilities, seed int64) []move {
 }
 
 func TestSessionsHaveEveryFeatureAndEndOnce(t *testing.T) {
+	testtier.Slow(t)
 	counts := map[string]int{}
 	for seed := range int64(200) {
 		for _, v := range wire.AllVersions {

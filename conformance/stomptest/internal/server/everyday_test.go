@@ -151,6 +151,7 @@ func TestAnIdleTimeoutIsLegal(t *testing.T) {
 }
 
 func TestAUsersWordsAreSent(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	const word = "xyzzy"
 	for verdict, apply := range map[conformance.Verdict]func(*link, *passing){

@@ -194,6 +194,7 @@ func TestAScriptIsTriedOnARestartedTarget(t *testing.T) {
 }
 
 func TestACrashCostsNoOtherDefectItsHeadlineOrScript(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	late := time.Duration(quickDeadlines.Close) / 4
 	for name, c := range map[string]struct {

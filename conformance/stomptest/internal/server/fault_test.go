@@ -18,6 +18,7 @@ import (
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/spec/testtier"
 )
 
 var faults = []fault{
@@ -286,6 +287,7 @@ func TestTheCauseIsFoundByExperiment(t *testing.T) {
 
 // No case was written for these faults. The crossed cases provoke them, and the monitor names them.
 func TestTheMonitorFindsWhatCrossedCasesProvoke(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	for name, only := range map[string]string{
 		"numbers": "crossed/{first-delivery,fan-out}@1.2", "json-bodies": "crossed/transaction@1.1", "redelivers-bare": "crossed/{first-delivery,redelivery,nack}@1.2",

@@ -7,6 +7,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // beyond applies a fault to the frames whose group has had more than limit members before theirs.
@@ -49,6 +50,7 @@ func countFaults() []fault {
 }
 
 func TestFaultsOfCountsAreNamed(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	senders := fault{"ninth-sender", "when 9 connections send to one destination$", on("SEND", beyond(8, linkOfDestination, func(_ *link, f *passing) {
 		f.set("destination", "/topic/nowhere")
@@ -64,6 +66,7 @@ func TestFaultsOfCountsAreNamed(t *testing.T) {
 }
 
 func TestCountsAreNotBlamedForALimitOrAnotherFault(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	limit := fault{name: "limit", apply: on("SUBSCRIBE", beyond(10, linkOfDestination, (*link).refuse))}
 	for _, f := range []fault{limit, faultNamed("seventeenth-subscription"), faultNamed("twice"), losesTheNinthReceipt()} {

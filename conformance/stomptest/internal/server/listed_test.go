@@ -13,6 +13,7 @@ import (
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // listing returns a broker that has these queues and the topic /topic/own, and a profile that lists them.
@@ -126,6 +127,7 @@ func TestAckOf10ThatNeedsItsSubscriptionFailsOneCase(t *testing.T) {
 }
 
 func TestALimitOnSubscriptionsDoesNotStopADrain(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		var queues []string

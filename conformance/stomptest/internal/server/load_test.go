@@ -100,6 +100,7 @@ func TestNoLoadStretchesALateCloseIntoAPass(t *testing.T) {
 }
 
 func TestNoCaseIsBlamedForABrokerThatWearsOut(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		var served syncatomic.Int32

@@ -146,6 +146,7 @@ func TestVariedCasesFindWhatNeedsAHistory(t *testing.T) {
 }
 
 func TestCommandInLowerCaseHidesNoOtherDefect(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	lower := fault{apply: on("MESSAGE", func(_ *link, f *passing) { f.Command = "message" })}
 	commits := fault{apply: on("ABORT", func(_ *link, f *passing) { f.Command = "COMMIT" })}

@@ -165,6 +165,7 @@ func TestBrokerThatStallsIsNotGreen(t *testing.T) {
 }
 
 func TestInterruptedLoadIsNotGreen(t *testing.T) {
+	testtier.Slow(t)
 	stop := make(chan struct{})
 	c := loadThrough(t, Options{For: time.Minute, Stop: stop}, func(*conformance.Profile) {}, func(n int64, f string) string {
 		if n == 1000 {

@@ -6,10 +6,12 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/tiered"
 	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // The engine of the reference obeys every law that the cases of nodes can decide. Nothing in them races, so that none runs twice.
 func TestReferenceNodes(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	for _, c := range tiered.Calibrate(t, Suite(), "", conformance.Config{}, "substrate/node/seq/*").Cases {
 		if c.Verdict != conformance.Pass {

@@ -12,6 +12,7 @@ import (
 
 	"github.com/assay/assay/impl/substrate/store"
 	"github.com/assay/assay/impl/substrate/store/sqlite"
+	"github.com/assay/assay/spec/testtier"
 )
 
 var diskPoints = flag.Int("disk-points", 40, "at how many points of its growth a file meets a full disk")
@@ -85,6 +86,7 @@ func restarted(t *testing.T, path string, n uint64) bool {
 // A disk that runs full in the middle of a commit, wherever that is: the batch is refused as a whole by name of the reason, all that was
 // reported as written is there while the disk is full, after the death of the process and after there is room, and the store goes on.
 func TestDiskFullAtEachPoint(t *testing.T) { // SUBSTRATE-STORE-008 SUBSTRATE-OUTBOX-009 SUBSTRATE-DEDUPE-007
+	testtier.Slow(t)
 	var refused, opened int
 	for pages := range int64(*diskPoints) {
 		t.Run(fmt.Sprintf("room for %d pages", pages), func(t *testing.T) {

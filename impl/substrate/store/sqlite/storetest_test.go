@@ -78,6 +78,7 @@ func sabotage(t *testing.T, prefix string, part storetest.Part, exec func(string
 }
 
 func TestFile(t *testing.T) {
+	testtier.Slow(t)
 	// SUBSTRATE-STORE-001 SUBSTRATE-STORE-005 SUBSTRATE-STORE-006 SUBSTRATE-STORE-008 SUBSTRATE-DEDUPE-002 SUBSTRATE-DEDUPE-003
 	// SUBSTRATE-DEDUPE-007 SUBSTRATE-OBJ-008 SUBSTRATE-SEQ-011 SUBSTRATE-OUTBOX-007 SUBSTRATE-OUTBOX-008 SUBSTRATE-OUTBOX-009
 	paths := map[store.Store]string{}
