@@ -62,7 +62,7 @@ func catchAll(t *testing.T, protocol string, list []Mutant) {
 		mu      sync.Mutex
 		catches []Catch
 		wg      sync.WaitGroup
-		slots   = make(chan struct{}, 2)
+		slots   = make(chan struct{}, 4) // a judge waits for most of its time, so four keep two cores busy
 	)
 	picked := chosen(t, protocol, list)
 	shared := sharedBy(t, here, picked)
