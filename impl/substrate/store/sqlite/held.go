@@ -30,8 +30,8 @@ func (h *holding) drop(n int) {
 	h.batches = append([]held(nil), h.batches[n:]...)
 }
 
-// hold keeps a copy of b until the next transaction. If the queue is full it reports false; b must then be written at once, together with
-// the held batches.
+// hold keeps a copy of b until the next transaction. If it reports false, as when the queue is full, b must be written at once, together
+// with the held batches.
 func (s *Store) hold(peer string, b *store.Batch) bool {
 	size := sizeOf(b)
 	s.mu.Lock()
@@ -39,9 +39,19 @@ func (s *Store) hold(peer string, b *store.Batch) bool {
 	if len(s.held.batches) >= s.held.maxBatches || s.held.size+size > s.held.maxBytes {
 		return false
 	}
+	// The first entry of a key stays. A held one would be found until the transaction under way commits its own.
+	if slices.ContainsFunc(s.writing, func(r *request) bool { return r.batch != nil && r.peer == peer && shareEntry(r.batch, b) }) {
+		return false
+	}
 	s.held.batches = append(s.held.batches, held{peer: peer, batch: clone(b), size: size})
 	s.held.size += size
 	return true
+}
+
+func shareEntry(a, b *store.Batch) bool {
+	return slices.ContainsFunc(a.Entries, func(e store.Entry) bool {
+		return slices.ContainsFunc(b.Entries, func(other store.Entry) bool { return e.Key == other.Key })
+	})
 }
 
 // flush writes all held batches if any of them belongs to peer and the function matters returns true for it.

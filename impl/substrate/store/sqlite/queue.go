@@ -30,13 +30,14 @@ func (s *Store) submit(r *request) error {
 	}
 	s.leading = true
 	round := s.waiting
-	s.waiting = nil
+	s.waiting, s.writing = nil, round
 	held := s.held.batches
 	s.mu.Unlock()
 
 	written := s.writeGroup(round, held)
 
 	s.mu.Lock()
+	s.writing = nil
 	if written {
 		s.held.drop(len(held))
 	}

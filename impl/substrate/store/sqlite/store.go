@@ -26,6 +26,7 @@ type Store struct {
 
 	mu      sync.Mutex // guards the fields below
 	waiting []*request
+	writing []*request // those of the transaction under way
 	leading bool
 	held    holding
 }
