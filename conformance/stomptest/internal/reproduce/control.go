@@ -3,6 +3,7 @@ package reproduce
 import (
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/repro"
@@ -18,6 +19,41 @@ func hasFeatures(part, all []*unit) bool {
 		}
 	}
 	return true
+}
+
+// showsOnTarget plays a program, and reports whether it shows the finding and no other fault.
+func (d *draft) showsOnTarget(r *repro.Repro, reference repro.Outcome) (repro.Outcome, bool) {
+	began := time.Now()
+	outcome := d.OnTarget(r, d.places)
+	if !outcome.Finished || !outcome.Shows {
+		return outcome, false
+	}
+	// A refusal cannot have been later than the whole play was long.
+	wait := time.Since(began) + d.Timing.Quiet
+	for _, conn := range slices.Sorted(maps.Keys(outcome.Refusals)) {
+		outcome.Refusals[conn] = d.earliestRefusal(r, conn, outcome.Refusals[conn], wait)
+	}
+	return outcome, d.sameRefusals(outcome, reference)
+}
+
+// earliestRefusal finds the step that a connection is refused for. The refusal of a write that waits for no answer can arrive behind later
+// steps, so the program is played again without those.
+func (d *draft) earliestRefusal(r *repro.Repro, conn string, refusal repro.Refusal, wait time.Duration) repro.Refusal {
+	// A crash ends every connection, and with heart-beats so does waiting.
+	if d.Kind == conformance.SymptomCrash || d.beats {
+		return refusal
+	}
+	for unconfirmed(r.Steps[:refusal.First], conn) {
+		before := *r
+		before.Steps, before.Names = r.Steps[:refusal.First], slices.Clone(r.Names)
+		before.Expect = repro.Expectation{Conn: conn, Match: anError, Closes: true, Millis: wait.Milliseconds()}
+		earlier, refused := d.OnTarget(&before, d.places).Refusals[conn]
+		if !refused {
+			break
+		}
+		refusal = earlier
+	}
+	return refusal
 }
 
 var clientCommands = []string{"CONNECT", "STOMP", "SEND", "SUBSCRIBE", "UNSUBSCRIBE", "ACK", "NACK", "BEGIN", "COMMIT", "ABORT", "DISCONNECT"}

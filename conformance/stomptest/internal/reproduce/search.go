@@ -133,7 +133,7 @@ func (s *search) try(d *draft, suspect int) (*repro.Repro, repro.Outcome) {
 			break // what it answers varies
 		}
 		s.targetPlays++
-		if outcome := s.OnTarget(r, d.places); outcome.Finished && outcome.Shows && d.sameRefusals(outcome, again) {
+		if outcome, shows := d.showsOnTarget(r, again); shows {
 			if d.addControls(r, outcome, again); s.fits(r) {
 				return r, outcome
 			}

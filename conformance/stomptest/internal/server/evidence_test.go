@@ -145,17 +145,7 @@ func TestARefusedSetUpCannotTell(t *testing.T) {
 }
 
 func TestAScriptDoesNotBlameAnotherRefusal(t *testing.T) {
-	testtier.Slow(t)
 	t.Parallel()
-	// The case sees its repeated header refused. By the time that a script is sought, every SUBSCRIBE is.
-	var refused syncatomic.Int32
-	cfg := configOf(t, refusingIf(func(_ *link, f *passing) bool {
-		if f.is("UNSUBSCRIBE") && len(f.Headers) > 1 && f.Headers[1].Name == "id" {
-			refused.Add(1)
-			return true
-		}
-		return f.is("SUBSCRIBE") && refused.Load() >= 2
-	}))
 	suite := Suite().WithCases(conformance.Case{
 		ID: "stomp/server/header/twice", Title: "twice", Laws: []string{"STOMP-HDR-009"}, Versions: wire.Only12,
 		Run: wire.Run(func(s *wire.T) {
@@ -165,12 +155,41 @@ func TestAScriptDoesNotBlameAnotherRefusal(t *testing.T) {
 			}}, "id")
 		}),
 	})
-	res, err := conformance.Run(virtual.Context(t), suite, cfg)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if defects := report.Join(nil, res).Summary().Targets[0].Defects; len(defects) != 1 || defects[0].Repro != "" || defects[0].NoRepro == "" {
-		t.Errorf("want one defect that says why it has no script: %+v", defects)
+	for name, c := range map[string]struct {
+		refusesSubscribe bool
+		late             time.Duration
+	}{
+		"no other refusal":        {},
+		"at once":                 {refusesSubscribe: true},
+		"behind the next write":   {refusesSubscribe: true, late: 150 * time.Millisecond},
+		"just before the verdict": {refusesSubscribe: true, late: 450 * time.Millisecond},
+	} {
+		virtual.Run(t, name, func(t *testing.T) {
+			// The case sees its repeated header refused. By the time that a script is sought, every SUBSCRIBE is.
+			var refused syncatomic.Int32
+			cfg := configOf(t, refusingIf(func(_ *link, f *passing) bool {
+				if f.is("UNSUBSCRIBE") && len(f.Headers) > 1 && f.Headers[1].Name == "id" {
+					refused.Add(1)
+					return true
+				}
+				if !c.refusesSubscribe || !f.is("SUBSCRIBE") || refused.Load() < 2 {
+					return false
+				}
+				time.Sleep(c.late) // the behaviour under test
+				return true
+			}))
+			res, err := conformance.Run(virtual.Context(t), suite, cfg)
+			if err != nil {
+				t.Fatal(err)
+			}
+			defects := report.Join(nil, res).Summary().Targets[0].Defects
+			if len(defects) != 1 {
+				t.Fatalf("want one defect:%s", headlines(defects))
+			}
+			if d := defects[0]; (d.Repro == "") != c.refusesSubscribe || (d.NoRepro != "") != c.refusesSubscribe {
+				t.Errorf("script %q; reason for none %q", d.Repro, d.NoRepro)
+			}
+		})
 	}
 }
 

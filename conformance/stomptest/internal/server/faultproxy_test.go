@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/longlock"
 	"github.com/assay/assay/conformance/internal/neterr"
 	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -30,7 +31,7 @@ type fault struct {
 type link struct {
 	client, server  network.Conn
 	version         string
-	mu              sync.Mutex
+	mu              longlock.Mutex  // a fault may wait
 	overlooksResets bool            // the broker is not told of a client's reset
 	gone            syncatomic.Bool // the client has ended the connection
 	staged          []string        // receipts of frames in a transaction
@@ -128,6 +129,9 @@ func (l *link) relay(to, from network.Conn, faults []fault) {
 				out, eols, piece = append(out, piece[:len(piece)-len(rest)]...), append(eols, piece[:len(piece)-len(rest)]...), rest
 			}
 			l.mu.Lock()
+			if len(held)+len(piece) > cap(held) {
+				held = slices.Grow(held, len(held)+len(piece)) // append would copy a large frame many times
+			}
 			held, reader.Version = append(held, piece...), l.version
 			for _, f := range reader.Feed(piece, time.Time{}) {
 				if !leaked {
@@ -162,17 +166,17 @@ func (l *link) edit(f *passing, raw []byte, faults []fault) []byte {
 	if malformed := len(f.Faults) > 0 || strings.Contains(head, "\x00") || l.version == "1.2" && strings.Contains(head, "\r"); malformed && !f.split && f.eols == "" {
 		return raw
 	}
-	before := l.encode(f.Frame)
+	before := f.Encode(l.version)
 	for _, fault := range faults {
 		fault.apply(l, f)
 	}
-	switch after := l.encode(f.Frame); {
+	switch after := f.Encode(l.version); {
 	case f.drop:
 		return nil
 	case f.out != nil:
 		return []byte(strings.Join(f.out, ""))
-	case after != before:
-		return []byte(after)
+	case !bytes.Equal(after, before):
+		return after
 	}
 	return raw
 }

@@ -54,6 +54,7 @@ const (
 type sent struct {
 	step
 	peer     *peer
+	entry    int    // the index in the journal of the write that ends it
 	valid    bool   // and so was everything before it on its connection
 	withheld string // staged, aborted or abandoned; empty: visible
 	arrivals []*arrival
@@ -85,7 +86,7 @@ func (s *T) ledgerSoFar() *ledger {
 		return l
 	}
 	var writer *Conn
-	for _, e := range s.recorder.journal.entries {
+	for i, e := range s.recorder.journal.entries {
 		p := l.peers[e.conn]
 		if p == nil {
 			p = &peer{conn: e.conn, index: len(l.peers), open: map[string]bool{}, invalid: e.conn.traffic.unseen, ending: e.conn.traffic.ending}
@@ -95,10 +96,10 @@ func (s *T) ledgerSoFar() *ledger {
 		case e.got != nil:
 			l.received(p, e.got)
 		case e.leaves:
-			l.wrote(p, step{leaves: true, reset: e.reset})
+			l.wrote(p, step{leaves: true, reset: e.reset}, i)
 		default:
 			for _, st := range p.splitter.split(e, writer == e.conn) {
-				l.wrote(p, st)
+				l.wrote(p, st, i)
 			}
 		}
 		writer = e.conn
@@ -109,9 +110,9 @@ func (s *T) ledgerSoFar() *ledger {
 	return l
 }
 
-func (l *ledger) wrote(p *peer, st step) {
+func (l *ledger) wrote(p *peer, st step, entry int) {
 	st.id, st.conn = len(l.steps)+1, p.index
-	s := &sent{step: st, peer: p}
+	s := &sent{step: st, peer: p, entry: entry}
 	if !st.leaves {
 		legal := l.legal(s)
 		p.invalid = !p.apply(s) || !legal || p.invalid

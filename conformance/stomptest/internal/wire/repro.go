@@ -100,13 +100,13 @@ func (s *T) finding(symptom conformance.Symptom, ref *conformance.Reference) *re
 // describe gives a finding the exchange.
 func (from source) describe(f *reproduce.Finding, needs []need) {
 	conns, features := from.recorder.conns, from.features(f.Symptom, needs)
-	for _, e := range from.recorder.journal.entries {
+	for i, e := range from.recorder.journal.entries {
 		n := slices.Index(conns, e.conn)
 		event := reproduce.Event{Conn: n, At: e.at, Version: e.version, Wrote: e.wrote, Closes: e.leaves, Reset: e.reset}
 		if e.got != nil {
 			event.Got = wholeFrame(e.got)
 		}
-		event.Features = features[write{e.conn, e.at}]
+		event.Features = features[i]
 		f.Events = append(f.Events, event)
 		f.Suspects = slices.Insert(slices.DeleteFunc(f.Suspects, func(o int) bool { return o == n }), 0, n)
 	}
@@ -123,27 +123,23 @@ func (from source) describe(f *reproduce.Finding, needs []need) {
 	}
 }
 
-// A write is known by its connection and its time.
-type write struct {
-	conn *Conn
-	at   time.Time
-}
-
-// features returns what the headline names, by the writes that end a frame which has it.
-func (from source) features(symptom conformance.Symptom, needs []need) map[write][]string {
+// features returns what the headline names, by the entries of the journal that end a frame which has it.
+func (from source) features(symptom conformance.Symptom, needs []need) map[int][]string {
 	if symptom.Base() == monitor.LastHeaderWins.Headline {
 		needs = append(slices.Clip(needs), repeatNeed)
 	}
-	features := map[write][]string{}
+	features := map[int][]string{}
 	for _, st := range from.recorder.s.ledgerSoFar().steps {
-		w := write{st.peer.conn, st.At}
+		if st.leaves {
+			continue
+		}
 		for _, n := range needs {
 			if n.in(st.step) {
-				features[w] = append(features[w], n.when)
+				features[st.entry] = append(features[st.entry], n.when)
 			}
 		}
 		if symptom.InvalidInput && !st.valid {
-			features[w] = append(features[w], "a frame is invalid")
+			features[st.entry] = append(features[st.entry], "a frame is invalid")
 		}
 	}
 	return features
