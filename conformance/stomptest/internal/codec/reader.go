@@ -31,7 +31,7 @@ func (r *Reader) Feed(p []byte, at time.Time) []*Frame {
 	if len(r.Buf) == 0 {
 		r.Buf = nil // let go of what earlier frames were cut from
 	}
-	r.Buf = append(r.Buf, p...)
+	r.add(p)
 	var out []*Frame
 	for f := new(Frame); r.next(f, at); f = new(Frame) {
 		f.Body = append([]byte(nil), f.Body...)
@@ -51,7 +51,7 @@ func (r *Reader) Each(p []byte, at time.Time) iter.Seq[*Frame] {
 		if borrowed {
 			r.Buf = p
 		} else {
-			r.Buf = append(r.Buf, p...)
+			r.add(p)
 		}
 		for {
 			f := &r.reused[r.frames%2]
@@ -64,6 +64,14 @@ func (r *Reader) Each(p []byte, at time.Time) iter.Seq[*Frame] {
 			r.Buf = append([]byte(nil), r.Buf...)
 		}
 	}
+}
+
+// add doubles the buffer when it is full. append grows a large one by a quarter, and would copy a large frame many times.
+func (r *Reader) add(p []byte) {
+	if needed := len(r.Buf) + len(p); needed > cap(r.Buf) {
+		r.Buf = append(make([]byte, 0, max(needed, 2*len(r.Buf))), r.Buf...)
+	}
+	r.Buf = append(r.Buf, p...)
 }
 
 // next takes the frame at the start of the buffer into f, and reports whether it is complete.
