@@ -6,6 +6,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 )
 
@@ -14,22 +15,24 @@ import (
 func whileHolding(limit, loses int) fault {
 	type window struct {
 		held, lost int
-		withheld   []string
+		withheld   []*wire.Frame
 	}
 	return fault{apply: perLink(func(w *window, l *link, f *passing) {
 		switch {
 		case f.is("ACK", "NACK"):
 			w.held--
-			for _, message := range w.withheld {
-				_, _ = l.client.Write([]byte(message))
+			for ; len(w.withheld) > 0 && w.held < limit; w.withheld = w.withheld[1:] {
+				_, _ = l.client.Write(w.withheld[0].Encode(l.version))
+				if w.withheld[0].Get("ack") != "" {
+					w.held++
+				}
 			}
-			w.withheld = nil
 		case f.is("MESSAGE") && w.held >= limit && w.lost < loses:
 			f.drop = true
 			w.lost++
 		case f.is("MESSAGE") && w.held >= limit:
 			f.drop = true
-			w.withheld = append(w.withheld, l.encode(f.Frame))
+			w.withheld = append(w.withheld, f.Frame)
 		case f.is("MESSAGE") && f.Get("ack") != "":
 			w.held++
 		}
@@ -53,6 +56,7 @@ func TestAPrefetchLimitOfTheConnectionIsNoLoss(t *testing.T) {
 		"one, on another subscription":  {1, 0, other, conformance.Pass},
 		"one, on an ended subscription": {1, 0, ended, conformance.Pass},
 		"five":                          {5, 0, other, conformance.Pass},
+		"five, and a backlog":           {5, 0, `{"op":"send","more":7},` + other, conformance.Pass},
 		"a later message arrives":       {5, 1, other, conformance.Fail},
 		"nothing comes after the ACK":   {5, all, other, conformance.Fail},
 	} {
