@@ -49,9 +49,11 @@ func (s *Store) hold(peer string, b *store.Batch) bool {
 }
 
 func shareEntry(a, b *store.Batch) bool {
-	return slices.ContainsFunc(a.Entries, func(e store.Entry) bool {
-		return slices.ContainsFunc(b.Entries, func(other store.Entry) bool { return e.Key == other.Key })
-	})
+	keys := make(map[store.Key]bool, len(b.Entries))
+	for _, e := range b.Entries {
+		keys[e.Key] = true
+	}
+	return slices.ContainsFunc(a.Entries, func(e store.Entry) bool { return keys[e.Key] })
 }
 
 // flush writes all held batches if any of them belongs to peer and the function matters returns true for it.
