@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	syncatomic "sync/atomic"
 	"testing"
 	"time"
 
@@ -29,6 +30,9 @@ type throttle struct {
 	broker *broker.Broker
 	ended  chan struct{}
 	queues sync.Map // by receipt: those that its frame has added to
+	// keepsOrder is set by a subscription in client mode, if frames are passed on singly. The probe then sees no reordering, and cases
+	// rely on an ACK covering just what came before it on the wire. Swapping messages behind the broker would break that.
+	keepsOrder syncatomic.Bool
 }
 
 func (th *throttle) isFull(queue string) bool {
@@ -71,6 +75,9 @@ func (c *throttledConn) Write(octets []byte) (int, error) {
 			if !c.stopsReading {
 				c.queues.Store(f.Get("receipt"), queues)
 				continue
+			}
+			if f.Command == "SUBSCRIBE" && f.Get("ack") == "client" {
+				c.keepsOrder.Store(true)
 			}
 			time.Sleep(time.Microsecond) // the broker counts the frame before
 			if !c.awaitRoom(slices.Concat(c.filled, queues), c.client) {

@@ -159,7 +159,7 @@ func (s *setup) downstream(client, server net.Conn, th *throttle) {
 	for {
 		n, err := server.Read(buf)
 		frames := reader.Feed(buf[:n], time.Time{})
-		for i := 0; i+1 < len(frames) && s.swaps; i += 2 {
+		for i := 0; i+1 < len(frames) && s.swaps && !th.keepsOrder.Load(); i += 2 {
 			if frames[i].Command == "MESSAGE" && frames[i+1].Command == "MESSAGE" {
 				frames[i], frames[i+1] = frames[i+1], frames[i]
 			}
@@ -274,6 +274,14 @@ func TestLegalCombinations(t *testing.T) {
 			acquit(t, &s)
 		})
 	}
+}
+
+func TestReorderingThatTheProbeCannotSee(t *testing.T) {
+	testtier.Long(t)
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		acquit(t, &setup{swaps: true, backpressure: backpressure{messages: 4, stopsReading: true}})
+	})
 }
 
 // The cases that are skipped send junk on purpose, and expect nothing of it.
