@@ -80,9 +80,9 @@ func stored(t *testing.T, cfg conformance.Config) (*conformance.Result, []report
 	return res, report.Join(nil, res).Summary().Targets[0].Defects
 }
 
+// Not parallel: a script has fixed pauses, and tests on virtual time would starve its broker.
 func TestADestinationThatStopsWorkingIsOneDefect(t *testing.T) {
 	testtier.Slow(t)
-	t.Parallel()
 	queues, topics := []string{"/queue/a", "/queue/b", "/queue/c"}, []string{"/topic/a", "/topic/b"}
 	for name, c := range map[string]struct {
 		target  *vanishing
@@ -125,9 +125,9 @@ func TestARepeatedProbeKnowsThatADestinationHasWorked(t *testing.T) {
 	})
 }
 
+// Not parallel: a script has fixed pauses, and tests on virtual time would starve its broker.
 func TestARefusedSetUpCannotTell(t *testing.T) {
 	testtier.Slow(t)
-	t.Parallel()
 	for name, c := range map[string]struct{ only, refused string }{
 		"twice":         {"send/is-delivered@1.2", "SUBSCRIBE"},
 		"refuses-abort": {"transaction/abort-drops@1.1", "BEGIN"},

@@ -12,9 +12,9 @@ import (
 	"github.com/assay/assay/spec/testtier"
 )
 
+// Not parallel: a script has fixed pauses, and tests on virtual time would starve its broker.
 func TestAScriptShowsItsFaultAndNothingOnTheReference(t *testing.T) {
 	testtier.Slow(t)
-	t.Parallel()
 	ref, err := reference.Start(t.Context())
 	if err != nil {
 		t.Fatal(err)
