@@ -29,6 +29,10 @@ func init() {
 // Full reports whether the full tier is selected.
 func Full() bool { return os.Getenv("ASSAY_FULL") == "1" }
 
+// Exhaustive reports whether a table that takes many minutes is run whole. Under the race detector it would take hours, and the full
+// tier without it has run every row.
+func Exhaustive() bool { return Full() && slowdown == 1 }
+
 // Long skips the test in the quick tier.
 func Long(t testing.TB) {
 	t.Helper()

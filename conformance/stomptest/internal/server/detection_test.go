@@ -143,7 +143,7 @@ func TestDetection(t *testing.T) {
 	})
 	sample := []string{"truncates", "refuses-nack", "no-receipt-for-unsubscribe"}
 	for i, recorded := range rows {
-		if !testtier.Full() && !slices.Contains(sample, recorded.name()) {
+		if !testtier.Exhaustive() && !slices.Contains(sample, recorded.name()) {
 			continue
 		}
 		virtual.Run(t, recorded.name(), func(t *testing.T) {

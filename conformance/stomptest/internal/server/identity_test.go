@@ -81,7 +81,10 @@ func TestTheBaselineOfOneSeedExcusesTheOthers(t *testing.T) {
 		single = append(single, faultNamed(name))
 	}
 	second := faultNamed("receipt-with-body")
-	for _, f := range testtier.Sample(single, len(single)) {
+	if !testtier.Exhaustive() {
+		single = single[:1]
+	}
+	for _, f := range single {
 		virtual.Run(t, f.name, func(t *testing.T) {
 			cfg := conformance.Config{Seed: 1, Sessions: testtier.Pick(20, 200)}
 			cfg.Selection.Only = testtier.Pick([]string{"fuzz/{sessions,messages}@1.2"}, []string{"fuzz/{sessions,messages,acks}@1.2", "varied/cases"})
