@@ -28,12 +28,13 @@ func endConnection(l *wire.Link, n int) {
 		l.Cut()
 		return
 	}
-	l.Conn.Close()
+	l.Close()
 }
 
 // cutAtEachOffset cuts the party's connection at successive byte offsets of a frame, with a new frame from make each time, and reconnects. It then
 // calls resume with the frame and whether all of it was written.
 func cutAtEachOffset(p *wire.Party, make func() *wire.Frame, resume func(f *wire.Frame, whole bool)) {
+	p.Link.AwaitLive() // nothing can be asked behind a part of a frame
 	for n := 0; ; n += strides(p.T) {
 		f := make()
 		octets := wire.WebSocketFrame(wire.OpBinary, true, f.Octets())

@@ -23,7 +23,7 @@ func takeoverCases() []conformance.Case {
 				if n%2 == 0 {
 					o.Party.Link.Cut()
 				} else {
-					o.Party.Link.Conn.Close()
+					o.Party.Link.Close()
 				}
 				o.Party.Connect()
 			}

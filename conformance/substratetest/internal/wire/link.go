@@ -24,6 +24,8 @@ type Link struct {
 	since     time.Time // when the link became ready
 	AutoAck   bool      // ack the target's ops and answers as soon as they are read
 
+	awaitedLive bool
+
 	queue []*Frame // received and not consumed yet
 	All   []*Frame // every frame received
 }
@@ -259,5 +261,28 @@ func (l *Link) EndsWithin(law, reason string, within time.Duration, codes ...int
 	l.Missed(law, reason, fmt.Sprintf("the connection is closed with %v", codes))
 }
 
+// AwaitLive waits until the target has made this its peer's live connection. Nothing answers the last message of the handshake, and a
+// target that reads it after that of the next connection rightly closes the next one (SUBSTRATE-RECONNECT-004).
+func (l *Link) AwaitLive() {
+	if !l.ready || l.awaitedLive || len(l.All) > 0 || !l.Open() {
+		return
+	}
+	l.awaitedLive = true
+	// What the case has not read stays unacknowledged.
+	autoAck := l.AutoAck
+	l.AutoAck = false
+	l.Fence()
+	l.AutoAck = autoAck
+}
+
 // Cut resets the connection.
-func (l *Link) Cut() { l.Conn.Reset() }
+func (l *Link) Cut() {
+	l.AwaitLive()
+	l.Conn.Reset()
+}
+
+// Close ends the connection in order, without a close frame.
+func (l *Link) Close() {
+	l.AwaitLive()
+	l.Conn.Close()
+}

@@ -121,6 +121,9 @@ func (p *Party) Dial() *Link {
 
 // TryDial is like Dial, but returns the error.
 func (p *Party) TryDial() (*Link, error) {
+	if p.Link != nil {
+		p.Link.AwaitLive()
+	}
 	name := p.T.name(p)
 	conn, err := p.T.TryDial(name)
 	if err != nil {
