@@ -121,10 +121,15 @@ func (l *Link) Expect(law, reason, expected string, match func(*Frame) bool) *Fr
 	return f
 }
 
+// closeReplaced is the close code of a connection that another of the same peer has replaced.
+const closeReplaced = 4005
+
 // Missed ends the case because an expected message did not arrive.
 func (l *Link) Missed(law, reason, expected string) {
 	ending, _ := l.Conn.Ending()
-	l.T.Missed(conformance.Break{Law: law, Reason: reason, Expected: expected, Seen: l.Heard(), Timed: l.Open()}, ending)
+	// With a longer deadline, AwaitLive might have kept the earlier connection from replacing this one.
+	timed := l.Open() || l.Socket.Code == closeReplaced && l.Party.unreadHandshake
+	l.T.Missed(conformance.Break{Law: law, Reason: reason, Expected: expected, Seen: l.Heard(), Timed: timed}, ending)
 }
 
 // Heard describes the last unconsumed frames and how the connection ended, for a report.
@@ -273,6 +278,9 @@ func (l *Link) AwaitLive() {
 	l.AutoAck = false
 	l.Fence()
 	l.AutoAck = autoAck
+	if len(l.All) == 0 && l.Open() {
+		l.Party.unreadHandshake = true
+	}
 }
 
 // Cut resets the connection.

@@ -46,6 +46,9 @@ type Party struct {
 	Link  *Link  // the latest connection to become ready
 	dials int
 	Book  *Object // the object that carries assay:log commands
+
+	// unreadHandshake says that the party has left a connection whose handshake the target may not have read yet.
+	unreadHandshake bool
 }
 
 // Party returns a new peer with a unique id, not yet connected.
