@@ -13,6 +13,10 @@ import (
 // profile says how to publish, delivery and replay.
 func Server() *conformance.Suite { return sseserver.Suite() }
 
+// NoteNoRestart is the key of the note on a case of [Server] that got its verdict without the restart that it asks for, because
+// [conformance.Config.Kill] is nil.
+const NoteNoRestart = sseserver.NoteNoRestart
+
 // Proxy returns the suite for proxies and gateways of event streams. It plays both their upstream and their client.
 func Proxy() *conformance.Suite { return sseproxy.Suite(nil) }
 

@@ -181,6 +181,11 @@ func (f *feed) idle(d time.Duration) {
 
 func (h *history) canRestart() bool { return casecontext.From(h.Context()).Target.Kill != nil }
 
+// NoteNoRestart is the key of the note on a case that has left out a restart of the server.
+const NoteNoRestart = "no restart"
+
+const restartNeedsStart = "Assay restarts only a server that it has started: pass --start"
+
 func (h *history) restartTarget() {
 	// A restart would hide that the target has died.
 	alive(h.T)

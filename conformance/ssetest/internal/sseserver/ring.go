@@ -77,7 +77,7 @@ func acrossRestart(f *feed) {
 	f.requirePlainResume()
 	if !f.canRestart() {
 		f.tryLargerID()
-		f.Unsupported("Assay restarts only a server that it has started: pass --start")
+		f.Unsupported(restartNeedsStart)
 	}
 	f.needDepth(8)
 	f.restart()
@@ -100,6 +100,7 @@ func (f *feed) tryLargerID() {
 	s := f.open("ahead", fmt.Sprint(id+1000), "identity")
 	if outcome := s.outcome(); !s.ended() && f.noticeOn(s) == nil {
 		f.Chose(lawAnnounce, "an id above the newest gets no notice, which loses events if ids start again after a restart; --start tests that", outcome)
+		f.Note(NoteNoRestart, restartNeedsStart)
 		f.Stop()
 	}
 }

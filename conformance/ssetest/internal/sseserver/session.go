@@ -2,6 +2,7 @@ package sseserver
 
 import (
 	"context"
+	"encoding/json"
 	"math/rand/v2"
 	"path"
 	"slices"
@@ -37,6 +38,9 @@ func feedGenerators() []conformance.Case {
 	judge := sessions.Run
 	sessions.Run = func(ctx context.Context, t *conformance.T) {
 		t.Untested(lawGap, lawAnnounce) // a session can break them, but need not reach them
+		if casecontext.From(ctx).Target.Kill == nil && replaysRestart(t) {
+			t.Note(NoteNoRestart, restartNeedsStart)
+		}
 		judge(ctx, t)
 	}
 	var all []conformance.Case
@@ -44,6 +48,14 @@ func feedGenerators() []conformance.Case {
 		all = append(all, asGenerator(c))
 	}
 	return append(all, sessions)
+}
+
+func replaysRestart(t *conformance.T) bool {
+	var sessions [][]step
+	if json.Unmarshal(t.Replaying(), &sessions) != nil {
+		return false
+	}
+	return slices.ContainsFunc(slices.Concat(sessions...), func(st step) bool { return st.Do == stepRestart })
 }
 
 type onceKey string
