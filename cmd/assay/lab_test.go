@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"os"
 	"path/filepath"
 	"slices"
@@ -47,7 +46,7 @@ func subjects(t *testing.T, suite string) (of []subject) {
 // judged runs a command line and returns its exit status and what it printed.
 func judged(t *testing.T, args []string) (status int, text string) {
 	t.Helper()
-	var stdout, stderr bytes.Buffer
+	var stdout, stderr syncBuffer
 	status = execute(t.Context(), args, streams{out: &stdout, err: &stderr})
 	t.Logf("%s%s", stdout.String(), stderr.String())
 	return status, stdout.String()
@@ -114,7 +113,7 @@ func keepBaselines(t *testing.T, suite string) {
 	if err != nil || len(files) == 0 {
 		t.Fatalf("%d results: %v", len(files), err)
 	}
-	var stdout, stderr bytes.Buffer
+	var stdout, stderr syncBuffer
 	args := append([]string{"report", "--format", "md,html", "-o", out}, files...)
 	if status := execute(t.Context(), args, streams{out: &stdout, err: &stderr}); status == conformance.ExitUsage {
 		t.Errorf("the matrix cannot be made: %s", stderr.String())

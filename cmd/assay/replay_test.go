@@ -16,7 +16,7 @@ import (
 
 func said(t *testing.T, args ...string) (status int, text string) {
 	t.Helper()
-	var out bytes.Buffer
+	var out syncBuffer
 	return execute(t.Context(), args, streams{out: &out, err: &out}), out.String()
 }
 

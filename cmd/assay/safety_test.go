@@ -38,7 +38,7 @@ func writeFile(t *testing.T, text string) string {
 // allOutput runs a command with every format, and returns what it printed and wrote.
 func allOutput(t *testing.T, args ...string) string {
 	t.Helper()
-	var out bytes.Buffer
+	var out syncBuffer
 	dir := t.TempDir()
 	if execute(t.Context(), append(args, "--out", dir, "--format", everyFormat), streams{out: &out, err: &out}) == conformance.ExitUsage {
 		t.Fatal(out.String())
@@ -49,7 +49,7 @@ func allOutput(t *testing.T, args ...string) string {
 // readAll returns the content of all files below a folder.
 func readAll(t *testing.T, dir string) string {
 	t.Helper()
-	var out bytes.Buffer
+	var out syncBuffer
 	err := filepath.WalkDir(dir, func(name string, _ fs.DirEntry, err error) error {
 		data, _ := os.ReadFile(name) // a folder has none
 		out.Write(data)

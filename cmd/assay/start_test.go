@@ -65,7 +65,7 @@ func isOpen(address string) bool {
 
 // command runs assay in this process, and returns all that it prints.
 func command(t *testing.T, args ...string) (status int, text string) {
-	var out bytes.Buffer
+	var out syncBuffer
 	status = execute(t.Context(), args, streams{out: &out, err: &out})
 	return status, out.String()
 }
@@ -150,7 +150,7 @@ func TestStartedTargetEndsWithAssay(t *testing.T) {
 		}
 		start := fmt.Sprintf("%s assay serve stomp --listen %s; echo ended", wrapper, address)
 		cmd := exec.CommandContext(t.Context(), "assay", "fuzz", "stomp", address, "--start", start, "-o", dir, "--only", "**/handshakes")
-		var out bytes.Buffer
+		var out syncBuffer
 		cmd.Stdout, cmd.Stderr = &out, &out
 		if err := cmd.Start(); err != nil {
 			t.Fatal(err)

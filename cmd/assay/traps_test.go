@@ -120,9 +120,9 @@ const (
 // assay runs one command line and returns its exit status.
 func assay(t *testing.T, args ...string) int {
 	t.Helper()
-	var out bytes.Buffer
+	var out syncBuffer
 	status := execute(t.Context(), args, streams{out: &out, err: &out})
-	t.Logf("assay %s: exit %d\n%s", strings.Join(args, " "), status, out.Bytes()[max(0, out.Len()-2000):])
+	t.Logf("assay %s: exit %d\n%s", strings.Join(args, " "), status, out.String()[max(0, len(out.String())-2000):])
 	return status
 }
 

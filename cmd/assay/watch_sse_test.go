@@ -2,7 +2,6 @@ package main
 
 import (
 	"bufio"
-	"bytes"
 	"context"
 	"encoding/pem"
 	"fmt"
@@ -30,7 +29,7 @@ func watchUntil(t *testing.T, words []string, use func(address string)) (status 
 	args := append([]string{"watch", "--listen", address, "-o", folder, "--format", everyFormat + ",comment"}, words...)
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
-	var out bytes.Buffer
+	var out syncBuffer
 	done := make(chan int, 1)
 	go func() { done <- execute(ctx, args, streams{out: &out, err: &out}) }()
 	for !isOpen(address) {
