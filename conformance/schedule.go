@@ -17,6 +17,8 @@ type job struct {
 	seen CaseResult // its suspicious result; zero: it has not been played
 	// void says that the target has died since the case began, so that seen may be another case's doing.
 	void bool
+	// restartsBefore is how often the target had been restarted when the case began; nil if seen is from a run alone.
+	restartsBefore *int
 	// optional marks an Alone case that is tried beside others, where only a pass counts.
 	optional bool
 	// crowded says that the load of other cases may have caused what was seen.
@@ -147,6 +149,7 @@ func (r *run) judgeBeside(ctx context.Context, j *job, rest func(), explaining p
 		return res, fault != nil || j.void || ctx.Err() != nil
 	}
 	if !confirm.Suspicious(j.seen) || j.crowded && j.in.Case.Lasts > 0 {
+		j.restartsBefore = new(r.health.Restarts())
 		res, stop := again(confirm.Usual)
 		switch {
 		case j.optional:
@@ -167,6 +170,9 @@ func (r *run) judgeBeside(ctx context.Context, j *job, rest func(), explaining p
 	if j.void || res.Verdict == "" || ctx.Err() != nil {
 		return res, false
 	}
+	// A process that is exiting can cut its connections and still pass a health check. So what only the process before a crash has
+	// shown may be that crash.
+	j.void = moved && j.restartsBefore != nil && r.health.Restarts() > *j.restartsBefore
 	if res.OutOfTime {
 		j.outOfTime = &res
 	}
