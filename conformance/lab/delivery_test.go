@@ -14,7 +14,8 @@ func TestClientDriversGetTheirBrokers(t *testing.T) {
 			if c.broker != nil && os.Getenv("ASSAY_LAB") != "1" {
 				t.Skip("starts a real broker: set ASSAY_LAB=1 to run it")
 			}
-			section, broker, err := c.Start(t.Context(), Options{Dir: t.TempDir()})
+			// Under root PostgreSQL runs as another user, who cannot enter t.TempDir().
+			section, broker, err := c.Start(t.Context(), Options{})
 			if missing := (*NotInstalledError)(nil); errors.As(err, &missing) {
 				t.Skip(err)
 			} else if err != nil {
