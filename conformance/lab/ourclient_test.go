@@ -51,6 +51,7 @@ type leave struct {
 	serial   bool            // a second message while one is unacknowledged
 	untyped  bool            // content-type
 	direct   bool            // transactions
+	silent   bool            // heart-beats
 	forgets  bool            // a queue that keeps what is sent before a SUBSCRIBE has taken effect
 	fatal    string          // reason for which the client must give the broker up; then nothing else is asked
 }
@@ -60,6 +61,7 @@ var leaves = map[string]leave{
 	"go-stomp":        {receipts: []frame.Command{frame.SUBSCRIBE, frame.UNSUBSCRIBE}, auto: true}, // an ACK settles nothing
 	"stompserver":     {receipts: []frame.Command{frame.DISCONNECT}, serial: true},                 // its backlog fails on Ruby 3
 	"openmq":          {untyped: true, auto: true},                                                 // it refuses the header, and an ACK of 1.2
+	"coilmq":          {receipts: []frame.Command{frame.UNSUBSCRIBE}, auto: true, silent: true},    // it sends no ack header, and reads no frame after a heart-beat
 	"spring":          {receipts: []frame.Command{frame.SUBSCRIBE, frame.UNSUBSCRIBE, frame.SEND}, auto: true, serial: true, direct: true, forgets: true},
 	"rabbitmq ws":     {receipts: []frame.Command{frame.DISCONNECT}},
 }
@@ -77,6 +79,8 @@ func (w *worker) has(option string) bool {
 	_, lacks := w.r.Profile.Unsupported[option]
 	return !lacks
 }
+
+func (w *worker) beats() bool { return w.has("heart-beats") && !w.leave.silent }
 
 func (w *worker) must(what string, err error) {
 	w.t.Helper()
@@ -107,7 +111,7 @@ func (w *worker) dial() *client.Client {
 	if cfg.Host == "" {
 		cfg.Host = "localhost"
 	}
-	if w.has("heart-beats") {
+	if w.beats() {
 		cfg.HeartBeat = heartbeat.Pair{Send: 1000, Want: 1000}
 		// A broker's beats come with the pace of its timers, not to the millisecond.
 		cfg.Tolerance = 2 * time.Second
@@ -177,7 +181,7 @@ func (w *worker) run() {
 	if w.has("transactions") && !w.leave.direct {
 		w.transactions(boss, jobs, mode)
 	}
-	if w.has("heart-beats") {
+	if w.beats() {
 		// Long enough for either side to be given up if it did not beat.
 		select {
 		case <-hand.Done():
