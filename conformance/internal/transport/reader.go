@@ -164,7 +164,6 @@ func signal(ch chan struct{}) {
 // Next returns the next bytes that arrived. It waits until deadline; ok is false when nothing
 // arrived by then or the connection has ended, which Ending tells apart.
 func (r *Reader) Next(ctx context.Context, deadline time.Time) (chunk Chunk, ok bool) {
-	var timer *time.Timer
 	for expired := false; ; {
 		r.mu.Lock()
 		if len(r.unread) > 0 && ctx.Err() == nil {
@@ -180,20 +179,32 @@ func (r *Reader) Next(ctx context.Context, deadline time.Time) (chunk Chunk, ok 
 		if over || expired || ctx.Err() != nil {
 			return Chunk{}, false
 		}
-		if timer == nil {
-			timer = time.NewTimer(time.Until(deadline))
-			defer timer.Stop()
+		expired = r.timesOut(ctx, deadline)
+		if expired && !held && readable(r.stream) {
+			r.awaitRead()
 		}
-		select {
-		case <-r.wake:
-		case <-timer.C:
-			expired = true
-			if !held && readable(r.stream) {
-				r.awaitRead()
-			}
-		case <-ctx.Done():
-			return Chunk{}, false
-		}
+	}
+}
+
+// timesOut waits for the reading goroutine or the end of ctx, and reports whether the deadline came first.
+func (r *Reader) timesOut(ctx context.Context, deadline time.Time) bool {
+	select {
+	case <-r.wake:
+		return false
+	default:
+	}
+	wait := time.Until(deadline)
+	// A poll gets no timer. Go 1.26's race detector crashes when goroutines on virtual time select on timers that are due already.
+	if wait <= 0 {
+		return true
+	}
+	select {
+	case <-r.wake:
+		return false
+	case <-ctx.Done():
+		return false
+	case <-time.After(wait):
+		return true
 	}
 }
 

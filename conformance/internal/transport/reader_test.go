@@ -2,7 +2,9 @@ package transport
 
 import (
 	"io"
+	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 )
 
@@ -57,6 +59,38 @@ func TestFullConnectionEnds(t *testing.T) {
 			t.Errorf("ended as %v", e)
 		}
 	}
+}
+
+// silent is a stream on which nothing arrives.
+type silent struct{ endless }
+
+func (s *silent) Read([]byte) (int, error) {
+	<-s.closed
+	return 0, io.ErrClosedPipe
+}
+
+// It polls from many goroutines, so that the race detector crashes if a poll uses a timer: see [Reader.timesOut].
+func TestPollingTakesNoTime(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		began := time.Now()
+		var pollers sync.WaitGroup
+		for range 8 {
+			pollers.Go(func() {
+				r := NewReader(&silent{endless{closed: make(chan struct{})}}, noLog{})
+				defer r.End(r.stream.Close)
+				for range 50_000 {
+					if _, ok := r.Next(t.Context(), began); ok {
+						t.Error("a silent stream yields bytes")
+						return
+					}
+				}
+			})
+		}
+		pollers.Wait()
+		if took := time.Since(began); took != 0 {
+			t.Errorf("polling took %v", took)
+		}
+	})
 }
 
 type noLog struct{}
