@@ -7,6 +7,7 @@ import (
 
 	"github.com/assay/assay/corpus"
 	"github.com/assay/assay/spec"
+	"github.com/assay/assay/spec/testtier"
 )
 
 func eventbusVectors(t *testing.T) []corpus.EventbusVector {
@@ -84,6 +85,7 @@ var notInAStream = map[string]string{
 }
 
 func TestEveryLawOfStreamsHasVectors(t *testing.T) {
+	testtier.Slow(t)
 	// Vectors are what a reader is given; the roles stream-server and stream-proxy are judged by what they write.
 	covers(t, "eventbus", citations(t), func(l spec.Law) bool { return l.Role != "bus" && !strings.HasPrefix(l.Role, "stream-") }, notInAStream, 48)
 }

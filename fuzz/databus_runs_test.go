@@ -8,6 +8,7 @@ import (
 	"github.com/assay/assay/impl/databus/cluster"
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/databusmodel"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // databusRun bounds the steps of a drafted walk. Each moves the clock of the reference by a millisecond, which must not add up to a second.
@@ -85,6 +86,7 @@ func raceScope(s model.Scope[databusmodel.Config], fenced bool) (databusVersion,
 // of a race. They agree in every effect and every state, what holds in every step holds, and once the faults end the tabs come to rest as
 // the version promises.
 func FuzzDatabusScript(f *testing.F) {
+	testtier.Slow(f)
 	for _, file := range raceFiles(f) {
 		f.Add(raceScript(f, file, false))
 		f.Add(raceScript(f, file, true))

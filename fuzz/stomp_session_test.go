@@ -12,6 +12,7 @@ import (
 
 	"github.com/assay/assay/impl/stomp/broker"
 	"github.com/assay/assay/impl/stomp/frame"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // longestSession bounds the octets of one hostile session, so that thousands of them run in seconds.
@@ -21,6 +22,7 @@ const longestSession = 4 << 10
 // with well-formed frames in a right order, hold no more than the octets can account for, show what was sent or committed and
 // nothing else, serve the other session as if nothing were, and leave nothing behind.
 func FuzzStompBrokerSession(f *testing.F) {
+	testtier.Slow(f)
 	for _, s := range streamSeeds(f) {
 		if len(s.stream) <= longestSession {
 			versions := s.in.versions()

@@ -12,6 +12,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"github.com/assay/assay/spec/testtier"
 )
 
 const module = "github.com/assay/assay/"
@@ -80,6 +82,7 @@ func mayTouch(at string) bool {
 
 // The floors hold: what each package imports, its tests included, lies where it may.
 func TestFloors(t *testing.T) {
+	testtier.Slow(t)
 	for _, p := range packages(t) {
 		at := strings.TrimPrefix(p.ImportPath, module)
 		floor, _, _ := strings.Cut(at, "/")
@@ -142,6 +145,7 @@ func TestPackagesStayApart(t *testing.T) {
 
 // SUBSTRATE-STORE-007: what a browser needs of the substrate builds for one.
 func TestSubstrateBuildsForBrowsers(t *testing.T) {
+	testtier.Slow(t)
 	cmd := exec.CommandContext(t.Context(), "go", "build")
 	for _, name := range []string{"wire", "handshake", "store", "engine", "observe", "relay"} {
 		cmd.Args = append(cmd.Args, module+"impl/substrate/"+name)

@@ -90,6 +90,7 @@ func TestFaultsOfOtherSuites(t *testing.T) {
 
 // Coverage that is looked at only when somebody asks for it dies; and it is a list, since a percentage can be rounded.
 func TestEveryLawHasACheckAndACaughtMutant(t *testing.T) {
+	testtier.Slow(t)
 	catalogue, err := spec.Load()
 	if err != nil {
 		t.Fatal(err)

@@ -8,10 +8,12 @@ import (
 	"github.com/assay/assay/conformance/databustest/internal/tab"
 	"github.com/assay/assay/conformance/internal/tiered"
 	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // The reference obeys every law that the suite can decide, in both versions. Nothing in the cases races, so that few run twice.
 func TestReference(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	for _, c := range tiered.Calibrate(t, Suite(), "databus/tab/{cache/newest-stays,lag/two-elections-go-round,owner/filter-table}", conformance.Config{}, "databus/tab/fence/*").Cases {
 		if c.Verdict != conformance.Pass {

@@ -82,6 +82,7 @@ func told(res *conformance.Result) (text string) {
 }
 
 func TestVerdicts(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	type row struct {
 		toy
@@ -128,6 +129,7 @@ func TestVerdicts(t *testing.T) {
 }
 
 func TestSoundLibraryPassesEveryKindOfFault(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	type row struct {
 		suite    *conformance.Suite

@@ -8,10 +8,12 @@ import (
 	"github.com/assay/assay/conformance/eventbustest/internal/bridge"
 	"github.com/assay/assay/conformance/eventbustest/internal/bus"
 	"github.com/assay/assay/conformance/internal/tiered"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // The reference bus obeys every law that the suite can decide. The second run is of the cases in which several things happen at once.
 func TestReferenceBus(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	const slow = "eventbus/bus/{replay/{of-the-default-ring,budget-at-random,bypasses-*},ring/of-*,subscribe/default-octets,warn/default-bytes-line," +
 		"queue/default-byte-cap-to-the-octet,queue/oversized-by-default}"

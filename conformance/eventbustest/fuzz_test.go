@@ -99,6 +99,7 @@ func TestEveryTransitionIsReached(t *testing.T) {
 }
 
 func TestAPortIsLaxOnceForEachDetail(t *testing.T) {
+	testtier.Slow(t)
 	check := func(t *testing.T, choices portChoices, only string, details int) {
 		res, err := conformance.Run(t.Context(), bus.Suite(), configFor(choices.newBus, only))
 		if err != nil {

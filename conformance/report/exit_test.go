@@ -10,6 +10,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/spec/testtier"
 )
 
 func render(t *testing.T, format string, res *conformance.Result) string {
@@ -96,6 +97,7 @@ func drawRun(r *rand.Rand) *conformance.Result {
 }
 
 func TestTheFirstWordsAgreeWithTheExitStatus(t *testing.T) {
+	testtier.Slow(t)
 	words := map[int]string{
 		conformance.ExitHeld:         `No defects|Nothing new|\d defects? \(\d lax\)\.`,
 		conformance.ExitBroken:       `Differs from the baseline: \d|\d defects? \(\d fail[^)]*\)\.`,

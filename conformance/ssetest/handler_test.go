@@ -32,6 +32,7 @@ func FuzzAHandler(f *testing.F) {
 }
 
 func TestAHandler(t *testing.T) {
+	testtier.Slow(t)
 	handler, profile := newServer(t)
 	ssetest.TestServer(t, handler, "/events", suitetest.Options{
 		Profile: profile,

@@ -20,7 +20,10 @@ import (
 	"github.com/assay/assay/spec/testtier"
 )
 
-func FuzzReferenceBroker(f *testing.F) { FuzzBroker(f, "", suitetest.Options{}) }
+func FuzzReferenceBroker(f *testing.F) {
+	testtier.Slow(f)
+	FuzzBroker(f, "", suitetest.Options{})
+}
 
 func newFuzzer(tb testing.TB, cfg conformance.Config) *conformance.Fuzzer {
 	tb.Helper()

@@ -11,6 +11,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest"
 	"github.com/assay/assay/impl/stomp/frame"
 	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/spec/testtier"
 )
 
 func readWithGoStomp(stream []byte) (frames []stompmodel.Frame) {
@@ -32,6 +33,7 @@ func readWithGoStomp(stream []byte) (frames []stompmodel.Frame) {
 }
 
 func FuzzGoStompReader(f *testing.F) {
+	testtier.Slow(f)
 	hugeLength := regexp.MustCompile(`content-length:0*[1-9]\d{7}`)
 	stomptest.FuzzDecoder(f, func(t *testing.T, stream []byte) []stompmodel.Frame {
 		if hugeLength.Match(stream) {

@@ -17,6 +17,7 @@ func TestReference(t *testing.T) {
 
 // So does the reference client. The second run leaves out the groups heart-beat and own, which mostly wait.
 func TestReferenceClient(t *testing.T) {
+	testtier.Slow(t)
 	tiered.ParallelIfQuick(t)
 	tiered.Calibrate(t, Client(), "stomp/client/heart-beat/*", conformance.Config{}, "stomp/client/[^ho]*/*")
 }

@@ -19,6 +19,7 @@ import (
 // The reference obeys every law that the suite can decide. This is the suite's own calibration. The second run is of the cases that race
 // with the target, but for the one that waits 10 s.
 func TestReference(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	for _, c := range tiered.Calibrate(t, Suite(), "substrate/{node/**,peer/outbox/resent-after-10s,peer/handshake/{silence,half}}", conformance.Config{}, "substrate/peer/{ack,answer,dedupe,fault,finality,limit,obj,reconnect,seq,tombstone}/*").Cases {
 		if c.Verdict != conformance.Pass {

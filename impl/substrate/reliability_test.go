@@ -16,6 +16,7 @@ import (
 	"github.com/assay/assay/impl/substrate"
 	"github.com/assay/assay/impl/substrate/store"
 	"github.com/assay/assay/impl/substrate/store/sqlite"
+	"github.com/assay/assay/spec/testtier"
 )
 
 var cutSeed = flag.Uint64("cut-seed", 1, "where the proxy cuts connections")
@@ -55,6 +56,7 @@ func enqueueAll(ctx context.Context, o *substrate.Object, n int) error {
 
 // SUBSTRATE-RECONNECT-001, SUBSTRATE-DEDUPE-001, SUBSTRATE-SEQ-003: each message once and in order, both ways, wherever the socket is cut.
 func TestExactlyOnceThroughCuts(t *testing.T) {
+	testtier.Slow(t)
 	const objects, each, cuts = 20, 100, 40
 	w := actual(t)
 	dir := t.TempDir()

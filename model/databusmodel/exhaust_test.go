@@ -163,6 +163,7 @@ func TestKeysTellStatesApart(t *testing.T) {
 
 // TestWalks takes random walks through every scope.
 func TestWalks(t *testing.T) {
+	testtier.Slow(t)
 	var machines []*Cluster
 	for _, sc := range slices.Concat(calmScopes(), faultScopes(), lagScopes()) {
 		sc.Config.Rules = Fenced()

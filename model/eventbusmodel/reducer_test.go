@@ -5,6 +5,7 @@ import (
 
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/machinetest"
+	"github.com/assay/assay/spec/testtier"
 )
 
 func mustReducer(t testing.TB, cfg ReducerConfig) *Reducer {
@@ -18,6 +19,7 @@ func mustReducer(t testing.TB, cfg ReducerConfig) *Reducer {
 
 // TestReducerScopesHold explores the scope of each dialect to its end.
 func TestReducerScopesHold(t *testing.T) {
+	testtier.Slow(t)
 	for _, tc := range []struct {
 		dialect       Dialect
 		states, edges int64

@@ -19,6 +19,7 @@ func mustBroker(t testing.TB, cfg BrokerConfig) *Broker {
 
 // TestBrokerScopesHold explores the scopes to their ends, but the first, of which the second is what a healthy broker does.
 func TestBrokerScopesHold(t *testing.T) {
+	testtier.Slow(t)
 	for _, tc := range []struct {
 		version       Version
 		scope         string

@@ -65,6 +65,7 @@ var exploredPairs = []struct {
 // TestPairScopesHold explores the scopes to their ends: every invariant holds, and everything comes to its end. The machine has no goroutines for the race detector to watch, so under
 // it the larger scopes are left to the runs without: all of them take seconds there.
 func TestPairScopesHold(t *testing.T) {
+	testtier.Slow(t)
 	if n := len(PairScopes()); n != len(exploredPairs) {
 		t.Errorf("%d scopes, want %d", n, len(exploredPairs))
 	}
@@ -108,6 +109,7 @@ func TestPairKeys(t *testing.T) {
 
 // TestPairWalks takes random walks through every scope with all its budgets.
 func TestPairWalks(t *testing.T) {
+	testtier.Slow(t)
 	var machines []*Pair
 	for _, sc := range append(PairScopes(), NightlyScopes()...) {
 		machines = append(machines, mustPair(t, sc.Config, 0))

@@ -12,6 +12,7 @@ import (
 
 	"github.com/assay/assay/impl/databus/record"
 	"github.com/assay/assay/impl/databus/socket"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // A machine is a server, a directory, and the processes that run.
@@ -205,6 +206,7 @@ func (m *machine) keys() record.Keys { return record.NewKeys("", m.order.URL) }
 // DATABUS-LIVE-001, DATABUS-TTL-001: three processes share a topic. One is killed while it owns it; once it counts as dead, and no sooner,
 // another one has it, and the rest go on.
 func TestProcessKilled(t *testing.T) {
+	testtier.Slow(t)
 	m := machines(t, 100, 1500)
 	for _, id := range []string{"a", "b", "c"} {
 		m.start(id, "x")

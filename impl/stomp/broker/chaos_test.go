@@ -10,11 +10,13 @@ import (
 
 	"github.com/assay/assay/impl/stomp/broker"
 	"github.com/assay/assay/impl/stomp/frame"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // TestNothingIsLostOrSettledTwice has consumers that come, acknowledge some and leave without a word, while
 // producers send: in the end every message was acknowledged exactly once.
 func TestNothingIsLostOrSettledTwice(t *testing.T) {
+	testtier.Slow(t)
 	// STOMP-SUBSCRIBE-008, STOMP-DISCONNECT-004, STOMP-RECEIPT-001
 	const producers, each, consumers = 3, 200, 4
 	b, addr := serve(t, broker.Config{})

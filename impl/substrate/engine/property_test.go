@@ -173,6 +173,7 @@ func (x *run) live() {
 // SUBSTRATE-DEDUPE-001, SUBSTRATE-SEQ-003, SUBSTRATE-RECONNECT-001, SUBSTRATE-OBSERVE-011: whatever the network, the processes and the
 // stores do, each op is handed over once, in order, and each row leaves once.
 func TestPropertyExactlyOnceInOrder(t *testing.T) {
+	testtier.Slow(t)
 	manySchedules(t, *schedules)
 	rapid.Check(t, func(rt *rapid.T) {
 		x := newRun(rt, rapid.Uint64().Draw(rt, "seed"))

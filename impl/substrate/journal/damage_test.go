@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/assay/assay/spec/testtier"
 )
 
 // tenRows returns a journal's bytes, and where its last record begins.
@@ -47,6 +49,7 @@ func reopen(t *testing.T, dir string, data []byte) (int, error) {
 }
 
 func TestFlipAtEveryByte(t *testing.T) {
+	testtier.Slow(t)
 	whole, last := tenRows(t, nil)
 	dir := t.TempDir()
 	for i := range whole {

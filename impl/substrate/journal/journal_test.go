@@ -250,6 +250,7 @@ func TestFailedSyncIsTakenBack(t *testing.T) { // SUBSTRATE-JOURNAL-002
 
 // Any batches, with restarts and compactions between them, leave the outbox that the memory store has.
 func TestJournalKeepsWhatMemoryHas(t *testing.T) {
+	testtier.Slow(t)
 	rapid.Check(t, func(t *rapid.T) {
 		dir, err := os.MkdirTemp("", "journal")
 		if err != nil {

@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/assay/assay/impl/substrate/wire"
+	"github.com/assay/assay/spec/testtier"
 )
 
 var (
@@ -90,6 +91,7 @@ func TestRoundTrip(t *testing.T) {
 
 // SUBSTRATE-CODEC-001: every set of fields, in frames of four kinds, comes back: 131072 frames.
 func TestEverySetOfFieldsComesBack(t *testing.T) {
+	testtier.Slow(t)
 	var b []byte
 	for _, kind := range kinds[:4] {
 		for has := wire.Fields(0); has <= wire.AllFields; has++ {

@@ -14,6 +14,7 @@ import (
 	"github.com/assay/assay/conformance/internal/tiered"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/impl/databus/cluster"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // A deviant is the reference with something about it that breaks a law.
@@ -179,6 +180,7 @@ func viewing(change func(p *bridge.Page, v *driver.TabView)) func() bridge.Hooks
 
 // Each deviant is found out, and each case of these groups is turned red by one of them.
 func TestDeviantsAreFoundOut(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	target, err := conformance.ParseTarget("ref")
 	if err != nil {

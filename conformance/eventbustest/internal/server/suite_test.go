@@ -7,6 +7,7 @@ import (
 	"github.com/assay/assay/conformance/internal/tiered"
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // butIdle names the cases that do not wait 17 s for a heartbeat.
@@ -15,6 +16,7 @@ const butIdle = "eventbus/server/[^i]*/*"
 // The reference obeys every law that the suite can decide, in both dialects. This is the suite's own calibration. The second run is
 // of the cases that race with the server.
 func TestServerReference(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	virtual.Test(t, testServerReference)
 }

@@ -22,6 +22,7 @@ const manyClients = 24
 
 // The reference client obeys every law that the suite can decide.
 func TestReferenceClient(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		tiered.Calibrate(t, Suite(), "eventbus/client/{retry,status}/*", conformance.Config{Parallel: manyClients})

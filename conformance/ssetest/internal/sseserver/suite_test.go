@@ -161,6 +161,7 @@ func serveAndJudge(t *testing.T, suite *conformance.Suite, h http.Handler, p wir
 }
 
 func TestLegalVariants(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	for name, v := range map[string]*variant{
 		"CRLF, BOM and gzip":     {eol: "\r\n", opening: "\uFEFF", gzip: true},

@@ -100,6 +100,7 @@ func TestSeedsFindFaults(t *testing.T) {
 }
 
 func TestLegalDecodersPass(t *testing.T) {
+	testtier.Slow(t)
 	limits := Limits{Line: 1000, Headers: 20, Body: 5000}
 	for name, d := range map[string]decoder{
 		"correct":                  {},

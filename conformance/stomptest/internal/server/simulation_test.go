@@ -95,6 +95,7 @@ func onReference(t *testing.T, only ...string) conformance.Config {
 }
 
 func TestNoPauseAccusesACorrectBroker(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	light := conformance.Selection{Skip: []string{"stomp/server/{robustness,limit,property}/*", "**/rapid-connections", "**/every-*-split*"}}
 	all := conformance.Instances(Suite().Cases)

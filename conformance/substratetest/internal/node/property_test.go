@@ -58,6 +58,7 @@ func TestGeneratedReplayOfNonsenseIsInconclusive(t *testing.T) {
 
 // Two nodes that break a law are found out by what becomes of them.
 func TestGeneratedPairsFindAndShrink(t *testing.T) {
+	testtier.Slow(t)
 	for law, hooks := range map[string]func() bridge.Hooks{
 		"SUBSTRATE-ANSWER-001": func() bridge.Hooks {
 			return bridge.Hooks{Did: func(_ *bridge.Node, did driver.Effects) driver.Effects {
