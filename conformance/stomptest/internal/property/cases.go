@@ -127,7 +127,15 @@ func Generators() (cases []conformance.Case) {
 		w.headers, w.bodies, w.framed = 0.8, 0.8, 0.5
 	}
 	for _, p := range []preset{
-		{id: "sessions", title: "sessions that are drawn from the whole protocol do what the model allows", peers: maxPeers, whole: true},
+		{
+			id: "sessions", title: "sessions that are drawn from the whole protocol do what the model allows", peers: maxPeers, whole: true,
+			campaign: func(w *swarm, _ *rand.Rand) {
+				// Only the first SENDs of a session get large counts, and they seldom come after a BEGIN by chance.
+				if w.txs && w.counted > 0 && w.weights[opBegin] > 0 && w.finishes {
+					w.beginsFirst, w.transacted = true, 1
+				}
+			},
+		},
 		{
 			id: "messages", title: "generated headers and bodies, in any pieces, arrive unchanged", peers: 2, perRound: 4,
 			comparesDestinations: true, narrow: texts, migrate: migrating(storedMessages.session),

@@ -27,6 +27,7 @@ type swarm struct {
 	heavy                                                                                int  // how many more moves may have a large count or size
 	finishes                                                                             bool // the transactions that are open at the end are committed or aborted
 	subscribesFirst                                                                      bool // every connection does, to one destination; the few large messages would else come before most subscribers
+	beginsFirst                                                                          bool // every connection begins a transaction
 	framing                                                                              string
 }
 
@@ -128,6 +129,9 @@ func (w *swarm) session(r *rand.Rand) []move {
 		// Only in auto mode is a subscriber owed every message, whatever it has left unacknowledged.
 		mode := generate.OneOf(r, "auto", "auto", generate.OneOf(r, w.modes...))
 		opening = append(opening, move{Op: opSubscribe, Conn: conn, Dest: w.dests[len(w.dests)-1], Mode: mode})
+	}
+	for conn := 0; conn < w.peers && w.beginsFirst; conn++ {
+		opening = append(opening, move{Op: opBegin, Conn: conn, Tx: 1})
 	}
 	return w.ending(w.extend(w.possible(opening), w.length, r), r)
 }
