@@ -361,6 +361,14 @@ func (d *dialogue) demandReceipt(c int, f *wire.Frame) {
 			return
 		}
 	}
+	// Only c has been read meanwhile. A message that has reached another connection would count as lost.
+	if d.drain(); !d.open(c) {
+		return
+	}
+	if d.judge.book.session(c).receipts[id] == receiptAnswered {
+		d.stop("the RECEIPT of %s came late", command)
+		return
+	}
 	d.s.Watched(within)
 	d.judge.found = d.judge.unmet()
 	switch found := d.judge.found; {

@@ -57,6 +57,21 @@ func TestAFaultThatCountsFramesBlamesNoKindOfFrame(t *testing.T) {
 	}
 }
 
+// The message reaches connection 0 while Assay waits on connection 1 for the RECEIPT of BEGIN, which a broker may hold back.
+func TestAMissingReceiptIsNoLossOnAnotherConnection(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		fourReceipts := strings.Repeat(`{"op":"begin","conn":1,"tx":1},{"op":"abort","conn":1,"tx":1},`, 2)
+		steps := `[[{"op":"subscribe","conn":0,"mode":"auto"},` + fourReceipts + fourReceipts +
+			`{"op":"send","conn":2},{"op":"begin","conn":1,"tx":1},{"op":"end"}]]`
+		cfg := conformance.Config{Target: faulty(t, losesTheNinthReceipt()), Steps: []byte(steps)}
+		got := suitetest.One(t, Suite(), cfg, "stomp/server/varied/sessions")
+		if got.Verdict != conformance.Pass {
+			t.Error(suitetest.Told(got))
+		}
+	})
+}
+
 func TestALargeMessageThatOneSubscriberMissesIsFound(t *testing.T) {
 	testtier.Slow(t)
 	t.Parallel()
