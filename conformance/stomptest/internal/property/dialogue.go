@@ -29,6 +29,8 @@ type dialogue struct {
 	serial int    // of receipts and bodies
 	tardy  bool   // the target keeps the RECEIPT of a transactional frame back until COMMIT
 
+	lacksReceipt bool // it is over because a RECEIPT did not come, which broke no law
+
 	names    map[slot]string         // on the wire
 	messages map[string]*sentMessage // by body
 	sent     []*sentMessage
@@ -370,13 +372,17 @@ func (d *dialogue) demandReceipt(c int, f *wire.Frame) {
 		return
 	}
 	d.s.Watched(within)
-	d.judge.found = d.judge.unmet()
-	switch found := d.judge.found; {
-	case found == nil:
+	owed := d.judge.unmet()
+	// No ACK is sent to lift a prefetch limit, since its RECEIPT might wait behind the missing one.
+	if owed == nil || d.mayBeWithheld(owed) {
+		d.lacksReceipt = true
 		d.stop("no RECEIPT of %s within %v", command, within)
-	case found.law == "STOMP-RECEIPT-001":
-		found.symptom = monitor.At(conformance.Escape([]byte("receipt:"+id)), monitor.NoReceipt(command))
+		return
 	}
+	if owed.law == "STOMP-RECEIPT-001" {
+		owed.symptom = monitor.At(conformance.Escape([]byte("receipt:"+id)), monitor.NoReceipt(command))
+	}
+	d.judge.found = owed
 }
 
 func (d *dialogue) connect(c int) {

@@ -183,7 +183,7 @@ func (d *dialogue) demand(markers []string) {
 				began = time.Now()
 				continue
 			}
-			if !d.going() || d.holding(p.dest) != nil {
+			if !d.going() || d.mayBeWithheld(owed) {
 				return
 			}
 		}

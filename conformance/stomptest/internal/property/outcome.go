@@ -29,7 +29,7 @@ func (c *comparison) outcome(t *conformance.T, moves []move, pause time.Duration
 			d.collect(time.Now().Add(pause))
 			if d.over != "" {
 				seen = fmt.Sprintf("step %d is refused", i+1)
-				if strings.HasPrefix(d.over, "no RECEIPT") {
+				if d.lacksReceipt {
 					seen = fmt.Sprintf("step %d gets no RECEIPT", i+1)
 				}
 				return

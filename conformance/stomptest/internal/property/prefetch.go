@@ -25,6 +25,12 @@ func (d *dialogue) holding(dest string) (conns []int) {
 	return conns
 }
 
+// mayBeWithheld reports whether what is owed is a message that such a limit could keep back.
+func (d *dialogue) mayBeWithheld(owed *departure) bool {
+	p := d.judge.book.posts[owed.body]
+	return p != nil && d.holding(p.dest) != nil
+}
+
 // acknowledgeHeld tells such a limit from a loss: it acknowledges what those connections hold, and what comes in its place. It reports
 // whether it has sent an ACK. A message of an ended subscription, or one that an open transaction settles, stays held.
 func (d *dialogue) acknowledgeHeld(dest string) (sent bool) {

@@ -61,6 +61,7 @@ func (x *search) repeat(want counterexample, sessions [][]move, within time.Dura
 		tries = steadyPlays
 	}
 	var last, similar outcome
+	allStalled := true
 	for start, try := time.Now(), 0; try == 0 || try < tries && time.Since(start) < within; try++ {
 		for _, moves := range sessions {
 			outcomes := make([]outcome, width)
@@ -77,6 +78,7 @@ func (x *search) repeat(want counterexample, sessions [][]move, within time.Dura
 					similar = o
 				}
 				last = o
+				allStalled = allStalled && o.stalled
 			}
 			x.t.Adopt(last.res)
 			if !x.t.Try(wire.Alive).Verdict.Decided() {
@@ -90,6 +92,9 @@ func (x *search) repeat(want counterexample, sessions [][]move, within time.Dura
 	}
 	if !last.connected {
 		x.t.Inconclusive("the session could not be played: %s", last.over)
+	}
+	if allStalled {
+		x.t.Inconclusive("the session could not be played to its end: %s", last.over)
 	}
 	x.t.Step()
 }

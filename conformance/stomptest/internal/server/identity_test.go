@@ -57,19 +57,39 @@ func TestAFaultThatCountsFramesBlamesNoKindOfFrame(t *testing.T) {
 	}
 }
 
-// The message reaches connection 0 while Assay waits on connection 1 for the RECEIPT of BEGIN, which a broker may hold back.
+// Assay waits on connection 1 for the RECEIPT of BEGIN, which a broker may hold back, while connection 0 is owed a message.
 func TestAMissingReceiptIsNoLossOnAnotherConnection(t *testing.T) {
 	t.Parallel()
-	virtual.Test(t, func(t *testing.T) {
-		fourReceipts := strings.Repeat(`{"op":"begin","conn":1,"tx":1},{"op":"abort","conn":1,"tx":1},`, 2)
-		steps := `[[{"op":"subscribe","conn":0,"mode":"auto"},` + fourReceipts + fourReceipts +
-			`{"op":"send","conn":2},{"op":"begin","conn":1,"tx":1},{"op":"end"}]]`
-		cfg := conformance.Config{Target: faulty(t, losesTheNinthReceipt()), Steps: []byte(steps)}
-		got := suitetest.One(t, Suite(), cfg, "stomp/server/varied/sessions")
-		if got.Verdict != conformance.Pass {
-			t.Error(suitetest.Told(got))
+	const (
+		subscribes = `{"op":"subscribe","conn":0,"mode":"auto"},`
+		holdsFive  = `{"op":"subscribe","sub":1,"dest":1,"mode":"client"},{"op":"send","dest":1,"more":4},`
+		ending     = `{"op":"send","conn":2},{"op":"begin","conn":1,"tx":1},{"op":"end"}`
+	)
+	eightReceipts := strings.Repeat(`{"op":"begin","conn":1,"tx":1},{"op":"abort","conn":1,"tx":1},`, 4)
+	losesTheNinthMessage := fault{apply: perLink(func(messages *int, _ *link, f *passing) {
+		if f.is("MESSAGE") {
+			*messages++
+			f.drop = *messages == 9
 		}
-	})
+	})}
+	for name, c := range map[string]struct {
+		faults []fault
+		first  string
+		want   conformance.Verdict
+	}{
+		"it arrives":                    {nil, "", conformance.Inconclusive},
+		"a prefetch limit withholds it": {[]fault{whileHolding(5, 0)}, holdsFive, conformance.Inconclusive},
+		"it is lost":                    {[]fault{losesTheNinthMessage}, `{"op":"send","more":7},`, conformance.Fail},
+	} {
+		virtual.Run(t, name, func(t *testing.T) {
+			steps := "[[" + subscribes + c.first + eightReceipts + ending + "]]"
+			cfg := conformance.Config{Target: faulty(t, append(c.faults, losesTheNinthReceipt())...), Steps: []byte(steps)}
+			got := suitetest.One(t, Suite(), cfg, "stomp/server/varied/sessions")
+			if got.Verdict != c.want || c.want == conformance.Inconclusive && !strings.Contains(got.Reason, "no RECEIPT of BEGIN") {
+				t.Error(suitetest.Told(got))
+			}
+		})
+	}
 }
 
 func TestALargeMessageThatOneSubscriberMissesIsFound(t *testing.T) {
