@@ -205,6 +205,21 @@ func replayOn(t *testing.T, steps, id string) conformance.CaseResult {
 }
 
 // On a real clock, the end of a session sends more markers the longer the first one takes.
+func lastReaderMissedItsFirstMarker(got conformance.CaseResult) bool {
+	marker := ""
+	for _, r := range got.Transcript {
+		if r.Conn != "c0-2" {
+			continue
+		}
+		if marker == "" && strings.HasPrefix(r.Text, "SEND") {
+			_, marker, _ = strings.Cut(r.Text, `\n\n`)
+		} else if marker != "" && r.Dir == "<" && strings.Contains(r.Text, marker) {
+			return false
+		}
+	}
+	return true
+}
+
 func TestReplayPlaysExactlyItsSteps(t *testing.T) { virtual.Test(t, replayPlaysExactlyItsSteps) }
 
 func replayPlaysExactlyItsSteps(t *testing.T) {
@@ -237,6 +252,10 @@ func replayPlaysExactlyItsSteps(t *testing.T) {
 		"c1 SUBSCRIBE", "c0 BEGIN", "c0 SEND", "c0 SEND", "c0 COMMIT", "c1 ACK",
 		// The end looks into the queue that was used, up to a marker.
 		"c0 SUBSCRIBE", "c0 SEND", "c0-2 SUBSCRIBE", "c0-2 SEND",
+	}
+	// The broker may give the last marker to the reader that has just left. Only then does a second one follow.
+	if lastReaderMissedItsFirstMarker(got) {
+		want = append(want, "c0-2 SEND")
 	}
 	if diff := cmp.Diff(want, sent); diff != "" {
 		t.Error(diff)
