@@ -364,7 +364,14 @@ func (d *dialogue) demandReceipt(c int, f *wire.Frame) {
 		}
 	}
 	// Only c has been read meanwhile. A message that has reached another connection would count as lost.
-	if d.drain(); !d.open(c) {
+	d.drain()
+	if owed := d.owedDespitePrefetch(); owed != nil && d.judge.book.posts[owed.body] != nil && d.open(c) {
+		if !d.catchUp() {
+			d.stop("no RECEIPT of %s within %v, while a connection stood still", command, within)
+		}
+		d.drain()
+	}
+	if !d.open(c) {
 		return
 	}
 	if d.judge.book.session(c).receipts[id] == receiptAnswered {
@@ -372,9 +379,9 @@ func (d *dialogue) demandReceipt(c int, f *wire.Frame) {
 		return
 	}
 	d.s.Watched(within)
-	owed := d.judge.unmet()
 	// No ACK is sent to lift a prefetch limit, since its RECEIPT might wait behind the missing one.
-	if owed == nil || d.mayBeWithheld(owed) {
+	owed := d.owedDespitePrefetch()
+	if owed == nil {
 		d.lacksReceipt = true
 		d.stop("no RECEIPT of %s within %v", command, within)
 		return

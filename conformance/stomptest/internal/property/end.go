@@ -170,7 +170,7 @@ func (d *dialogue) demand(markers []string) {
 			continue
 		}
 		// A silence proves nothing while a connection stands still.
-		if open := slices.DeleteFunc(slices.Clone(d.peers), func(p *wire.Conn) bool { return p == nil }); !d.s.CatchUp(open...) && time.Since(began) < 2*within {
+		if !d.catchUp() && time.Since(began) < 2*within {
 			began = time.Now()
 			within /= 2
 			continue
@@ -183,7 +183,7 @@ func (d *dialogue) demand(markers []string) {
 				began = time.Now()
 				continue
 			}
-			if !d.going() || d.mayBeWithheld(owed) {
+			if owed = d.owedDespitePrefetch(); owed == nil || !d.going() {
 				return
 			}
 		}
@@ -194,6 +194,11 @@ func (d *dialogue) demand(markers []string) {
 	if d.mute["SEND"] {
 		d.linger()
 	}
+}
+
+// catchUp is [wire.T.CatchUp] for all open connections.
+func (d *dialogue) catchUp() (prompt bool) {
+	return d.s.CatchUp(slices.DeleteFunc(slices.Clone(d.peers), func(p *wire.Conn) bool { return p == nil })...)
 }
 
 // overtaken reports whether a message that has never come was passed by a later one on each way that it could take.

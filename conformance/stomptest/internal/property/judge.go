@@ -148,7 +148,10 @@ func (j *judge) received(conn int, f *wire.Frame) bool {
 }
 
 // unmet returns what the target still owes in every state that is possible, nil if it may owe nothing.
-func (j *judge) unmet() *departure {
+func (j *judge) unmet() *departure { return j.unmetExcept(func(*post) bool { return false }) }
+
+// unmetExcept is like unmet, without the messages whose absence is excused.
+func (j *judge) unmetExcept(excused func(*post) bool) *departure {
 	if j.lost || j.found != nil || j.acc == nil {
 		return nil
 	}
@@ -157,7 +160,7 @@ func (j *judge) unmet() *departure {
 	for i, s := range states {
 		for _, o := range j.machine.Unmet(s, -1) {
 			p := j.book.posts[o.Body]
-			if p != nil && j.mayLose[p.dest] {
+			if p != nil && (j.mayLose[p.dest] || excused(p)) {
 				continue
 			}
 			if p != nil && !j.book.isTopic(p.dest) {

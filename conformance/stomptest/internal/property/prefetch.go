@@ -25,10 +25,9 @@ func (d *dialogue) holding(dest string) (conns []int) {
 	return conns
 }
 
-// mayBeWithheld reports whether what is owed is a message that such a limit could keep back.
-func (d *dialogue) mayBeWithheld(owed *departure) bool {
-	p := d.judge.book.posts[owed.body]
-	return p != nil && d.holding(p.dest) != nil
+// owedDespitePrefetch returns something that the target owes and that no such limit could keep back, or nil.
+func (d *dialogue) owedDespitePrefetch() *departure {
+	return d.judge.unmetExcept(func(p *post) bool { return d.holding(p.dest) != nil })
 }
 
 // acknowledgeHeld tells such a limit from a loss: it acknowledges what those connections hold, and what comes in its place. It reports
