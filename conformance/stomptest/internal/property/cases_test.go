@@ -204,7 +204,6 @@ func replayOn(t *testing.T, steps, id string) conformance.CaseResult {
 	return suitetest.One(t, suite, conformance.Config{Target: suitetest.Target(t, "ref"), Steps: json.RawMessage(steps)}, id)
 }
 
-// On a real clock, the end of a session sends more markers the longer the first one takes.
 func lastReaderMissedItsFirstMarker(got conformance.CaseResult) bool {
 	marker := ""
 	for _, r := range got.Transcript {
@@ -220,6 +219,7 @@ func lastReaderMissedItsFirstMarker(got conformance.CaseResult) bool {
 	return true
 }
 
+// On a real clock, the end of a session sends more markers the longer the first one takes.
 func TestReplayPlaysExactlyItsSteps(t *testing.T) { virtual.Test(t, replayPlaysExactlyItsSteps) }
 
 func replayPlaysExactlyItsSteps(t *testing.T) {

@@ -61,13 +61,14 @@ func (x *search) repeat(want counterexample, sessions [][]move, within time.Dura
 		tries = steadyPlays
 	}
 	var last, similar outcome
-	allStalled := true
+	anyEnded := false
 	for start, try := time.Now(), 0; try == 0 || try < tries && time.Since(start) < within; try++ {
 		for _, moves := range sessions {
 			outcomes := make([]outcome, width)
 			triage.SideBySide(width, x.t.Parallel(), func(i int) { outcomes[i] = x.play(x.possible(moves), false) })
 			for _, o := range outcomes {
-				o.found = slices.DeleteFunc(o.found, func(f conformance.Finding) bool { return f.Law != want.Law && want.Law != "" })
+				last, anyEnded = o, anyEnded || o.ended
+				o.found = slices.DeleteFunc(slices.Clone(o.found), func(f conformance.Finding) bool { return f.Law != want.Law && want.Law != "" })
 				if i := slices.IndexFunc(o.found, func(f conformance.Finding) bool { return f.Base() == want.Base || want.Base == "" }); i >= 0 {
 					want.Moves, want.Law = o.moves, o.found[i].Law
 					x.report(want, o.res, o.found[i])
@@ -77,8 +78,6 @@ func (x *search) repeat(want counterexample, sessions [][]move, within time.Dura
 				if len(o.found) > 0 {
 					similar = o
 				}
-				last = o
-				allStalled = allStalled && o.stalled
 			}
 			x.t.Adopt(last.res)
 			if !x.t.Try(wire.Alive).Verdict.Decided() {
@@ -93,8 +92,9 @@ func (x *search) repeat(want counterexample, sessions [][]move, within time.Dura
 	if !last.connected {
 		x.t.Inconclusive("the session could not be played: %s", last.over)
 	}
-	if allStalled {
-		x.t.Inconclusive("the session could not be played to its end: %s", last.over)
+	// Some of the sessions before a crash ended early when they were recorded, too. So one that ends is enough.
+	if !anyEnded {
+		x.t.Inconclusive("the session could not be played to its end: %s", last.whyUnfinished())
 	}
 	x.t.Step()
 }

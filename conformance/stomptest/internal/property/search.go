@@ -54,8 +54,17 @@ type outcome struct {
 	over                                                                  string
 	pairs                                                                 pairSet
 	points                                                                []string
-	// stalled says that the session stopped before its end, although the target neither refused a frame nor broke a law.
-	stalled bool
+}
+
+// whyUnfinished says what stopped a session before its end.
+func (o outcome) whyUnfinished() string {
+	switch {
+	case o.lost:
+		return "it left more states possible than the model may keep"
+	case o.over == "" && len(o.found) > 0:
+		return "another defect came first: " + o.found[0].Base()
+	}
+	return cmp.Or(o.over, o.res.Reason)
 }
 
 func newSearch(t *conformance.T, p preset) *search {
@@ -123,7 +132,6 @@ func (x *search) playOn(moves []move, hasty, reuses bool, needless func() bool) 
 	done()
 	if d == nil || d.stuck || x.t.Context().Err() != nil {
 		o.over = cmp.Or(o.res.Reason, "the target stopped reading")
-		o.stalled = true
 		return o
 	}
 	o.found, o.points = triage.Deviations(o.res), d.observer.points
@@ -132,7 +140,6 @@ func (x *search) playOn(moves []move, hasty, reuses bool, needless func() bool) 
 		o.found = slices.DeleteFunc(o.found, func(found conformance.Finding) bool { return found.Subject == monitor.Bodies })
 	}
 	o.ended, o.lost, o.refused, o.over = d.ended || d.going(), d.judge.lost, d.refused, d.over
-	o.stalled = d.over != "" && !d.refused && d.held()
 	if x.t.Input() == nil {
 		o.pairs = pairsOf(d.played)
 	}

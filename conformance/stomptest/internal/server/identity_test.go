@@ -69,7 +69,23 @@ func TestAMissingReceiptIsNoLossOnAnotherConnection(t *testing.T) {
 	losesTheNinthMessage := fault{apply: perLink(func(messages *int, _ *link, f *passing) {
 		if f.is("MESSAGE") {
 			*messages++
-			f.drop = *messages == 9
+			f.drop = f.drop || *messages == 9
+		}
+	})}
+	type standstill struct {
+		messages int
+		held     []byte
+	}
+	// The standstill ends with the client's next frame, so that it outlasts every deadline.
+	standsStillAtTheNinthMessage := fault{apply: perLink(func(s *standstill, l *link, f *passing) {
+		switch {
+		case f.is("MESSAGE"):
+			if s.messages++; s.messages == 9 {
+				f.drop, s.held = true, f.Encode(l.version)
+			}
+		case s.held != nil:
+			_, _ = l.client.Write(s.held)
+			s.held = nil
 		}
 	})}
 	for name, c := range map[string]struct {
@@ -80,12 +96,34 @@ func TestAMissingReceiptIsNoLossOnAnotherConnection(t *testing.T) {
 		"it arrives":                    {nil, "", conformance.Inconclusive},
 		"a prefetch limit withholds it": {[]fault{whileHolding(5, 0)}, holdsFive, conformance.Inconclusive},
 		"it is lost":                    {[]fault{losesTheNinthMessage}, `{"op":"send","more":7},`, conformance.Fail},
+		"its connection stands still":   {[]fault{standsStillAtTheNinthMessage}, `{"op":"send","more":7},`, conformance.Inconclusive},
+		"one is withheld and another is lost": {
+			[]fault{whileHolding(5, 0), losesTheNinthMessage},
+			`{"op":"subscribe","sub":1,"dest":2,"mode":"client"},{"op":"send","dest":2,"more":4},{"op":"send"},
+			{"op":"subscribe","conn":2,"dest":1,"mode":"auto"},{"op":"send","conn":2,"dest":1,"more":8},`,
+			conformance.Fail,
+		},
 	} {
 		virtual.Run(t, name, func(t *testing.T) {
 			steps := "[[" + subscribes + c.first + eightReceipts + ending + "]]"
 			cfg := conformance.Config{Target: faulty(t, append(c.faults, losesTheNinthReceipt())...), Steps: []byte(steps)}
 			got := suitetest.One(t, Suite(), cfg, "stomp/server/varied/sessions")
 			if got.Verdict != c.want || c.want == conformance.Inconclusive && !strings.Contains(got.Reason, "no RECEIPT of BEGIN") {
+				t.Error(suitetest.Told(got))
+			}
+		})
+	}
+}
+
+func TestAReplayThatAnotherDefectCutsShortDoesNotPass(t *testing.T) {
+	t.Parallel()
+	const steps = `{"law":"STOMP-RECEIPT-001","moves":[{"op":"subscribe","mode":"auto"},{"op":"begin","tx":1},{"op":"send","tx":1},
+		{"op":"abort","tx":1},{"op":"watch"},{"op":"disconnect"},{"op":"end"}]}`
+	for name, reason := range map[string]string{"abort-commits": "another defect came first", "refuses-abort": "after c0 abort t1"} {
+		virtual.Run(t, name, func(t *testing.T) {
+			cfg := conformance.Config{Target: faulty(t, faultNamed(name)), Steps: []byte(steps)}
+			got := suitetest.One(t, Suite(), cfg, "stomp/server/varied/sessions")
+			if got.Verdict != conformance.Inconclusive || !strings.Contains(got.Reason, reason) {
 				t.Error(suitetest.Told(got))
 			}
 		})
