@@ -67,7 +67,7 @@ func (x *search) repeat(want counterexample, sessions [][]move, within time.Dura
 			outcomes := make([]outcome, width)
 			triage.SideBySide(width, x.t.Parallel(), func(i int) { outcomes[i] = x.play(x.possible(moves), false) })
 			for _, o := range outcomes {
-				last, anyEnded = o, anyEnded || o.ended
+				last, anyEnded = o, anyEnded || o.playedAll
 				o.found = slices.DeleteFunc(slices.Clone(o.found), func(f conformance.Finding) bool { return f.Law != want.Law && want.Law != "" })
 				if i := slices.IndexFunc(o.found, func(f conformance.Finding) bool { return f.Base() == want.Base || want.Base == "" }); i >= 0 {
 					want.Moves, want.Law = o.moves, o.found[i].Law

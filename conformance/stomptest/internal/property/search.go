@@ -54,6 +54,8 @@ type outcome struct {
 	over                                                                  string
 	pairs                                                                 pairSet
 	points                                                                []string
+	// playedAll says that nothing cut the session short. Unlike ended, it also holds for a shrunk session that has no opEnd.
+	playedAll bool
 }
 
 // whyUnfinished says what stopped a session before its end.
@@ -127,6 +129,7 @@ func (x *search) playOn(moves []move, hasty, reuses bool, needless func() bool) 
 		if x.comparesDestinations && d.ended {
 			d.judge.found = d.renamed()
 		}
+		o.playedAll = d.going()
 		d.report()
 	}))
 	done()
@@ -139,7 +142,7 @@ func (x *search) playOn(moves []move, hasty, reuses bool, needless func() bool) 
 		// The dialogue has compared each body. The monitor does not know that they all differ, and may take a second copy for a changed next one.
 		o.found = slices.DeleteFunc(o.found, func(found conformance.Finding) bool { return found.Subject == monitor.Bodies })
 	}
-	o.ended, o.lost, o.refused, o.over = d.ended || d.going(), d.judge.lost, d.refused, d.over
+	o.ended, o.lost, o.refused, o.over = d.ended, d.judge.lost, d.refused, d.over
 	if x.t.Input() == nil {
 		o.pairs = pairsOf(d.played)
 	}
