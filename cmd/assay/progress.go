@@ -20,6 +20,7 @@ type progress struct {
 	used bool
 
 	latest  string
+	since   time.Time   // when latest was set
 	logging *time.Timer // nil: nothing is to be printed
 }
 
@@ -44,7 +45,7 @@ func (p *progress) calibrating(at conformance.Progress) {
 func (p *progress) line(text string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.latest = text
+	p.latest, p.since = text, time.Now()
 	switch {
 	case p.s.terminal:
 		p.used = true
@@ -57,10 +58,16 @@ func (p *progress) line(text string) {
 func (p *progress) log() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.logging != nil {
-		fmt.Fprintln(p.s.err, p.name, p.latest)
-		p.logging.Reset(logEvery)
+	if p.logging == nil {
+		return
 	}
+	text := p.latest
+	// A line may state the elapsed time, which would seem to stand still.
+	if age := time.Since(p.since).Round(time.Second); age > logEvery {
+		text += fmt.Sprintf(" (as of %v ago; still running)", age)
+	}
+	fmt.Fprintln(p.s.err, p.name, text)
+	p.logging.Reset(logEvery)
 }
 
 // done clears the line.

@@ -16,7 +16,7 @@ func TestProgressWithoutATerminalIsALineNowAndThen(t *testing.T) {
 		time.Sleep(2*logEvery + time.Second)
 		p.done()
 		time.Sleep(2 * logEvery)
-		if want := "stomp 2/3\nstomp 2/3\n"; log.String() != want {
+		if want := "stomp 2/3\nstomp 2/3 (as of 1m0s ago; still running)\n"; log.String() != want {
 			t.Errorf("printed %q, want %q", log.String(), want)
 		}
 	})
