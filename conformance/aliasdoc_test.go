@@ -12,6 +12,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/assay/assay/spec/testtier"
 )
 
 var updateAliases = flag.Bool("update-aliases", false, "rewrite the definitions in the comments of type aliases")
@@ -20,6 +22,7 @@ const definitionHeading = "//\n// Its definition:\n//\n"
 
 // go doc does not follow an alias, and users cannot browse internal packages. So the comment of an alias repeats its definition.
 func TestAliasesShowTheirDefinitions(t *testing.T) {
+	testtier.Slow(t)
 	for _, file := range slices.Concat(sourceFiles(t, "*test/*.go"), sourceFiles(t, "aliases.go")) {
 		text := file.text
 		for _, decl := range slices.Backward(file.Decls) {

@@ -66,6 +66,7 @@ func allocated(f func()) uint64 {
 }
 
 func TestLimitsOfYAML(t *testing.T) {
+	testtier.Slow(t)
 	aliases := "a0: &a0 [x]\n"
 	for i := range 12 {
 		aliases += fmt.Sprintf("a%d: &a%[1]d [%s]\n", i+1, strings.Repeat(fmt.Sprintf("*a%d,", i), 9))

@@ -5,6 +5,7 @@ import (
 
 	"github.com/assay/assay/corpus"
 	"github.com/assay/assay/spec"
+	"github.com/assay/assay/spec/testtier"
 )
 
 func vectors(t *testing.T) []corpus.StompVector {
@@ -64,6 +65,7 @@ func TestEveryCodecLawHasVectors(t *testing.T) {
 }
 
 func TestEveryCodecLawHasVectorsOnBothSides(t *testing.T) {
+	testtier.Slow(t)
 	accepted, refused := map[string]bool{}, map[string]bool{}
 	for _, v := range vectors(t) {
 		a, r := sides(v)

@@ -47,6 +47,7 @@ const cutOnce = 400
 
 // EVENTBUS-WHATWG-004, EVENTBUS-SSE-010: a short body comes to the same in every way to cut it.
 func TestEventbusVectorsInEveryChunking(t *testing.T) {
+	testtier.Slow(t)
 	seen := map[string]bool{}
 	var c cutter
 	for _, v := range eventbusVectors(t, corpus.ParseStream) {

@@ -6,9 +6,11 @@ import (
 	"testing"
 
 	"github.com/assay/assay/corpus"
+	"github.com/assay/assay/spec/testtier"
 )
 
 func TestEveryWantOfAStreamIsLookedAt(t *testing.T) {
+	testtier.Slow(t)
 	changed := notice{}
 	for _, v := range eventbusVectors(t) {
 		if len(v.Stream()) > 1<<16 {

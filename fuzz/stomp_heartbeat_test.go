@@ -8,6 +8,7 @@ import (
 	"github.com/assay/assay/corpus"
 	"github.com/assay/assay/impl/stomp/heartbeat"
 	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // FuzzStompHeartBeat holds the reading and the negotiation of heart-beat headers to those of the model.
@@ -54,6 +55,7 @@ func negotiated(client, server string) error {
 
 // The vectors about heart-beat headers have their right outcome on the model too.
 func TestHeartBeatVectorsOnMachine(t *testing.T) {
+	testtier.Slow(t)
 	for _, v := range stompVectors(t, corpus.ParseHeartbeat) {
 		can, want, ok := stompmodel.ParseHeartBeat(string(*v.Value))
 		if ok == v.Want.Reject || ok && (corpus.Pair{Send: int64(can), Want: int64(want)}) != *v.Want.Pair {

@@ -8,10 +8,13 @@ import (
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/stompmodel"
 	"pgregory.net/rapid"
+
+	"github.com/assay/assay/spec/testtier"
 )
 
 // TestStompSessionLockstep makes session and machine take the same actions out of a pool, in an order that rapid can shrink.
 func TestStompSessionLockstep(t *testing.T) {
+	testtier.Slow(t)
 	rapid.Check(t, func(t *rapid.T) {
 		rng := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "pool"), 0))
 		d := sessionDrafter{draws: draws{rng.IntN}}

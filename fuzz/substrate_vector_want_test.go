@@ -5,9 +5,11 @@ import (
 	"testing"
 
 	"github.com/assay/assay/corpus"
+	"github.com/assay/assay/spec/testtier"
 )
 
 func TestEveryWantOfTheSubstrateIsLookedAt(t *testing.T) {
+	testtier.Slow(t)
 	changed := notice{}
 	for _, v := range substrateVectors(t) {
 		if v.Octets != nil && len(*v.Octets) > 1<<16 {

@@ -11,7 +11,7 @@ import (
 
 	"github.com/assay/assay/spec"
 
-	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
+	"github.com/assay/assay/spec/testtier"
 )
 
 func TestSelect(t *testing.T) {
@@ -113,6 +113,7 @@ func TestSelectLeavesOutWithdrawnLaws(t *testing.T) {
 // Selecting is checking each law by itself: the answer is in catalogue order, and a law is in it exactly when a plain
 // reading of the filter says so.
 func TestSelectAgreesWithAPlainReading(t *testing.T) {
+	testtier.Slow(t)
 	c := load(t)
 	all := c.All()
 	rapid.Check(t, func(t *rapid.T) {

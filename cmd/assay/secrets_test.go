@@ -221,6 +221,7 @@ func TestGeneratedSecretsOfARefusedTarget(t *testing.T) {
 }
 
 func TestGeneratedSecretsOfARefusedProfile(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	secrets := newSecretSource()
 	for range 100 {

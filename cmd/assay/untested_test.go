@@ -34,6 +34,7 @@ func ticking(t *testing.T, head func() string) string {
 const briefDeadlines = "deadlines: {reply: 300ms, close: 100ms, quiet: 50ms}\n"
 
 func TestFeatureThatDisappearsIsRed(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	var silent atomic.Bool
 	url := ticking(t, func() string { return map[bool]string{false: "data: 1\n\n", true: ""}[silent.Load()] })

@@ -148,6 +148,7 @@ func run(t *testing.T, path string, steps []step) {
 }
 
 func TestDatabusFrame(t *testing.T) {
+	testtier.Slow(t)
 	for _, broken := range adapter.Check(t.Context(), converse(t, standIn), "databus") {
 		t.Error(broken)
 	}
@@ -222,6 +223,7 @@ func TestDatabusFaults(t *testing.T) {
 
 // What a tab writes waits for its flush, and what it wrote for the sync of the others.
 func TestDatabusStorage(t *testing.T) {
+	testtier.Slow(t)
 	run(t, standIn, []step{
 		{"origin", `"version":"v010","now":5000,"flush":"manual","storage":"replicated","lossyClose":true`, ""},
 		{"tab", `"tab":"A"`, ""},
@@ -240,6 +242,7 @@ func TestDatabusStorage(t *testing.T) {
 
 // A page with an opener does not take over the identity that it inherits; one that comes back has its own.
 func TestDatabusIdentity(t *testing.T) {
+	testtier.Slow(t)
 	c := converse(t, standIn)
 	var s struct {
 		Tabs    map[string]struct{ TabID, WorkerID string }
@@ -313,6 +316,7 @@ func wanderings() []step {
 
 // A folder without a module is told of, and nothing is built.
 func TestDatabusWithoutAModule(t *testing.T) {
+	testtier.Slow(t)
 	dir := t.TempDir()
 	out, err := node(t, "databus/adapter.mjs", dir).CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "a folder of sources must be built first") {
@@ -321,6 +325,7 @@ func TestDatabusWithoutAModule(t *testing.T) {
 }
 
 func TestDatabusBench(t *testing.T) {
+	testtier.Slow(t)
 	script := t.TempDir() + "/script.jsonl"
 	const lines = `{"op":"origin","version":"v010","now":5000}
 {"op":"tab","tab":"A"}

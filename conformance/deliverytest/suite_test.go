@@ -150,6 +150,7 @@ func TestSoundLibraryPassesEveryKindOfFault(t *testing.T) {
 }
 
 func TestSoundLibraryPassesOnRealSockets(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	deliverytest.Test(t, toy{}, deliverytest.Settings{Expect: strings.Split(sound, ",")}, suitetest.Options{
 		Profile: conformance.Profile{Deadlines: hasty}, Only: testtier.Pick([]string{"delivery/*/{bursts,reset,half-open,held-handshake,long-outage}"}, nil),

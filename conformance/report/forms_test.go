@@ -18,6 +18,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/spec/testtier"
 )
 
 func write(t *testing.T, name string, results ...*conformance.Result) string {
@@ -35,6 +36,7 @@ func write(t *testing.T, name string, results ...*conformance.Result) string {
 
 // No text of a target reaches a terminal or a CI log as a control character or a command.
 func TestNoFormHoldsControlCharacters(t *testing.T) {
+	testtier.Slow(t)
 	for _, f := range report.Formats() {
 		files, err := f.Files(report.Options{Laws: catalogue(t), Color: true}, hostile(), mixed("Alpha"))
 		if err != nil {

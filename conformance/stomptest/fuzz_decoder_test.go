@@ -44,6 +44,7 @@ func FuzzGoStompReader(f *testing.F) {
 }
 
 func FuzzReferenceDecoder(f *testing.F) {
+	testtier.Slow(f)
 	limits := frame.DefaultLimits()
 	within := stomptest.DecoderLimits{Line: limits.Line, Headers: limits.Headers, Body: limits.Body}
 	stomptest.FuzzDecoderWithin(f, within, func(t *testing.T, stream []byte) (frames []stompmodel.Frame) {

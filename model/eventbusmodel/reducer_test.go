@@ -30,6 +30,7 @@ func TestReducerScopesHold(t *testing.T) {
 
 // TestEveryReducerInvariantCanFail: each fault breaks a law, and each invariant is broken by a fault.
 func TestEveryReducerInvariantCanFail(t *testing.T) {
+	testtier.Slow(t)
 	small := ReducerScopes(Later)[0].Config
 	seed := machinetest.Seed[ReducerConfig, reducerBug]
 	machinetest.Faults(t, model.Bounds{}, reducerBugCount, func(cfg ReducerConfig, bug reducerBug) *Reducer {

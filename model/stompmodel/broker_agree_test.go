@@ -10,7 +10,7 @@ import (
 
 	"github.com/assay/assay/model"
 
-	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
+	"github.com/assay/assay/spec/testtier"
 )
 
 // drawScope draws client actions over few names, so that they meet: unknown and repeated identifiers and missing headers included.
@@ -80,6 +80,7 @@ func drawConfig(t *rapid.T) BrokerConfig {
 // TestTheJudgeAcceptsTheExplicitBroker: whatever a broker does that takes its frames one by one at moments of its own choice, the machine that judges
 // accepts, although it never guesses at those moments. And it rejects each of several illegal next steps.
 func TestTheJudgeAcceptsTheExplicitBroker(t *testing.T) {
+	testtier.Slow(t)
 	most, seen, walks, lost := 0, make(map[string]int), 0, 0
 	rapid.Check(t, func(t *rapid.T) {
 		walks++

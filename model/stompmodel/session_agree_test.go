@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/model"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // recordScopes explores every scope to some depth, by one goroutine, and counts the reasons; check sees each step.
@@ -41,6 +42,7 @@ func recordScopes(t *testing.T, depth int, check func(m *Session, s SessionState
 
 // TestSessionScopesReachEveryReason: the scopes meet every reason but that of a NACK in 1.0, which STOMP-CLIENT-003 puts out of reach.
 func TestSessionScopesReachEveryReason(t *testing.T) {
+	testtier.Slow(t)
 	seen := recordScopes(t, 8, func(*Session, SessionState, SessionAction, SessionOutput) error { return nil })
 	want := map[string]bool{}
 	for _, r := range []SessionReason{

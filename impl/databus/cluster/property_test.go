@@ -11,7 +11,7 @@ import (
 
 	"github.com/assay/assay/impl/databus/record"
 
-	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
+	"github.com/assay/assay/spec/testtier"
 )
 
 var topics = []string{"x", "y"}
@@ -257,6 +257,7 @@ func TestCalm(t *testing.T) {
 
 // The same with frames that wait and flushes that come late; the document does not promise service then (DATABUS-RACE-001).
 func TestLate(t *testing.T) {
+	testtier.Slow(t)
 	for name, rules := range map[string]Rules{"v010": V010(), "drifted": Drifted(), "fenced": Fenced()} {
 		t.Run(name, func(t *testing.T) {
 			runs(t, rules, script{frames: true, late: true}, name == "fenced")
@@ -266,6 +267,7 @@ func TestLate(t *testing.T) {
 
 // The same with loss, full storages, frozen and crashing tabs.
 func TestFaults(t *testing.T) {
+	testtier.Slow(t)
 	for name, rules := range map[string]Rules{"v010": V010(), "drifted": Drifted(), "fenced": Fenced()} {
 		t.Run(name, func(t *testing.T) {
 			runs(t, rules, script{faults: true, frames: true, late: true}, name == "fenced")

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/impl/stomp/frame"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // In the steady state borrowed frames allocate nothing, and small owned frames one allocation in ten at most.
@@ -184,6 +185,7 @@ func TestNoHeaders(t *testing.T) {
 
 // STOMP-LIMIT-003: where the limit allows it, a frame has more headers than a block of memory usually holds.
 func TestVeryManyHeaders(t *testing.T) {
+	testtier.Slow(t)
 	const many = 3000
 	wire := "SEND\n" + strings.Repeat("a:b\n", many) + "\n\x00"
 	want := "SEND{" + strings.TrimSuffix(strings.Repeat("a=b,", many), ",") + "} ."

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/impl/substrate/wire"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // answerCap lowers the cap of both sides.
@@ -198,6 +199,7 @@ func TestLimitHostileAsker(t *testing.T) {
 // SUBSTRATE-LIMIT-008: two honest sides that ask each other more than they may answer, over links that break, come to an end of every call;
 // what was taken is answered, or its answer is not needed any more.
 func TestLimitAnswersMutual(t *testing.T) {
+	testtier.Slow(t)
 	for _, most := range []int{1, 2, 3} {
 		yielded := 0
 		for seed := range uint64(20) {

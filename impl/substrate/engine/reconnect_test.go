@@ -8,6 +8,7 @@ import (
 	"github.com/assay/assay/impl/substrate/observe"
 	"github.com/assay/assay/impl/substrate/store"
 	"github.com/assay/assay/impl/substrate/wire"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // SUBSTRATE-RECONNECT-001: a drop at every step of an exchange, and at every pair of steps.
@@ -137,6 +138,7 @@ func script(w *world) {
 // SUBSTRATE-STORE-008, SUBSTRATE-DEDUPE-007: whatever call of the store fails, memory is what a restart would find, and the exchange comes
 // to the same end once the store works.
 func TestStoreFailsAtEveryCall(t *testing.T) {
+	testtier.Slow(t)
 	plain := newWorld(t)
 	script(plain)
 	calls := max(plain.a.store.calls, plain.b.store.calls)

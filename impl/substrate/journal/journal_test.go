@@ -102,6 +102,7 @@ func TestRowsComeBackAfterARestart(t *testing.T) { // SUBSTRATE-JOURNAL-005, SUB
 
 // A crash may cut the file anywhere: what was said to be kept is there, and of a batch all or nothing.
 func TestEveryTornEnd(t *testing.T) { // SUBSTRATE-JOURNAL-002
+	testtier.Slow(t)
 	path := filepath.Join(t.TempDir(), "j")
 	j := open(t, path, Options{})
 	load(t, j, "edge")

@@ -9,6 +9,7 @@ import (
 
 	"github.com/assay/assay/impl/substrate/wire"
 	"github.com/assay/assay/impl/substrate/wire/cddltest"
+	"github.com/assay/assay/spec/testtier"
 )
 
 func grammar(t *testing.T) *cddltest.Grammar {
@@ -40,6 +41,7 @@ func agree(t *testing.T, g *cddltest.Grammar, what string, f *wire.Frame) {
 // SUBSTRATE-WIRE-002, SUBSTRATE-WIRE-003: the grammar and the code allow the same fields in each kind, whatever one or two of them are
 // added to or taken from those that it requires, and the same values.
 func TestGrammarAgrees(t *testing.T) {
+	testtier.Slow(t)
 	g := grammar(t)
 	for _, kind := range append(kinds, "propose", "", "resync-from") {
 		agree(t, g, kind+" with everything", filled(kind, wire.AllFields&^wire.FieldPrev))

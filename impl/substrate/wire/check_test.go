@@ -8,6 +8,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/assay/assay/impl/substrate/wire"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // A row of the table of kinds, written down again: what must be there and what must not.
@@ -50,6 +51,7 @@ func named(t *testing.T, words string) wire.Fields {
 
 // SUBSTRATE-WIRE-003, SUBSTRATE-VERB-006: every kind with every set of fields, 15 x 32768 frames.
 func TestPresenceMatrix(t *testing.T) {
+	testtier.Slow(t)
 	for _, kind := range kinds {
 		row := matrix[kind]
 		need, no := named(t, row.required), named(t, row.forbidden)
@@ -93,6 +95,7 @@ func TestPresenceMatrix(t *testing.T) {
 
 // SUBSTRATE-FEED-001, SUBSTRATE-FEED-005: what comes in a feed has no receipt and says what was before it.
 func TestFeedFrames(t *testing.T) {
+	testtier.Slow(t)
 	for _, kind := range kinds {
 		for has := wire.Fields(0); has <= wire.AllFields; has++ {
 			f := filled(kind, has)

@@ -14,6 +14,7 @@ import (
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/impl/stomp/broker"
 	"github.com/assay/assay/impl/stomp/frame"
+	"github.com/assay/assay/spec/testtier"
 )
 
 func replacing(pattern, with string) *setup {
@@ -26,6 +27,7 @@ func replacing(pattern, with string) *setup {
 
 // A fault is found under its own law, also by a case that is about something else, and no case accuses its own feature of it.
 func TestFaultsGetTheirOwnLaw(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	for _, tc := range []struct {
 		broken    *setup

@@ -328,6 +328,7 @@ func TestAMovedFindingKeepsItsBaselineAndItsSecret(t *testing.T) {
 }
 
 func TestTwoFaultsAreTwoDefects(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	for _, c := range []struct{ a, b, cases string }{
 		{"refuses-eols", "refuses-crlf", "frame/{crlf-lines,eols-between-frames}@1.2"},

@@ -52,6 +52,7 @@ func closingSilently(s *setup) *setup {
 }
 
 func TestRefusalOfValidFramesIsAFinding(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	secondRound := wire.Match(func(f *wire.Frame) bool { return f.Command == "SEND" && string(f.Body) == "round 1" })
 	for name, tc := range map[string]struct {

@@ -161,6 +161,7 @@ func TestCommandInLowerCaseHidesNoOtherDefect(t *testing.T) {
 }
 
 func TestVariedCasesHoldOnTheReference(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	virtual.Simulate(t, testtier.Seeds(1, 20), func(t *testing.T, r *rand.Rand) {
 		cfg := onReference(t, "varied/cases")

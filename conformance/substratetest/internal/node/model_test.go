@@ -24,6 +24,7 @@ func configOf(serve adapter.Adapter) conformance.Config {
 }
 
 func TestModelFindsOneDefectUnderAnySeed(t *testing.T) {
+	testtier.Slow(t)
 	for _, fault := range []struct {
 		generator, key string
 		hooks          func() bridge.Hooks
