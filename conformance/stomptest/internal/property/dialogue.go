@@ -367,6 +367,7 @@ func (d *dialogue) demandReceipt(c int, f *wire.Frame) {
 	d.drain()
 	if owed := d.owedDespitePrefetch(); owed != nil && d.judge.book.posts[owed.body] != nil && d.open(c) {
 		if !d.catchUp() {
+			d.lacksReceipt = true
 			d.stop("no RECEIPT of %s within %v, while a connection stood still", command, within)
 		}
 		d.drain()

@@ -88,6 +88,14 @@ func TestAMissingReceiptIsNoLossOnAnotherConnection(t *testing.T) {
 			s.held = nil
 		}
 	})}
+	// A slow round trip casts doubt on the silence before it, even if the message never comes.
+	slowAfterTheNinthMessage := fault{apply: perLink(func(messages *int, _ *link, f *passing) {
+		if f.is("MESSAGE") {
+			*messages++
+		} else if f.is("SEND") && *messages == 9 {
+			time.Sleep(500 * time.Millisecond)
+		}
+	})}
 	for name, c := range map[string]struct {
 		faults []fault
 		first  string
@@ -97,6 +105,7 @@ func TestAMissingReceiptIsNoLossOnAnotherConnection(t *testing.T) {
 		"a prefetch limit withholds it": {[]fault{whileHolding(5, 0)}, holdsFive, conformance.Inconclusive},
 		"it is lost":                    {[]fault{losesTheNinthMessage}, `{"op":"send","more":7},`, conformance.Fail},
 		"its connection stands still":   {[]fault{standsStillAtTheNinthMessage}, `{"op":"send","more":7},`, conformance.Inconclusive},
+		"its connection is slow":        {[]fault{slowAfterTheNinthMessage, losesTheNinthMessage}, `{"op":"send","more":7},`, conformance.Inconclusive},
 		"one is withheld and another is lost": {
 			[]fault{whileHolding(5, 0), losesTheNinthMessage},
 			`{"op":"subscribe","sub":1,"dest":2,"mode":"client"},{"op":"send","dest":2,"more":4},{"op":"send"},
