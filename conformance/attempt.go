@@ -36,6 +36,7 @@ func (r *run) attempt(ctx context.Context, a attempt) (CaseResult, *FaultError) 
 	res, fault := r.play(ctx, a)
 	end(outcomeOf(res))
 	r.noteFault(fault)
+	r.noteTesteeCrash(res)
 	return res, fault
 }
 
@@ -155,5 +156,6 @@ func (t *T) Adopt(trial CaseResult, findings ...Finding) {
 		t.keep(Break{Law: f.Law, ID: f.Check, Reason: f.Reason, Expected: f.Expected, Seen: f.Seen, Timed: f.Timed, Monitored: f.Monitored, Symptom: f.Symptom}, f.Verdict)
 	}
 	t.explain, t.output = originOf(trial).explain, strings.Join(trial.Output, "\n")
+	t.crash = originOf(trial).crash
 	t.record.Replace(trial.Transcript)
 }

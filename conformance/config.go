@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/assay/assay/conformance/child"
 	"github.com/assay/assay/conformance/internal/dial"
 	"github.com/assay/assay/conformance/internal/launch"
 
@@ -48,6 +49,9 @@ type Config struct {
 	Pause func() (resume func(), err error)
 	// Output, if not nil, returns the last lines that the target has printed. They are reported, masked, when it stops responding.
 	Output func() string
+	// Exits, if not nil, returns how the target's process has ended each time that it did so unasked, since the last call. An end by a
+	// panic, an uncaught exception or a fatal signal is a defect even if it does not repeat.
+	Exits func() []child.ExitError
 	// Progress, if not nil, is called after every case. It must not block.
 	Progress func(Progress)
 	// Steps are the steps of a replay. A generator repeats them instead of generating new ones.

@@ -57,8 +57,12 @@ func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
 	}
 	reused := t.testee != nil && t.testee.reused || t.reusedAdapter
 	t.output = cmp.Or(t.output, t.testee.lastLines())
+	if t.testee != nil {
+		t.crash = cmp.Or(t.crash, crashOf(t.testee.proc))
+	}
 	t.releaseTestee(keeps)
 	if t.adapted != nil {
+		t.crash = cmp.Or(t.crash, crashOf(t.adapted.proc))
 		if err := t.releaseAdapter(); err != nil {
 			// A line too many throws doubt on every reply before it.
 			t.worse(Inconclusive, "the adapter is at fault: %v", err)
@@ -71,7 +75,7 @@ func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
 	}
 	fault = cmp.Or(fault, t.trialFault.Load())
 	res := t.result(fault)
-	res.Drew, res.Played, res.Timeline, res.Origin = t.drew, t.played, t.timeline, origin{t.inst, t.explain}
+	res.Drew, res.Played, res.Timeline, res.Origin = t.drew, t.played, t.timeline, origin{t.inst, t.explain, t.crash}
 	res.Unreached, res.DialError, res.ReplaySteps = t.unreached, t.dialError, t.steps
 	res.Reused, res.ClosedByTarget = reused, closedByTarget
 	// What generates or lasts is too long to be played again, and has its sessions as trials. An adapter's time is no real time.
@@ -116,6 +120,7 @@ func (t *T) result(fault *FaultError) CaseResult {
 		r.Verdict, r.Reason = Inconclusive, fault.Error()
 	case t.denied.Load() != nil:
 		r.Verdict, r.Reason, r.Findings, r.OutOfTime = Inconclusive, (*t.denied.Load()).Error(), nil, true
+		r.Denied = true
 	case r.Verdict == Fail:
 		if overdue || t.outOfTime {
 			r.CutShort, r.UntestedLaws = true, t.inst.Case.Laws

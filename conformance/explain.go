@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/internal/confirm"
+	"github.com/assay/assay/conformance/internal/crash"
 	"github.com/assay/assay/conformance/internal/evidence"
 	"github.com/assay/assay/conformance/internal/pool"
 
@@ -25,17 +26,21 @@ type Explanation struct {
 // new T. It cannot change the verdict.
 func (t *T) Explain(explain func(*T, Finding) Explanation) { t.explain = explain }
 
-// CanRevive reports whether the target can be restarted, so that a function passed to [T.Explain] may crash it.
-func (t *T) CanRevive() bool { return t.explaining != nil && t.explaining.health.Dead() == "" }
+// CanRevive reports whether the target can be restarted, so that a function passed to [T.Explain] may crash it. It turns false when the
+// run's time for finding the triggers of crashes is used up.
+func (t *T) CanRevive() bool {
+	return t.explaining != nil && t.explaining.health.Dead() == "" && (t.triggerKnown || t.explaining.health.Triggers.Left(t.soughtCrash) > 0)
+}
 
-// Killed reports whether the target has stopped responding, and restarts it if so. Call it only if [T.CanRevive] is true.
+// Killed reports whether the target has stopped responding, and restarts it if so. While a crash is explained, another crash does not
+// count. Call it only if [T.CanRevive] is true.
 func (t *T) Killed() bool {
 	health := &t.explaining.health
 	alive, why := health.Survives(t.ctx, time.Now().Add(t.diesAfter))
 	if !alive {
 		health.MarkDead(t.ctx, why)
 	}
-	return !alive
+	return !alive && (t.soughtCrash == "" || t.soughtCrash == t.env.masker.Text(crash.KeyOf(health.LastCrash())))
 }
 
 // survival lets an explanation find out whether the target has died under its experiments.
@@ -52,6 +57,7 @@ func (t *T) survival() (survived func() bool) {
 type origin struct {
 	Instance
 	explain func(*T, Finding) Explanation
+	crash   *crash.Report // of its testee or adapter
 }
 
 func originOf(res CaseResult) origin {
@@ -73,13 +79,15 @@ func (r *run) explained(ctx context.Context, res CaseResult) CaseResult {
 			t.explaining, t.diesAfter = r, res.DiesAfter
 		}
 		for i, f := range res.Findings {
-			if f.Verdict.Deviation() {
+			if f.Verdict.Deviation() && !isEffectOfDeath(f) {
+				t.soughtCrash, t.triggerKnown = f.Crash, false
 				if i > 0 && f.Kind == SymptomCrash && t.CanRevive() {
 					t.Killed() // by the experiments for an earlier finding
 				}
 				// An experiment that is interrupted shows nothing, which would be taken for the absence of the symptom.
 				if e := r.explainFinding(t, res, f); ctx.Err() == nil {
 					r.apply(&res, &res.Findings[i], e)
+					t.triggerKnown = res.Findings[i].When != "" // its script is worth a few more restarts
 					reported := r.cfg.Out != "" || r.cfg.Keep != ""
 					if t.reproduce != nil && reported && !res.Provisional && !r.cfg.Target.Reference() {
 						r.programs.Make(t.ctx, &res, res.Findings[i], t.reproduce)
@@ -87,6 +95,9 @@ func (r *run) explained(ctx context.Context, res CaseResult) CaseResult {
 				}
 			}
 		}
+	}
+	if res.Crash() != "" {
+		defer r.health.Triggers.Spend()()
 	}
 	done := r.health.Use(ctx)
 	end := r.health.Suspects.Begin(res.ID)
@@ -124,7 +135,14 @@ func (r *run) explainFinding(t *T, res CaseResult, f Finding) Explanation {
 }
 
 func (r *run) apply(res *CaseResult, f *Finding, e Explanation) {
-	f.Symptom = e.Symptom
+	if e.Symptom.Crash == f.Crash {
+		f.Symptom = e.Symptom
+	}
+	for i, other := range res.Findings {
+		if f.Check == crash.Check && isEffectOfDeath(other) {
+			res.Findings[i].Symptom = f.Symptom
+		}
+	}
 	// A weaker law could not carry the verdict.
 	if law, ok := r.laws.Law(e.Law); ok && law.ID != f.Law && (law.Level == spec.Must || string(law.Level) == f.Level) {
 		f.Checked, f.Law, f.Level = f.Law, law.ID, string(law.Level)

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/crash"
 	"github.com/assay/assay/conformance/internal/evidence"
 )
 
@@ -92,6 +93,7 @@ func (r *run) finish(ctx context.Context, remains string) (*Result, error) {
 		}
 	}
 	r.health.CheckAtEnd(ctx)
+	r.recordDeaths()
 	unconfirmed := slices.ContainsFunc(r.result.Cases, func(c CaseResult) bool { return c.Unconfirmed != "" })
 	if (r.unfinished > 0 || unconfirmed) && r.tooLateToBegin() && r.health.Going(ctx) {
 		r.health.Stop(fmt.Sprintf("its time limit of %v was reached", r.cfg.TimeLimit))
@@ -105,7 +107,7 @@ func (r *run) finish(ctx context.Context, remains string) (*Result, error) {
 		Remains: remains, Unspoken: r.unspoken(), Unfinished: r.unfinished,
 		Silent: r.masker.Text(r.caps.Silent), Caveat: r.masker.Text(r.caps.Caveat), Unread: r.unread, Connections: r.connections,
 	}
-	if r.health.WearsOut() && r.health.Dead() != r.health.Wear() {
+	if r.health.WearsOut() && !r.health.WearIsDefect() && r.health.Dead() != r.health.Wear() {
 		f.Wear = r.health.Wear() + "; Assay restarted it ahead of that"
 	}
 	if ctx.Err() != nil {
@@ -177,5 +179,5 @@ func (r *run) testedNothing() bool {
 
 // reportsLastOutput reports whether a defect quotes the output already, so that the footer need not.
 func (r *run) reportsLastOutput(c CaseResult) bool {
-	return c.Verdict == Fail && slices.Equal(c.Output, r.keptOutput())
+	return c.Verdict == Fail && (slices.Equal(c.Output, r.keptOutput()) || c.Crash() != "" && c.Crash() == crash.KeyOf(r.health.LastCrash()))
 }

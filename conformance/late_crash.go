@@ -5,36 +5,51 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/assay/assay/conformance/internal/crash"
 	"github.com/assay/assay/conformance/internal/pool"
 )
 
 // A target may die a while after the case that harms it, when that has passed and others run. Where Assay can restart the target, it
 // finds the case by playing half of the suspects at a time.
 
-// traceDeath blames a case for a death that no result reports. If it finds none, the run ends as inconclusive.
+// traceDeath blames a case for a death that no result reports. If it finds none, a crash gets a result of its own, and
+// after any other death the run ends as inconclusive.
 func (r *run) traceDeath(ctx context.Context) {
 	if r.cfg.Revive == nil || r.suite.Death == "" || r.health.Suspects.Settling == 0 || r.cfg.For > 0 || !r.health.Going(ctx) {
 		return
 	}
 	ids := r.health.Unblamed()
 	if alive, why := r.health.Survives(ctx, r.health.Suspects.Settled()); !alive {
-		ids = append(r.health.Suspects.IDs(), ids...)
-		r.health.Blamed.Store(false) // an earlier crash does not explain this one
+		latest := r.health.Suspects.IDs()
 		r.health.MarkDead(ctx, why)
+		if r.health.LastCrash() == nil {
+			ids = append(latest, ids...)
+			r.health.Blamed.Store(false) // an earlier death does not explain this one
+		}
 	}
+	r.trace(ctx, ids, "")
+	defer r.health.Triggers.Spend()()
+	for _, c := range r.unreportedCrashes() {
+		r.trace(ctx, c.Suspects, c.Key)
+	}
+}
+
+// trace looks among some cases for the one that causes the crash with that key, or without a key any death.
+func (r *run) trace(ctx context.Context, ids []string, key string) {
+	going := func() bool { return r.health.Going(ctx) && r.health.Triggers.Left(key) > 0 }
 	suspects := slices.DeleteFunc(slices.Clone(r.instances), func(in Instance) bool { return !slices.Contains(ids, in.ID()) || in.Case.Lasts > 0 })
-	if len(suspects) == 0 || !r.kills(ctx, suspects) || r.health.DiesWhenIdle(ctx) {
+	if len(suspects) == 0 || !going() || !r.kills(ctx, suspects, key) || r.health.DiesWhenIdle(ctx) {
 		return
 	}
-	for len(suspects) > 1 && r.health.Going(ctx) {
+	for len(suspects) > 1 && going() {
 		half := len(suspects) / 2
-		if r.kills(ctx, suspects[:half]) {
+		if r.kills(ctx, suspects[:half], key) {
 			suspects = suspects[:half]
 		} else {
 			suspects = suspects[half:]
 		}
 	}
-	if !r.health.Going(ctx) {
+	if !going() {
 		return
 	}
 	res, _ := r.attempt(ctx, attempt{in: suspects[0], number: 2})
@@ -44,17 +59,16 @@ func (r *run) traceDeath(ctx context.Context) {
 }
 
 // kills plays instances, and restarts the target if it dies of them.
-func (r *run) kills(ctx context.Context, instances []Instance) bool {
-	if !r.health.Going(ctx) {
-		return false
-	}
+func (r *run) kills(ctx context.Context, instances []Instance, key string) bool {
+	limited, cancel := context.WithTimeout(ctx, r.health.Triggers.Left(key))
+	defer cancel()
 	var wg sync.WaitGroup
 	running := make(pool.Slots, r.cfg.Parallel)
 	for _, in := range instances {
 		release := running.Take()
 		wg.Go(func() {
 			defer release()
-			_, _ = r.attempt(ctx, attempt{in: in, number: 2}) // the run keeps a fault
+			_, _ = r.attempt(limited, attempt{in: in, number: 2}) // the run keeps a fault
 		})
 		if in.Case.Alone {
 			wg.Wait()
@@ -65,5 +79,5 @@ func (r *run) kills(ctx context.Context, instances []Instance) bool {
 	if !alive {
 		r.health.MarkDead(ctx, why)
 	}
-	return !alive
+	return !alive && (key == "" || key == crash.KeyOf(r.health.LastCrash()))
 }

@@ -60,7 +60,7 @@ func Launch(ctx context.Context, suite *Suite, cfg *Config, o LaunchOptions) (*L
 		return nil, err
 	}
 	cfg.launched, cfg.Revive, cfg.Output = l, l.Revive, l.Service.Output
-	cfg.Kill, cfg.Pause = l.Service.Kill, l.Service.Pause
+	cfg.Kill, cfg.Pause, cfg.Exits = l.Service.Kill, l.Service.Pause, l.Service.Exits
 	return &Launched{l}, nil
 }
 

@@ -2,13 +2,10 @@ package conformance
 
 import (
 	"context"
-	"encoding/json"
-	"fmt"
+	"regexp"
 	"slices"
-	"strings"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/campaign"
 	"github.com/assay/assay/conformance/internal/liveness"
 	"github.com/assay/assay/conformance/internal/neterr"
 )
@@ -22,6 +19,27 @@ func (r *run) settlingTime() time.Duration {
 	return r.timing.Close / 2
 }
 
+// recoveryReplies is for how many reply deadlines a target that has worn out may recover: by default a little over a minute, which
+// covers the window of a rate limit and two of the usual keep-alives.
+const recoveryReplies = 32
+
+// restartIdle restarts the target and leaves it without any connection for so long.
+func (r *run) restartIdle(ctx context.Context, idle time.Duration) error {
+	if r.cfg.launched != nil {
+		return r.cfg.launched.ReviveIdle(ctx, idle)
+	}
+	if err := r.cfg.Revive(ctx); err != nil {
+		return err
+	}
+	select {
+	case <-time.After(idle):
+	case <-ctx.Done():
+	}
+	return nil
+}
+
+var tooManyRequests = regexp.MustCompile(`^HTTP/[\d.]+ 429`)
+
 // ping runs the suite's health check. The check with the longest deadlines also retries a refused connection.
 func (r *run) ping(ctx context.Context, scale float64, attempt int) (alive bool, why string) {
 	in := Instance{Case: &Case{ID: r.suite.Name + "/alive", Run: r.suite.Alive, Reuses: true, healthCheck: true}}
@@ -31,11 +49,13 @@ func (r *run) ping(ctx context.Context, scale float64, attempt int) (alive bool,
 		res, fault := r.perform(ctx, in, r.timing.Scaled(scale), attempt)
 		end(outcomeOf(res))
 		alive = fault == nil && res.Verdict == Pass
+		r.health.RateLimited.Store(slices.ContainsFunc(res.Transcript, func(r Record) bool { return tooManyRequests.MatchString(r.Text) }))
 		if alive || scale < liveness.Patience || ctx.Err() != nil {
 			return alive, res.Reason
 		}
 		left := r.refusalPatience(res) - time.Since(began)
 		if left <= 0 {
+			r.awaitExit()
 			r.keepOutput(res)
 			return false, res.Reason
 		}
@@ -62,15 +82,18 @@ func (r *run) refusalPatience(failed CaseResult) time.Duration {
 func (r *run) keepOutput(failed CaseResult) {
 	output := failed.Output
 	if output == nil && r.cfg.Output != nil {
-		text := r.cfg.Output()
-		if r.maskOutput != nil {
-			text = r.maskOutput(text)
-		}
-		output = splitLines(r.masker.Text(text))
+		output = r.maskedOutput(r.cfg.Output())
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.lastOutput = output
+}
+
+func (r *run) maskedOutput(text string) []string {
+	if r.maskOutput != nil {
+		text = r.maskOutput(text)
+	}
+	return splitLines(r.masker.Text(text))
 }
 
 func (r *run) keptOutput() []string {
@@ -112,111 +135,4 @@ func (r *run) noteFault(fault *FaultError) {
 		defer r.mu.Unlock()
 		r.faults = append(r.faults, fault)
 	}
-}
-
-// killer reports whether an instance that just ran, and no other, left the target unable to answer, and makes that its finding.
-// Where the target can be restarted and an earlier case may have done it, the instance must kill it again; res is then that attempt.
-func (r *run) killer(ctx context.Context, in Instance, res *CaseResult) bool {
-	var until time.Time
-	if r.chosen == 1 {
-		until = r.health.Suspects.Settled() // no later case would notice
-	}
-	return r.killerBy(ctx, in, res, until)
-}
-
-// killerBy is killer for a target that may take until then to die.
-func (r *run) killerBy(ctx context.Context, in Instance, res *CaseResult, until time.Time) bool {
-	if r.suite.Death == "" {
-		return false
-	}
-	for repeated := false; ; repeated = true {
-		ended := time.Now()
-		alive, why := r.health.Survives(ctx, until)
-		if alive {
-			return false
-		}
-		delay := r.lateDeath(ended, *res)
-		others := slices.DeleteFunc(r.health.Suspects.IDs(), func(id string) bool { return id == in.ID() })
-		ofWear := r.health.DeathsOfWear()
-		r.health.MarkDead(ctx, why)
-		if ctx.Err() != nil {
-			return false
-		}
-		if r.health.DeathsOfWear() > ofWear {
-			res.Verdict, res.Reason, res.Findings = Inconclusive, r.health.Wear(), nil
-			return true
-		}
-		// After a repeat the process has lived for one case only, so that the control is short.
-		if r.health.Dead() != "" || len(others) == 0 && (repeated || r.health.OutlivedWhenIdle()) {
-			if r.health.DiesWhenIdle(ctx) {
-				res.Verdict, res.Reason, res.Findings = Inconclusive, r.health.Dead(), nil
-				return true
-			}
-			if ctx.Err() != nil {
-				return false
-			}
-			r.blameForDeath(res, why)
-			r.qualifyBlame(res, others)
-			res.DiesAfter = delay
-			return true
-		}
-		*res, _ = r.attempt(ctx, attempt{in: in, number: res.Attempts + 1})
-		until = r.health.Suspects.Settled()
-	}
-}
-
-// lateDeath returns how long the experiments of an explanation have to wait for a death that came after the case had ended. They are
-// shorter than the case, whose first frame may have been the fatal one.
-func (r *run) lateDeath(ended time.Time, res CaseResult) time.Duration {
-	after := r.health.DiedAfter(ended)
-	if after < r.timing.Quiet/10 {
-		return 0
-	}
-	return min(after+time.Duration(res.Millis)*time.Millisecond+r.timing.Quiet, r.health.Suspects.Settling)
-}
-
-// qualifyBlame says what a blame is worth that no restart has confirmed.
-func (r *run) qualifyBlame(res *CaseResult, others []string) {
-	if r.health.Dead() == "" {
-		return
-	}
-	text := "The blame is unconfirmed, since Assay could not restart the target and try again"
-	if len(others) > 0 {
-		text += "; other suspects, latest first: " + liveness.List(others)
-	}
-	blame := &res.Findings[len(res.Findings)-1]
-	blame.Seen, blame.Doubt = blame.Seen+". "+text, text
-}
-
-const deathCheck = "serves-others"
-
-const deathReason = "the target must go on serving new connections whatever one client does"
-
-func (r *run) blameForDeath(res *CaseResult, why string) {
-	law, _ := r.laws.Law(r.suite.Death)
-	name, _, _ := strings.Cut(campaign.WithoutRound(res.ID), "@")
-	// What did not come from a target that is dead is no finding of its own, and that it is dead is said once.
-	res.Findings = slices.DeleteFunc(res.Findings, func(f Finding) bool { return f.Timed || f.Law == law.ID })
-	res.Findings = append(res.Findings, Finding{
-		Law: law.ID, Level: string(law.Level), Verdict: Fail, Check: deathCheck, Reason: deathReason, Expected: "a new connection is served",
-		Seen:      fmt.Sprintf("the target no longer answers a new connection, at last within %s: %s", r.timing.Scaled(liveness.Patience).Reply, why),
-		Monitored: originOf(*res).Case != nil && originOf(*res).Case.Monitored,
-		// Without an explanation nothing says that two cases bring the target down in the same way.
-		Symptom: Symptom{Kind: SymptomCrash, Consequence: Crashes, Headline: "Stops serving all clients", Cause: "crash in " + name}.For("(" + res.Title + ")"),
-	})
-	if res.ReplaySteps == nil {
-		res.ReplaySteps = crashSteps(*res)
-	}
-	res.Verdict, res.Reason, res.Output = Fail, deathReason, r.keptOutput()
-	res.OutOfTime = false
-	r.health.Blamed.Store(true)
-}
-
-// crashSteps returns what to play again to see the target die; nil: the whole round.
-func crashSteps(c CaseResult) json.RawMessage {
-	if c.Played == nil {
-		return c.ReplaySteps
-	}
-	steps, _ := json.Marshal(c.Played) // nil on an error
-	return steps
 }

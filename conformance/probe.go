@@ -51,7 +51,7 @@ func (r *run) probe(ctx context.Context) (failed *CaseResult, alive bool) {
 	}
 	r.caps.Software, r.caps.Behaviour = r.masker.Text(r.caps.Software), evidence.Masked(CaseResult{Notes: r.caps.Behaviour}, r.masker).Notes
 	r.timing = r.measured()
-	r.health.Suspects.Settling = r.settlingTime()
+	r.health.Suspects.Settling, r.health.Recovery = r.settlingTime(), recoveryReplies*r.timing.Reply
 	return nil, true
 }
 
@@ -107,14 +107,7 @@ func (r *run) refuses(ctx context.Context) bool {
 
 // refusesAfter is [liveness.Monitor.DiesWhenIdle] for a target that has passed no probe.
 func (r *run) refusesAfter(ctx context.Context, idle time.Duration) bool {
-	if r.cfg.Revive(ctx) != nil {
-		return false
-	}
-	select {
-	case <-time.After(idle):
-	case <-ctx.Done():
-	}
-	return r.refuses(ctx)
+	return r.restartIdle(ctx, idle) == nil && r.refuses(ctx)
 }
 
 // probeAfterDeath restarts a target that has died during the probe, and probes it again. The suite may now restart it too, to find
@@ -122,6 +115,8 @@ func (r *run) refusesAfter(ctx context.Context, idle time.Duration) bool {
 // learnt from a dying target would mislead every case.
 func (r *run) probeAfterDeath(ctx context.Context, in Instance, held int) (CaseResult, *FaultError) {
 	died, lived := blank(in, Inconclusive, "the target died while it was probed"), time.Since(r.started)
+	r.awaitExit()
+	_, report := r.health.Crashes.Collect([]string{in.ID()})
 	r.keepOutput(died)
 	died.Output = r.keptOutput()
 	if r.cfg.Revive(ctx) != nil {
@@ -141,10 +136,13 @@ func (r *run) probeAfterDeath(ctx context.Context, in Instance, held int) (CaseR
 	switch {
 	case fault != nil || ctx.Err() != nil:
 		return res, fault
-	case restarted && !r.refuses(ctx):
+	case (restarted || report != nil) && !r.refuses(ctx):
+		r.health.Crashes.Collect([]string{in.ID()})
 		return res, nil
 	}
 	diedAgain := r.refuses(ctx)
+	r.awaitExit()
+	_, report = r.health.Crashes.Collect([]string{in.ID()})
 	r.keepOutput(CaseResult{})
 	if idle := liveness.IdleSpan(max(lived, time.Since(began)), r.settlingTime()); r.refusesAfter(ctx, idle) {
 		died.Reason = liveness.DiesByItself(idle)
@@ -156,7 +154,7 @@ func (r *run) probeAfterDeath(ctx context.Context, in Instance, held int) (CaseR
 	}
 	finished := res.Verdict == Pass
 	res.Title, res.Laws = "the probe of what it can do", []string{r.suite.Death}
-	r.blameForDeath(&res, "it died twice while it was probed")
+	r.blameForDeath(&res, "it died twice while it was probed", report)
 	if finished && !r.refuses(ctx) {
 		res = r.explained(ctx, res)
 	}
@@ -210,6 +208,9 @@ func Probe(ctx context.Context, suite *Suite, cfg Config) (Capabilities, error) 
 	r.health.CheckAtEnd(ctx)
 	if r.health.Dead() != "" {
 		return Capabilities{}, launch.Quoting(r.health.Dead(), r.keptOutput())
+	}
+	if crashes := r.health.Crashes.All(); len(crashes) > 0 && r.refuses(ctx) {
+		return Capabilities{}, launch.Quoting("the target has crashed", r.crashOutput(crashes[0].Report))
 	}
 	return r.caps, nil
 }

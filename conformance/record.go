@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance/internal/campaign"
+	"github.com/assay/assay/conformance/internal/liveness"
 )
 
 // record counts and writes one final result.
@@ -15,13 +16,17 @@ func (r *run) record(res CaseResult) {
 	if res.Unfinished && r.tooLateToBegin() {
 		res.Reason = errTimeLimit.Error()
 	}
+	if res.Denied && res.Verdict == Inconclusive && r.health.WearIsDefect() {
+		res.Verdict, res.BlockedBy, res.OutOfTime = Blocked, r.processID(liveness.WearsOutName), false
+		res.Reason = res.BlockedBy + ": " + res.Reason
+	}
 	res.InWatch = r.watched
 	res.Command = r.cfg.commandLine(Selection{Only: []string{campaign.WithoutRound(res.ID)}})
-	if r.watched || len(r.instances) == 1 && r.instances[0].Case.Lasts > 0 {
+	if r.watched || res.OfRun || len(r.instances) == 1 && r.instances[0].Case.Lasts > 0 {
 		res.Command = r.result.Header.Command
 	}
 	r.mu.Lock()
-	if r.cfg.Out != "" && !r.watched && (res.Verdict == Fail || res.Verdict == Lax || res.Suspect) {
+	if r.cfg.Out != "" && !r.watched && !res.OfRun && (res.Verdict == Fail || res.Verdict == Lax || res.Suspect) {
 		name, err := r.writeReplay(res)
 		if err != nil && r.writeErr == nil {
 			r.writeErr = err

@@ -9,6 +9,7 @@ import (
 
 	"github.com/assay/assay/conformance/internal/campaign"
 	"github.com/assay/assay/conformance/internal/confirm"
+	"github.com/assay/assay/conformance/internal/crash"
 	"github.com/assay/assay/conformance/internal/pool"
 )
 
@@ -84,8 +85,8 @@ func (r rounds) Describe(res CaseResult) campaign.Outcome {
 		key := cmp.Or(f.Checked, f.Law) + f.Reason
 		if f.Verdict == Info {
 			key += res.Version // it may be a fail in another
-		} else if f.Check == deathCheck {
-			key = campaign.CrashKey(res.ID)
+		} else if f.Check == crash.Check || isEffectOfDeath(f) {
+			key = cmp.Or(f.Crash, campaign.CrashKey(res.ID))
 		}
 		if f.Verdict != Info || f.Expected != "" {
 			out.Findings = append(out.Findings, campaign.Finding{Key: key, Decisive: f.Verdict == res.Verdict || !res.Verdict.Decided()})
@@ -100,10 +101,16 @@ func (rounds) WornOut(res CaseResult) CaseResult {
 	return res
 }
 
-func (r rounds) Crashed(res CaseResult, why string, steps json.RawMessage) CaseResult {
+func (r rounds) Crashed(res CaseResult, why string, report *crash.Report, steps json.RawMessage) CaseResult {
 	res.Findings = nil
-	r.blameForDeath(&res, why)
+	r.blameForDeath(&res, why, report)
 	res.ReplaySteps = steps
+	return res
+}
+
+func (r rounds) Untraced(res CaseResult) CaseResult {
+	addDoubt(&res.Findings[0], "Its trigger is not known; this round was running, and its replay may not crash the target")
+	res.Origin = nil // an explanation would guess at the trigger
 	return res
 }
 

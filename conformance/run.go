@@ -195,6 +195,8 @@ type run struct {
 	outOfTime  int      // how many cases in a row have been, each alone
 	unfinished int      // cases that an interrupt has kept from being judged
 	lastOutput []string // of the process whose failure was noticed last
+
+	testeeCrashes []CaseResult
 }
 
 func newRun(suite *Suite, cfg Config, laws *spec.Catalogue) (*run, error) {
@@ -241,6 +243,10 @@ func newRun(suite *Suite, cfg Config, laws *spec.Catalogue) (*run, error) {
 	}
 	r.health.Restart, r.programs.Restartable = cfg.Revive, cfg.Revive != nil
 	r.health.Started()
+	r.health.Crashes.Exits = cfg.Exits
+	if cfg.Revive != nil {
+		r.health.RestartIdle = r.restartIdle
+	}
 	if cfg.For == 0 {
 		r.health.MaxRestarts = maxRevivals
 	}
@@ -264,6 +270,10 @@ func newRun(suite *Suite, cfg Config, laws *spec.Catalogue) (*run, error) {
 		if yes {
 			r.chosen++
 		}
+	}
+	// The run of one case is how a user asks for the trigger.
+	if r.chosen > 1 || cfg.For > 0 {
+		r.health.Triggers.Began, r.health.Triggers.Planned = r.started, cfg.For
 	}
 	return r, nil
 }

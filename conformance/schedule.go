@@ -254,7 +254,8 @@ func (r *run) first(ctx context.Context, j job) (res CaseResult, final bool) {
 		return blank(in, Blocked, dead), true
 	}
 	res, fault := r.try(ctx, attempt{in: in, number: 1, rest: func() {}})
-	mayHaveKilled := confirm.Suspicious(res) && (r.cfg.Revive == nil || j.void) || j.void && res.ClosedByTarget || r.chosen == 1 && r.health.Suspects.Settling > 0
+	mayHaveKilled := confirm.Suspicious(res) && (r.cfg.Revive == nil || j.void || in.Case.Lasts > 0) ||
+		j.void && res.ClosedByTarget || r.chosen == 1 && r.health.Suspects.Settling > 0
 	if fault != nil || mayHaveKilled && r.killer(ctx, in, &res) {
 		return res, true
 	}

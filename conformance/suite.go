@@ -72,6 +72,8 @@ type Suite struct {
 	Cleanup func(ctx context.Context, t *T) (remains string)
 	// Death is the law that a target breaks if a case leaves it unable to serve other clients.
 	Death string
+	// Crash is the law that a crash of a started server breaks, for a suite without Death.
+	Crash string
 
 	whole *Suite // the one that WithCases made this of
 }

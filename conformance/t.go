@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/internal/confirm"
+	"github.com/assay/assay/conformance/internal/crash"
 	"github.com/assay/assay/conformance/internal/pool"
 	"github.com/assay/assay/conformance/internal/transcript"
 
@@ -89,6 +90,9 @@ type T struct {
 	unrepeatable  bool          // a stall does not void it
 	isLoad        atomic.Bool   // it has opened many connections
 	diesAfter     time.Duration // of the case that is explained
+	soughtCrash   string        // the key of the crash that is explained
+	triggerKnown  bool          // of that crash
+	crash         *crash.Report // of the testee or the adapter
 	explaining    *run          // set while a finding is explained on a target that can be restarted
 }
 

@@ -55,6 +55,7 @@ const watchScope = "A bounded result: the traffic that passed, and the laws that
 func Watch(ctx context.Context, w *Watcher, cfg Config, o WatchOptions) (*Result, error) {
 	suite := *w.Suite
 	suite.Cases, suite.Alive, suite.Death, suite.OwnWebSocket = w.cases(), nil, "", true
+	suite.Crash = cmp.Or(w.Suite.Death, w.Suite.Crash)
 	cfg.watchedSecrets = mask.InCommand(cfg.Command)
 	r, err := prepare(&suite, cfg)
 	if err != nil {
@@ -136,6 +137,7 @@ func (r *watching) dial(ctx context.Context) (transport.Stream, error) {
 
 func (r *watching) died() {
 	r.deaths++
+	r.awaitExit()
 	r.keepOutput(CaseResult{})
 }
 
@@ -190,6 +192,7 @@ func (r *watching) conclude(ctx context.Context, commandErr error) (*Result, err
 	if r.cfg.launched != nil && r.refuses(ctx) {
 		r.died()
 	}
+	r.recordDeaths()
 	switch {
 	case r.failsAnew():
 	case r.deaths > 0:

@@ -114,6 +114,7 @@
   title: No fault brings the library's process down
   statement: >-
     The library does not end its process, whatever happens to its connections, to its broker or to the other side. This holds under every guarantee.
+    Nor does a broker that Assay has started crash.
   kind: safety
   source: SUBSTRATE-RECONNECT-001
   check: When a driver exits, play the schedules that it was serving again, each in a process of its own, and count equal exits.

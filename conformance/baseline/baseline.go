@@ -35,6 +35,7 @@ type BaselineEntry struct {
 	Verdict     result.Verdict `yaml:"verdict" letters:"lower"` // fail, lax, inconclusive or blocked
 	Fingerprint string         `yaml:"fingerprint,omitempty"`   // of checks that have no id; see [result.CaseResult.Fingerprint]
 	Checks      string         `yaml:"checks,omitempty"`        // the failing checks, each by its law and its id or number
+	Crash       string         `yaml:"crash,omitempty"`         // the [result.Symptom.Crash] that it excuses, in any case
 	Reason      string         `yaml:"reason"`
 	Link        string         `yaml:"link,omitempty"`    // a law id or a URL
 	Expires     string         `yaml:"expires,omitempty"` // YYYY-MM-DD, the first day on which the entry no longer applies
@@ -138,7 +139,7 @@ func (b *Baseline) Compare(cases []result.CaseResult, today time.Time, endedEarl
 			d.New = append(d.New, c.ID)
 		case !listed && c.Verdict == result.Unsupported && b.Holds(c.ID):
 			d.Changed = append(d.Changed, c.ID)
-		case !listed, !deviates && c.Sweeps != nil && e.showsInGroup(cases):
+		case !listed, !deviates && c.Sweeps != nil && e.showsInGroup(cases), !deviates && defects.crashShows(e, cases):
 		case !deviates && !e.absentFrom(c):
 			d.Fixed = append(d.Fixed, c.ID)
 		case e.Expires != "" && day >= e.Expires:
@@ -154,7 +155,7 @@ func (b *Baseline) Compare(cases []result.CaseResult, today time.Time, endedEarl
 	}
 	slices.SortFunc(d.Excused, func(a, b result.Excuse) int { return strings.Compare(a.Case, b.Case) })
 	for _, e := range b.Entries {
-		if !seen[e.Case] {
+		if !seen[e.Case] && !isOfProcess(e.Case) {
 			d.Fixed = append(d.Fixed, e.Case)
 		}
 	}
@@ -225,8 +226,11 @@ func (b *Baseline) Update(target string, cases []result.CaseResult) *Baseline {
 	out := &Baseline{Target: target, Version: b.Version, Held: b.heldAfter(cases), Defects: b.Defects}
 	for _, c := range cases {
 		e, listed := old[c.ID]
+		delete(old, c.ID)
 		switch {
+		case c.Verdict == result.Blocked && isOfProcess(c.BlockedBy) && !listed: // the entry of that death excuses it
 		case unknown(c) && listed, e.untestedBy(c), e.absentFrom(c), hasID.MatchString(e.Checks) && e.matches(c):
+			e.Crash = cmp.Or(c.Crash(), e.Crash)
 			out.Entries = append(out.Entries, e)
 		case c.Verdict.Deviation() && !unknown(c):
 			if !listed {
@@ -243,6 +247,12 @@ func (b *Baseline) Update(target string, cases []result.CaseResult) *Baseline {
 			}
 			e.Verdict, e.Intermittent = c.Verdict, e.Intermittent || c.Intermittent
 			e.Fingerprint, e.Checks = identify(c)
+			e.Crash = c.Crash()
+			out.Entries = append(out.Entries, e)
+		}
+	}
+	for id, e := range old {
+		if isOfProcess(id) {
 			out.Entries = append(out.Entries, e)
 		}
 	}

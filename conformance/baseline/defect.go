@@ -45,9 +45,10 @@ func validateDefects(defects []Defect) error {
 // A sighting is a defect as one result shows it.
 type sighting struct {
 	Defect
-	explainedBy []string
-	base        string // its headline without conditions
-	conditional bool   // its headline names what it was seen to need
+	explainedBy     []string
+	base            string // its headline without conditions
+	conditional     bool   // its headline names what it was seen to need
+	crash, untraced bool   // it is a crash with a key, and one whose trigger is not known
 }
 
 func sightingOf(f result.Finding) sighting {
@@ -55,7 +56,7 @@ func sightingOf(f result.Finding) sighting {
 	if name := defectName(f.Symptom); name != d.Headline {
 		d.Cause = name
 	}
-	return sighting{d, strings.Split(f.ExplainedBy, "\n"), f.Base(), f.Conditional}
+	return sighting{d, strings.Split(f.ExplainedBy, "\n"), f.Base(), f.Conditional, f.Crash != "", f.Crash != "" && f.When == ""}
 }
 
 // sightings returns one for each deviation of a result. A generator that could judge nothing stands for itself.
@@ -90,6 +91,8 @@ func (d Defect) match(s sighting) Match {
 	switch {
 	case s.Verdict == result.Fail && d.Verdict != result.Fail:
 		return Unlisted
+	case s.crash && d.Key == s.Key, s.untraced && d.isUnkeyedDeath():
+		return SameDefect
 	case d.Cause != "" && d.Cause == s.Cause && d.Key != "" && d.Key != s.Key:
 		return SameSymptom // two bugs may need the same input
 	case d.Headline == s.Headline || d.name() == s.name() || slices.Contains(s.explainedBy, d.name()):
@@ -108,7 +111,11 @@ func (b *Baseline) allDefects() []Defect {
 			continue
 		}
 		whole := Defect{Headline: e.Reason, Verdict: e.Verdict, Link: e.Link, Expires: e.Expires}
+		whole.Key = result.Symptom{Crash: e.Crash}.Key()
 		all = append(all, whole)
+		if e.Crash != "" {
+			continue // its other checks have failed because of the crash
+		}
 		for check := range strings.FieldsSeq(e.Checks) {
 			_, id, _ := strings.Cut(check, "#")
 			id, isLax := strings.CutSuffix(id, "/"+string(result.Lax))

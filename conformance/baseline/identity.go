@@ -59,7 +59,7 @@ func (e BaselineEntry) matches(c result.CaseResult) bool {
 		c.Verdict = e.Verdict
 	}
 	switch {
-	case e.Verdict != c.Verdict:
+	case e.Verdict != c.Verdict, e.Crash != "" && c.Crash() != "" && e.Crash != c.Crash():
 		return false
 	case hasID.MatchString(e.Checks):
 		return byID(c) != "" && e.testedIn(c) == byID(c)
@@ -78,6 +78,6 @@ func (e BaselineEntry) testedIn(c result.CaseResult) string {
 
 // forAny returns e as the excuse for any deviation with that verdict.
 func (e BaselineEntry) forAny(v result.Verdict) BaselineEntry {
-	e.Verdict, e.Fingerprint, e.Checks = v, "", ""
+	e.Verdict, e.Fingerprint, e.Checks, e.Crash = v, "", "", ""
 	return e
 }

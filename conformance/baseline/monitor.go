@@ -19,10 +19,11 @@ type knownDefects struct {
 	byLaw      map[string]BaselineEntry // of listed cases that did not run, so that nothing else is known of them
 	byCase     map[string]BaselineEntry // by the id without its version
 	races      []BaselineEntry          // the intermittent entries that name their checks by id
+	byCrash    map[string][]BaselineEntry
 }
 
 func (b *Baseline) knownDefects(cases []result.CaseResult, day string) knownDefects {
-	known := knownDefects{map[string]BaselineEntry{}, map[string]BaselineEntry{}, map[string]BaselineEntry{}, map[string]BaselineEntry{}, nil}
+	known := knownDefects{map[string]BaselineEntry{}, map[string]BaselineEntry{}, map[string]BaselineEntry{}, map[string]BaselineEntry{}, nil, b.knownCrashes(cases)}
 	results := map[string]result.CaseResult{}
 	for _, c := range cases {
 		results[c.ID] = c
@@ -70,6 +71,9 @@ func (e BaselineEntry) ListedLaws() (laws []string) {
 
 // entryOf returns the entry that lists the defect of a finding. A case's own check has to show it under the same conditions.
 func (k knownDefects) entryOf(f result.Finding) (BaselineEntry, bool) {
+	if f.Crash != "" {
+		return cmp.Or(k.byCrash[f.Crash]...), k.byCrash[f.Crash] != nil
+	}
 	if !f.Monitored {
 		e, ok := k.byHeadline[string(f.Verdict)+f.Headline]
 		return e, ok && (f.When != "" || f.Always)
@@ -85,7 +89,7 @@ func (k knownDefects) entryOf(f result.Finding) (BaselineEntry, bool) {
 
 // excuse returns an entry if c differs from its own entry, or from a pass, only by defects that are listed.
 func (k knownDefects) excuse(c result.CaseResult, own BaselineEntry, listed bool) (entry BaselineEntry, ok bool) {
-	if prerequisite, _ := c.Blocker(); c.Verdict == result.Blocked && !listed {
+	if prerequisite, _ := c.Blocker(); c.Verdict == result.Blocked && (!listed || isOfProcess(prerequisite)) {
 		entry, ok = k.byCase[prerequisite]
 		return entry, ok
 	}
@@ -110,7 +114,7 @@ func (k knownDefects) excuse(c result.CaseResult, own BaselineEntry, listed bool
 	})
 	switch {
 	case !ok:
-	case !listed:
+	case !listed, c.Crash() != "" && !rest.Verdict.Deviation(): // a crash hides what else the entry lists
 		ok = !rest.Verdict.Deviation()
 	default:
 		// The monitor's fail hides a verdict of the case that has no finding.

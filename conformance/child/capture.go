@@ -20,6 +20,7 @@ type capture struct {
 	reserve int64 // of the limit, for the end
 	dropped int64
 	tail    []byte
+	recent  recent
 	err     error
 }
 
@@ -44,6 +45,7 @@ func (c *capture) Write(p []byte) (int, error) {
 	}
 	c.left -= keep
 	c.dropped += n - keep
+	c.recent.add(p)
 	c.tail = append(c.tail, p...)
 	// Trimmed at twice the size, so that a flood is not copied once per write.
 	if len(c.tail) > 2*tailSize {

@@ -9,6 +9,7 @@ import (
 	"runtime"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"time"
 )
 
@@ -23,6 +24,7 @@ type Process struct {
 	ended   time.Time
 	done    chan struct{}
 	state   *os.ProcessState
+	output  string // see ExitError
 
 	stopGroup bool
 	stopping  atomic.Bool
@@ -38,6 +40,11 @@ type ExitError struct {
 	Status string
 	// After is how long the process ran.
 	After time.Duration
+	// Code is the exit status, or -1 if Signal has ended the process.
+	Code   int
+	Signal syscall.Signal
+	// Output is what the process printed in its last three seconds, up to 4 MiB.
+	Output string
 }
 
 // Error names the process, its status and how long it ran.
@@ -141,6 +148,7 @@ func (p *Process) own(r, w *os.File, started chan<- error) {
 	t.Stop()
 	_ = r.Close()
 	<-copied
+	p.output = p.log.recent.take(p.ended)
 	_ = p.log.Close()
 }
 
@@ -183,7 +191,11 @@ func (p *Process) Exit() *ExitError {
 	if p.Alive() {
 		return nil
 	}
-	return &ExitError{Name: p.name, Status: p.state.String(), After: p.ended.Sub(p.began)}
+	exit := &ExitError{Name: p.name, Status: p.state.String(), After: p.ended.Sub(p.began), Code: p.state.ExitCode(), Output: p.output}
+	if status, ok := p.state.Sys().(syscall.WaitStatus); ok && status.Signaled() {
+		exit.Signal = status.Signal()
+	}
+	return exit
 }
 
 // Stop sends SIGTERM to the process, or with [Config.StopGroup] to its group, and after the grace kills the whole group. It returns

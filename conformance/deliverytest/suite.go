@@ -151,7 +151,7 @@ func SuiteFor(library Library) *conformance.Suite {
 		Laws:  suitedef.LawsOf("delivery"),
 		Cases: sweep.Cases(), Generators: append([]conformance.Case{sweep.Generator()}, sweep.TimerGenerators()...),
 		SelfTest: []string{"delivery/*/{bursts,reset,half-open,held-handshake,long-outage,second-cut,backlog,keepalive,no-fault,rollback}"},
-		Check:    sweep.Check, Probe: sweep.Probe(library), Alive: sweep.Alive,
+		Check:    sweep.Check, Probe: sweep.Probe(library), Alive: sweep.Alive, Crash: "DELIVERY-CRASH-001",
 		Reference: func(context.Context) (*conformance.Reference, error) {
 			return &conformance.Reference{Stop: func() {}}, nil
 		},

@@ -88,6 +88,9 @@ func (r *Running) Done() <-chan struct{} { return r.service.Server().Done() }
 // Crash returns how the broker ended if it did so unasked, otherwise nil.
 func (r *Running) Crash() *child.ExitError { return r.service.Crash() }
 
+// Exits returns each such end once, also after a restart, for [conformance.Config].
+func (r *Running) Exits() []child.ExitError { return r.service.Exits() }
+
 // Output returns the last lines of the broker's output, and whether it has ended, for [conformance.Config].
 func (r *Running) Output() string { return r.service.Output() }
 

@@ -62,6 +62,9 @@ func byCause(list []Deviation) (causes []*cause) {
 // explanation returns the more basic cause that would show a finding too; nil if there is none.
 func explanation(d Deviation, causes []*cause) *cause {
 	s := d.Finding.Symptom
+	if s.Crash != "" {
+		return nil
+	}
 	find := func(explains func(Deviation) bool) *cause {
 		for _, c := range causes {
 			if slices.ContainsFunc(c.own, explains) {
@@ -90,7 +93,7 @@ const maxWhens = 3
 func (c *cause) headline(best conformance.Symptom) string {
 	whens := []string{best.When}
 	for _, d := range c.own {
-		if s := d.symptom(); s.Base() == best.Base() {
+		if s := d.symptom(); s.Base() == best.Base() && (s.Crash == "" || s.When != "") {
 			whens = append(whens, s.When)
 		}
 	}

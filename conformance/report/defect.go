@@ -96,7 +96,9 @@ func (m *Matrix) defect(t *Target, c *cause) Defect {
 	group := slices.Concat(c.own, c.explained)
 	simpler := func(a, b Deviation) int {
 		f, g := a.Finding, b.Finding
-		return cmp.Or(cmp.Compare(f.Verdict, g.Verdict), excused(a)-excused(b), falseFirst(f.InvalidInput, g.InvalidInput), falseFirst(!f.Always, !g.Always),
+		return cmp.Or(cmp.Compare(f.Verdict, g.Verdict), excused(a)-excused(b),
+			falseFirst(f.Crash != "" && f.When == "", g.Crash != "" && g.When == ""), // a crash is best shown with its trigger
+			falseFirst(f.InvalidInput, g.InvalidInput), falseFirst(!f.Always, !g.Always),
 			severity(f.Consequence)-severity(g.Consequence),
 			falseFirst(f.Checked != "", g.Checked != ""), falseFirst(a.Case.Minimal[f.Headline] == nil, b.Case.Minimal[g.Headline] == nil),
 			len(a.Case.Transcript)-len(b.Case.Transcript), cmp.Compare(b.Case.Version, a.Case.Version))

@@ -90,6 +90,19 @@ type CaseResult struct {
 	state `json:"-"`
 }
 
+// ProcessGroup is in the id of a result that reports a death for which no case is blamed, behind the name of the suite.
+const ProcessGroup = "/process/"
+
+// Crash returns the [Symptom.Crash] by which the case has failed; empty if there is none.
+func (c CaseResult) Crash() string {
+	for _, f := range c.Findings {
+		if f.Crash != "" && c.Verdict == Fail {
+			return f.Crash
+		}
+	}
+	return ""
+}
+
 // state is embedded by this name so that the field is unexported, while the parts of the runner can reach what it holds.
 type state = casestate.State
 
@@ -148,7 +161,7 @@ type Footer struct {
 	Unfinished int `json:"unfinished,omitempty"`
 	// Silent is what the probe says of why no message or event of the target was seen.
 	Silent string `json:"silent,omitempty"`
-	// Wear says after how many connections the target stops answering, if the run has gone on by restarting it.
+	// Wear says after how many connections the target stops answering, if the run has gone on by restarting it and no result reports that.
 	Wear string `json:"wear,omitempty"`
 	// Caveat is what the probe says that the run could not test, whatever its verdicts.
 	Caveat string `json:"caveat,omitempty"`

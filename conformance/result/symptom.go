@@ -39,6 +39,8 @@ type Symptom struct {
 	Occurred string `json:"occurred,omitempty"`
 	// Exception is what the library under test raised, or printed as it crashed.
 	Exception string `json:"exception,omitempty"`
+	// Crash identifies the death of a process whatever has triggered it, mostly by the type of its error and a frame: "KeyError in publish".
+	Crash string `json:"crash,omitempty"`
 	// Evidence is the start of the offending line, as [Escape] writes it. Reports mark the last line that starts with it.
 	Evidence string `json:"evidence,omitempty"`
 }
@@ -47,8 +49,11 @@ type Symptom struct {
 func (s Symptom) Base() string { return strings.TrimSuffix(s.Headline, " "+s.When) }
 
 // Key returns what identifies a defect before anything is known of its conditions, as in "missing:RECEIPT". It leaves out the part of a
-// subject that follows "for", which is a condition. A crash has no key, since one looks like another.
+// subject that follows "for", which is a condition. A death without Crash has no key, since one looks like another.
 func (s Symptom) Key() string {
+	if s.Crash != "" {
+		return string(SymptomCrash) + ":" + s.Crash
+	}
 	if s.Kind == "" || s.Kind == SymptomCrash || s.Consequence == Crashes {
 		return ""
 	}

@@ -103,7 +103,12 @@ func Run[R any](ctx context.Context, runner Runner[R], cfg Config) error {
 const wholeRounds = time.Second
 
 // end returns when the search is over. Time that goes to findings does not count, up to a limit: a target may crash in every round.
-func (c *campaign[R]) end() time.Time { return c.Coverage.after(c.For, max(c.For, 4*c.Patience)) }
+func (c *campaign[R]) end() time.Time {
+	if len(c.Health.Crashes.All()) > 0 {
+		return c.Coverage.after(c.For, c.For/2)
+	}
+	return c.Coverage.after(c.For, max(c.For, 4*c.Patience))
+}
 
 // playInStep plays one round of every generator at a time, and checks the target's health after each. Those that need the target to
 // themselves take turns, within their share of the time.

@@ -6,19 +6,25 @@ import (
 	"slices"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/crash"
 	"github.com/assay/assay/conformance/internal/shrink"
 )
 
 const unrepeatedDeath = "the target died, and no session killed it again after a restart"
 
 // crashed deals with a target that died during some rounds, whose results may all be effects of that, or after them if there are
-// none. It returns the rounds that are left to tally.
-func (c *campaign[R]) crashed(ctx context.Context, rounds []*round[R], why string) []*round[R] {
+// none. It returns the rounds that are left to tally. restarts are those before the death, since a confirmation may have met it first.
+func (c *campaign[R]) crashed(ctx context.Context, rounds []*round[R], why string, restarts int) []*round[R] {
 	earlier := c.suspects(c.played)
 	suspects := append(c.suspects(rounds), earlier...)
 	c.played = nil
+	if c.Health.Restarts() == restarts || !c.Health.AnswersAtOnce(ctx) {
+		c.Health.MarkDead(ctx, why)
+	}
+	if report := c.Health.LastCrash(); report != nil && c.BlameCrashes && c.Health.Dead() == "" {
+		return c.traceCrash(ctx, report, rounds, suspects, why)
+	}
 	c.Health.Blamed.Store(true)
-	c.Health.MarkDead(ctx, why)
 	if c.Health.Dead() != "" {
 		c.recordSuspects(suspects, why)
 		return nil
@@ -31,8 +37,8 @@ func (c *campaign[R]) crashed(ctx context.Context, rounds []*round[R], why strin
 	}
 	for _, o := range suspects {
 		blamed := *o
-		blamed.res, blamed.final = c.runner.Crashed(o.res, why, c.runner.Describe(o.res).CrashSteps()), true
-		if c.Reported.Has(CrashKey(o.Case)) || c.shrinkCrash(ctx, &blamed) {
+		blamed.res, blamed.final = c.runner.Crashed(o.res, why, nil, c.runner.Describe(o.res).CrashSteps()), true
+		if c.Reported.Has(CrashKey(o.Case)) || c.shrinkCrash(ctx, &blamed, "", c.Health.Suspects.Settling) {
 			c.alone[o.of.Case] = true // so that its next crash spoils no other generator's round
 			return []*round[R]{&blamed}
 		}
@@ -42,6 +48,39 @@ func (c *campaign[R]) crashed(ctx context.Context, rounds []*round[R], why strin
 		c.runner.RecordSuspect(all[0].res, unrepeatedDeath)
 	}
 	return nil
+}
+
+// traceCrash looks for the round that has caused a crash, while there is time for that. It returns the rounds to tally. The runner
+// reports a crash that no round has by the end.
+func (c *campaign[R]) traceCrash(ctx context.Context, report *crash.Report, rounds, suspects []*round[R], why string) []*round[R] {
+	blame := func(o *round[R]) *round[R] {
+		blamed := *o
+		blamed.res, blamed.final = c.runner.Crashed(o.res, why, report, c.runner.Describe(o.res).CrashSteps()), true
+		return &blamed
+	}
+	if len(suspects) > 0 && c.isNew(c.runner.Describe(blame(suspects[0]).res)) {
+		defer c.Health.Triggers.Spend()()
+		// Half of the time is kept for the next such crash, which has fewer suspects. Most crashes come at once.
+		kept, settling := c.Health.Triggers.Left(report.Key)/2, c.Health.Suspects.Settling
+		for _, wait := range []time.Duration{settling / 10, settling} {
+			for _, o := range suspects {
+				if blamed := blame(o); c.Health.Triggers.Left(report.Key) > kept && c.shrinkCrash(ctx, blamed, report.Key, wait) {
+					c.alone[o.of.Case] = true
+					return []*round[R]{blamed}
+				}
+			}
+		}
+	}
+	// The next crash then spoils no other generator's round.
+	for _, o := range rounds {
+		c.alone[o.of.Case] = true
+	}
+	if len(rounds) != 1 || c.Health.Dead() != "" {
+		return nil
+	}
+	blamed := blame(rounds[0])
+	blamed.res = c.runner.Untraced(blamed.res)
+	return []*round[R]{blamed}
 }
 
 // suspects returns those of the rounds that may have killed the target, latest first.
@@ -73,7 +112,7 @@ func (c *campaign[R]) awaitCrash(ctx context.Context) {
 		return
 	}
 	if alive, why := c.Health.Survives(ctx, c.Health.Suspects.Settled()); !alive {
-		c.finish(ctx, c.crashed(ctx, nil, why))
+		c.finish(ctx, c.crashed(ctx, nil, why, c.Health.Restarts()))
 	}
 }
 
@@ -97,19 +136,21 @@ func (c *campaign[R]) playEachAlone(ctx context.Context, rounds []*round[R]) (di
 }
 
 // shrinkCrash reduces the steps of a round to the fewest that kill a target which has just been started. It reports false if even
-// all of them do not.
-func (c *campaign[R]) shrinkCrash(ctx context.Context, o *round[R]) bool {
+// all of them do not within wait. With a key, only that crash counts.
+func (c *campaign[R]) shrinkCrash(ctx context.Context, o *round[R], key string, wait time.Duration) bool {
+	limited, cancel := context.WithTimeout(ctx, c.Health.Triggers.Left(key))
+	defer cancel()
 	settling := c.Health.Suspects.Settling
-	wait, least := settling, c.runner.Describe(o.res).Steps
+	least := c.runner.Describe(o.res).Steps
 	kills := func(steps json.RawMessage) bool {
 		o.Steps, o.Until = steps, time.Time{}
 		// The first death may be the late effect of the try before. The second is of a target that has just been started.
-		var crash R
+		var crashed R
 		for range 2 {
-			if !c.Health.Going(ctx) {
+			if !c.Health.Going(limited) {
 				return false
 			}
-			res, ok := c.runner.Attempt(ctx, o.Round, 2)
+			res, ok := c.runner.Attempt(limited, o.Round, 2)
 			ended := time.Now()
 			alive, why := c.Health.Survives(ctx, ended.Add(wait))
 			if !ok || alive {
@@ -117,10 +158,14 @@ func (c *campaign[R]) shrinkCrash(ctx context.Context, o *round[R]) bool {
 			}
 			// Most tries do not kill, and need not wait much longer than one that did.
 			wait = min(settling, 2*time.Since(ended)+settling/30)
-			crash = c.runner.Crashed(res, why, steps)
 			c.Health.MarkDead(ctx, why)
+			report := c.Health.LastCrash()
+			if key != "" && key != crash.KeyOf(report) || limited.Err() != nil {
+				return false
+			}
+			crashed = c.runner.Crashed(res, why, report, steps)
 		}
-		o.res, least = crash, steps
+		o.res, least = crashed, steps
 		return true
 	}
 	// What a generator did beside its sessions, such as shrinking, is only in the whole round.
@@ -128,7 +173,7 @@ func (c *campaign[R]) shrinkCrash(ctx context.Context, o *round[R]) bool {
 		return false
 	}
 	if least != nil {
-		shrink.Minimise(least, time.Now().Add(c.Patience), kills)
+		shrink.Minimise(least, time.Now().Add(min(c.Patience, c.Health.Triggers.Left(key))), kills)
 	}
 	// The last try may still take effect, and must not be blamed on the next round.
 	if alive, why := c.Health.Survives(ctx, c.Health.Suspects.Settled()); !alive {

@@ -64,7 +64,7 @@ func (idle *idleRounds[R]) take(ctx context.Context, o *round[R]) {
 	rounds := []*round[R]{o}
 	if alive, why := idle.Health.Answers(ctx); !alive {
 		idle.awaitOver()
-		rounds = idle.crashed(ctx, rounds, why)
+		rounds = idle.crashed(ctx, rounds, why, idle.restarts)
 	} else if idle.Health.Restarts() > idle.restarts && idle.runner.Describe(o.res).Class != Clean {
 		return // a restart has ended its sessions
 	}

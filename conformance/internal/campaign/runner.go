@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"strings"
 	"time"
+
+	"github.com/assay/assay/conformance/internal/crash"
 )
 
 // A Runner plays rounds and records their results, of type R.
@@ -24,7 +26,9 @@ type Runner[R any] interface {
 	// WornOut returns an undecided round as the result of a generator whose earlier rounds were clean.
 	WornOut(res R) R
 	// Crashed returns res as the finding that its steps crash the target.
-	Crashed(res R, why string, steps json.RawMessage) R
+	Crashed(res R, why string, report *crash.Report, steps json.RawMessage) R
+	// Untraced returns what Crashed has returned for steps that were not seen to crash the target again.
+	Untraced(res R) R
 
 	// Explain returns res with the causes of its findings.
 	Explain(ctx context.Context, res R) R
@@ -103,7 +107,7 @@ var roundSuffix = regexp.MustCompile(`/round-\d+`)
 // WithoutRound returns the id of a round without the round's number.
 func WithoutRound(id string) string { return roundSuffix.ReplaceAllString(id, "") }
 
-// CrashKey is the key of a crash. Crashes are told apart by their generator, since one looks like another on the wire.
+// CrashKey is the key of a death without a report. Those are told apart by their generator, since one looks like another on the wire.
 func CrashKey(id string) string {
 	name, _, _ := strings.Cut(id, "@")
 	return "crash in " + WithoutRound(name)

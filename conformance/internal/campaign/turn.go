@@ -36,7 +36,7 @@ func (c *campaign[R]) play(ctx context.Context, rounds ...*round[R]) {
 	alive, why := c.Health.Answers(ctx)
 	if c.background != nil && (!alive || c.Health.Restarts() > restarts) {
 		c.awaitOver() // a confirmation that meets a dead target restarts it
-		alive, why = false, cmp.Or(why, "it had to be restarted")
+		alive = false
 	}
 	if overdue || !alive || slices.ContainsFunc(rounds, c.needsConfirming) {
 		defer c.Coverage.suspend(searchedUntil)()
@@ -44,9 +44,9 @@ func (c *campaign[R]) play(ctx context.Context, rounds ...*round[R]) {
 	switch {
 	case !alive && !c.BlameCrashes:
 		// No round is a suspect, and one that needs no confirmation keeps what it has found.
-		c.Health.MarkDead(ctx, why)
+		c.Health.MarkDead(ctx, cmp.Or(why, "it had to be restarted"))
 	case !alive:
-		rounds = c.crashed(ctx, rounds, why)
+		rounds = c.crashed(ctx, rounds, cmp.Or(why, "it had to be restarted"), restarts)
 	default:
 		for _, o := range rounds {
 			c.played = append(c.played, new(*o)) // a confirmation changes the round

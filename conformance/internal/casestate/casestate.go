@@ -19,6 +19,8 @@ type State struct {
 	Intermittent   bool     // its finding did not come again, and no deadline explains that
 	NeedsTime      bool     // it showed only with longer deadlines, and so has to be confirmed with them
 	WornOut        bool     // it is a generator whose sessions worked only at first
+	Denied         bool     // a connection, since the target would have worn out
+	OfRun          bool     // it is no case of the suite, so that only the whole run repeats it
 
 	Provisional bool          // it may yet be dropped
 	Clocked     time.Time     // when it began, if a stall since then voids it

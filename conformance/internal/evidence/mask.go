@@ -21,7 +21,7 @@ func Masked(c result.CaseResult, m *mask.Masker) result.CaseResult {
 		f.Subject, f.Headline, f.Cause, f.Evidence = m.Text(f.Subject), m.Text(f.Headline), m.Text(f.Cause), m.Text(f.Evidence)
 		f.When, f.ExplainedBy, f.Exception = m.Text(f.When), m.Text(f.ExplainedBy), m.Text(f.Exception)
 		f.Effect, f.Occurred = m.Text(f.Effect), m.Text(f.Occurred)
-		f.Check, f.Doubt = m.Text(f.Check), m.Text(f.Doubt)
+		f.Check, f.Doubt, f.Crash = m.Text(f.Check), m.Text(f.Doubt), m.Text(f.Crash)
 	}
 	for i, n := range c.Notes {
 		c.Notes[i] = result.Note{Key: m.Text(n.Key), Value: m.Text(n.Value)}

@@ -27,6 +27,9 @@ type Target struct {
 	Masker  *mask.Masker
 
 	Service *service.Service // set by Start
+
+	idle    time.Duration // see ReviveIdle
+	startup time.Duration // the longest that it has taken to answer
 }
 
 // Start returns when the target answers. An error quotes the last lines of its output, masked.
@@ -62,6 +65,15 @@ func (l *Target) Listening(ctx context.Context) bool {
 }
 
 func (l *Target) awaitAnswer(ctx context.Context, proc *child.Process) error {
+	if l.idle > 0 {
+		select {
+		case <-proc.Done():
+			return nil // a death, and no failed start
+		case <-time.After(l.idle + l.startup):
+		case <-ctx.Done():
+		}
+	}
+	defer func(began time.Time) { l.startup = max(l.startup, time.Since(began)) }(time.Now())
 	limited, cancel := context.WithTimeout(ctx, l.Timeout)
 	defer cancel()
 	_, err := service.Await(limited, proc, answerPatience, l.Ask)
@@ -90,6 +102,13 @@ func (l *Target) Revive(ctx context.Context) error {
 	defer cancel()
 	_ = l.Service.Stop(grace) // that it had to be killed is no news
 	return l.startAgain(ctx)
+}
+
+// ReviveIdle is Revive, but the new process gets no connection for so long, not even one that asks whether it is ready.
+func (l *Target) ReviveIdle(ctx context.Context, idle time.Duration) error {
+	l.idle = idle
+	defer func() { l.idle = 0 }()
+	return l.Revive(ctx)
 }
 
 // KillAndRestart kills the target with SIGKILL, starts it again, and returns when it answers.

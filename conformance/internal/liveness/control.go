@@ -58,13 +58,11 @@ func (m *Monitor) DiesWhenIdle(ctx context.Context) bool {
 	m.life.mu.Lock()
 	began, span := m.life.started, IdleSpan(m.life.last, m.Suspects.Settling)
 	m.life.mu.Unlock()
-	select {
-	case <-time.After(time.Until(began.Add(span))):
-	case <-ctx.Done():
+	if !sleep(ctx, time.Until(began.Add(span))) {
 		return false
 	}
 	if alive, _ := m.Answers(ctx); !alive {
-		m.Stop(DiesByItself(span))
+		m.Stop(m.whyIdleDies(ctx, span))
 		return true
 	}
 	m.life.mu.Lock()
@@ -73,10 +71,52 @@ func (m *Monitor) DiesWhenIdle(ctx context.Context) bool {
 	return false
 }
 
+// whyIdleDies tells apart three targets that die without a case: the health check was a client too.
+func (m *Monitor) whyIdleDies(ctx context.Context, span time.Duration) string {
+	if m.RestartIdle == nil {
+		return DiesByItself(span)
+	}
+	if err := m.RestartIdle(ctx, 2*span); err != nil {
+		return "the target died although it was sent no case. " + restartFailure(err)
+	}
+	m.Crashes.Collect(nil)
+	if alive, _ := m.Answers(ctx); !alive {
+		return DiesByItself(2 * span)
+	}
+	// A server may be meant to exit when it is no longer used. Such a one lives for as long as clients keep coming.
+	const visits = 12
+	left := time.Now()
+	for time.Since(left) < span && sleep(ctx, span/visits) {
+		after := time.Since(left).Round(100 * time.Millisecond)
+		if alive, _ := m.Answers(ctx); !alive {
+			seen := fmt.Sprintf("the target stops answering within %v after a client has left, although others come; without any client it lived for %v",
+				after, (2 * span).Round(100*time.Millisecond))
+			_, report := m.Crashes.Collect(nil)
+			m.mu.Lock()
+			defer m.mu.Unlock()
+			m.addDefect("dies after a client", "a while after a client has left", seen, report)
+			return seen
+		}
+	}
+	return fmt.Sprintf("the target stops answering within %v after its last client has left; if that is an idle timeout, turn it off",
+		span.Round(100*time.Millisecond))
+}
+
+// sleep reports false if ctx has ended first.
+func sleep(ctx context.Context, d time.Duration) bool {
+	if d > 0 {
+		select {
+		case <-time.After(d):
+		case <-ctx.Done():
+		}
+	}
+	return ctx.Err() == nil
+}
+
 // IdleSpan returns for how long the control leaves a target alone, with room for a lifetime that varies.
 func IdleSpan(lived, margin time.Duration) time.Duration { return lived*3/2 + margin }
 
 // DiesByItself is the reason of a run whose target has failed the control.
 func DiesByItself(within time.Duration) string {
-	return fmt.Sprintf("the target dies by itself: it was restarted and sent no case, and stopped answering within %v", within.Round(100*time.Millisecond))
+	return fmt.Sprintf("the target dies by itself: it was restarted and left alone, and stopped answering within %v", within.Round(100*time.Millisecond))
 }

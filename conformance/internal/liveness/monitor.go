@@ -5,11 +5,14 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/crash"
 	"github.com/assay/assay/conformance/internal/longlock"
+	"github.com/assay/assay/conformance/result"
 )
 
 // Patience multiplies the deadlines of the last health check: a target that is busy for a while is not dead.
@@ -23,9 +26,17 @@ type Monitor struct {
 	// Ping is the health check, with its deadlines multiplied by scale. With nil the target always counts as alive.
 	Ping func(ctx context.Context, scale float64, attempt int) (alive bool, why string)
 	// Restart restarts the target; nil: its death ends the run.
-	Restart     func(ctx context.Context) error
+	Restart func(ctx context.Context) error
+	// RestartIdle is Restart, after which the target gets no connection for so long.
+	RestartIdle func(ctx context.Context, idle time.Duration) error
 	MaxRestarts int // 0: no limit
 	Suspects    Suspects
+	Crashes     crash.Log
+	Triggers    crash.Budget
+	// Recovery is how long a target that has worn out gets to recover. It is set before cases run.
+	Recovery time.Duration
+	// RateLimited says that the latest health check was turned away for making too many requests.
+	RateLimited atomic.Bool
 	// NamesSuspects says that a case can kill the target, so that the reader wants to know which ones ran.
 	NamesSuspects bool
 	// Blamed says that some result reports the target's death.
@@ -38,10 +49,43 @@ type Monitor struct {
 	silent     int
 	restarts   int
 	dead       string
-	firstDeath string   // of a target that was restarted
-	unblamed   []string // the suspects of that death
+	firstDeath string        // of a target that was restarted
+	unblamed   []string      // the suspects of that death
+	crash      *crash.Report // of the latest death
+	defects    []Defect
 	life       life
 	wear       wear
+}
+
+// A Defect is a way to die that experiments have shown, and that no case is to blame for.
+type Defect struct {
+	Name    string // for its id
+	Symptom result.Symptom
+	Seen    string
+	Crash   *crash.Report // nil: the process did not crash
+}
+
+// addDefect needs the lock.
+func (m *Monitor) addDefect(name, trigger, seen string, report *crash.Report) {
+	symptom := crash.Keyed(name, crash.Unkeyed("").Headline)
+	if report != nil {
+		symptom = report.Symptom()
+	}
+	m.defects = append(m.defects, Defect{name, symptom.For(trigger), seen, report})
+}
+
+// Defects returns those that have been shown.
+func (m *Monitor) Defects() []Defect {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return slices.Clone(m.defects)
+}
+
+// LastCrash returns the crash of the latest death that was marked; nil if that was no crash.
+func (m *Monitor) LastCrash() *crash.Report {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.crash
 }
 
 // Answers checks the target's health, with more patience if need be, and says why it failed. A check that was interrupted counts as answered.
@@ -129,7 +173,10 @@ func (m *Monitor) check(ctx context.Context) bool {
 func (m *Monitor) CheckAtEnd(ctx context.Context) {
 	if m.Suspects.Settling > 0 && m.Going(ctx) {
 		if alive, why := m.Survives(ctx, m.Suspects.Settled()); !alive {
-			m.Stop(m.Unconfirmed(why))
+			// A crash gets a result of its own, and has kept no case from being judged.
+			if _, report := m.Crashes.Collect(m.Suspects.IDs()); report == nil || !m.NamesSuspects {
+				m.Stop(m.Unconfirmed(why))
+			}
 		}
 	}
 	if m.Dead() == "" && !m.Blamed.Load() {
@@ -177,6 +224,10 @@ func (m *Monitor) MarkDead(ctx context.Context, why string) {
 func (m *Monitor) markDead(ctx context.Context, why string) {
 	// The first answer of the restarted target would clear the suspects that are older than the settling time.
 	death, suspects := m.Unconfirmed(why), m.Suspects.IDs()
+	if m.dead != "" {
+		return
+	}
+	_, m.crash = m.Crashes.Collect(suspects)
 	if m.Restart == nil || m.MaxRestarts > 0 && m.restarts >= m.MaxRestarts || ctx.Err() != nil {
 		m.dead = death
 		return
@@ -190,7 +241,7 @@ func (m *Monitor) markDead(ctx context.Context, why string) {
 		m.dead = death
 		return
 	}
-	if m.firstDeath == "" && !m.WearsOut() {
+	if m.firstDeath == "" && !m.WearsOut() && (m.crash == nil || m.restarts == 1) {
 		if err := m.measureWear(ctx, served); err != nil {
 			m.dead = "the target died twice. " + restartFailure(err)
 			return
@@ -202,6 +253,10 @@ func (m *Monitor) markDead(ctx context.Context, why string) {
 		if !m.RestartsAhead || lasts < leastLasting {
 			m.dead = m.Wear()
 		}
+		return
+	}
+	if m.crash != nil && m.NamesSuspects {
+		m.Suspects.clear()
 		return
 	}
 	if m.firstDeath == "" {

@@ -7,6 +7,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/assay/assay/conformance/child"
+	"github.com/assay/assay/conformance/internal/crash"
 	"github.com/assay/assay/conformance/internal/longlock"
 )
 
@@ -29,6 +31,7 @@ type wear struct {
 	lasts  atomic.Int64 // 0: the target is not known to wear out
 	denied atomic.Int64
 	deaths atomic.Int64
+	proven atomic.Bool
 }
 
 // Connect counts a connection. It returns an error if that one might be the last of the process. A health check is always let through.
@@ -83,29 +86,80 @@ func (m *Monitor) ping(ctx context.Context, scale float64, attempt int) (alive b
 	return m.Ping(ctx, scale, attempt)
 }
 
+// WearsOutName is the name of the [Defect] of a target that wears out.
+const WearsOutName = "wears out"
+
 // measureWear checks whether connections alone explain a first death: the restarted target gets as many plain connections as the dead one
-// had served. It has to die of them twice, since a case that was still running may have killed it once.
+// had served. It has to die of them twice after the same count. It gets a third try, since a case that was still running may have
+// spoilt the first.
 func (m *Monitor) measureWear(ctx context.Context, served int64) error {
 	if !m.NamesSuspects || m.Ping == nil {
 		return nil
 	}
-	var lasted int64
-	for range 2 {
-		var died bool
-		if lasted, died = m.connectPlainly(ctx, served); !died {
+	defer m.Triggers.Spend()()
+	longest := min(20*time.Second, m.Triggers.Left(crash.KeyOf(m.crash))/4)
+	var before plainRun
+	for try := range 3 {
+		// A target that dies after some time does not outlive this pause, and so is not taken for one that counts.
+		run := m.connectPlainly(ctx, served, longest, before.lasted*5/4)
+		if !run.died {
 			return nil
+		}
+		exit, report := m.Crashes.Collect(nil)
+		if try > 0 && run.answers <= 1 && before.answers > 1 {
+			return m.restart(ctx)
+		}
+		same := try > 0 && max(run.served-before.served, before.served-run.served) <= 2+run.served/50
+		if same && run.answers > 1 && m.staysDead(ctx, exit, report) {
+			m.addDefect(WearsOutName, fmt.Sprintf("after %d connections, each closed before the next", run.served),
+				fmt.Sprintf("a new process stopped answering after %d plain connections, another after %d, and it did not recover", before.served, run.served), report)
+			m.wear.proven.Store(true)
 		}
 		if err := m.restart(ctx); err != nil {
 			return err
 		}
+		// A count that varies is still a reason to restart ahead, unless it is that of a crash, which is then a race.
+		if same || try == 2 && report == nil {
+			m.wear.lasts.Store(max(1, min(run.served, before.served)))
+			return nil
+		}
+		before = run
 	}
-	m.wear.lasts.Store(max(1, lasted))
 	return nil
 }
 
-// connectPlainly repeats the health check until the process has had so many connections, or fails three checks in a row.
-func (m *Monitor) connectPlainly(ctx context.Context, count int64) (served int64, died bool) {
-	const longest, checks = 20 * time.Second, 3
+// staysDead tells a leak from a rate limit, from slots that are freed at the next keep-alive, and from a worker that is meant to exit
+// after so many requests.
+func (m *Monitor) staysDead(ctx context.Context, exit *child.ExitError, report *crash.Report) bool {
+	if exit != nil {
+		return report != nil || exit.Code != 0
+	}
+	if m.RateLimited.Load() {
+		return false
+	}
+	for _, part := range []time.Duration{16, 16, 8, 4, 2} {
+		if !sleep(ctx, m.Recovery/part) {
+			return false
+		}
+		if alive, _ := m.Ping(ctx, 1, 1); alive {
+			return false
+		}
+	}
+	return ctx.Err() == nil
+}
+
+// A plainRun is what came of giving one process nothing but health checks.
+type plainRun struct {
+	answers int
+	served  int64
+	lasted  time.Duration // until the last answer, with the pause
+	died    bool
+}
+
+// connectPlainly repeats the health check until the process has had so many connections, or fails three checks in a row. It pauses
+// after the first.
+func (m *Monitor) connectPlainly(ctx context.Context, count int64, longest, pause time.Duration) (run plainRun) {
+	const checks = 3
 	failed := 0
 	for began := time.Now(); failed < checks && ctx.Err() == nil; {
 		before := m.wear.opened.Load()
@@ -113,14 +167,22 @@ func (m *Monitor) connectPlainly(ctx context.Context, count int64) (served int64
 			failed++
 			continue
 		}
-		served, failed = m.wear.opened.Load(), 0
+		run.answers++
+		run.served, run.lasted, failed = m.wear.opened.Load(), time.Since(began), 0
 		// The check of some suites opens no connection.
-		if served == before || served >= min(count, mostPlainConnections) || time.Since(began) > longest {
+		if run.served == before || run.served >= min(count, mostPlainConnections) || run.lasted > longest+pause {
 			break
 		}
+		if run.answers == 1 {
+			sleep(ctx, pause)
+		}
 	}
-	return served, failed == checks && ctx.Err() == nil
+	run.died = failed == checks && ctx.Err() == nil
+	return run
 }
+
+// WearIsDefect reports whether the wear is among the [Monitor.Defects].
+func (m *Monitor) WearIsDefect() bool { return m.wear.proven.Load() }
 
 // DeathsOfWear counts the deaths that no case is to blame for.
 func (m *Monitor) DeathsOfWear() int64 { return m.wear.deaths.Load() }

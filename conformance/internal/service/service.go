@@ -36,6 +36,9 @@ type Service struct {
 	mu    sync.Mutex
 	procs []*child.Process
 	asked bool // for their end
+	// exits are those of earlier servers that Exits has not returned yet, and exitTaken says that the present server's is dealt with.
+	exits     []child.ExitError
+	exitTaken bool
 	// failure is what the latest start has printed, if it has failed after an earlier one succeeded.
 	failure string
 }
@@ -105,7 +108,8 @@ func (s *Service) start(ctx context.Context) error {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.procs, s.asked = procs, false
+	s.noteExit()
+	s.procs, s.asked, s.exitTaken = procs, false, false
 	return nil
 }
 
@@ -139,6 +143,25 @@ func (s *Service) Crash() *child.ExitError {
 		return nil
 	}
 	return s.procs[len(s.procs)-1].Exit()
+}
+
+// Exits returns how the server has ended each time that it did so unasked, since the last call.
+func (s *Service) Exits() []child.ExitError {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.noteExit()
+	exits := s.exits
+	s.exits = nil
+	return exits
+}
+
+func (s *Service) noteExit() {
+	if s.procs == nil || s.asked || s.exitTaken {
+		return
+	}
+	if exit := s.procs[len(s.procs)-1].Exit(); exit != nil {
+		s.exits, s.exitTaken = append(s.exits, *exit), true
+	}
 }
 
 // exitPatience is how long a server that has closed its port is given to finish its stack trace and exit.

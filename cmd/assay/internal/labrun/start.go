@@ -48,7 +48,7 @@ func Start(ctx context.Context, stderr io.Writer, name string, o lab.Options, su
 	if cfg.Profile.File == "" {
 		cfg.Profile = labProfile(running, running.Targets[at])
 	}
-	cfg.Output = running.Output
+	cfg.Output, cfg.Exits = running.Output, running.Exits
 	cfg.Revive = func(ctx context.Context) error {
 		running.Kill()
 		return running.Restart(ctx)
@@ -89,6 +89,7 @@ func startClient(ctx context.Context, stderr io.Writer, client lab.Client, o lab
 	section.Delivery.ShowHandshake = true
 	if broker != nil {
 		cfg.Output, cfg.Kill, cfg.Revive, cfg.Pause = broker.Output, broker.Kill, broker.Restart, broker.Pause
+		cfg.Exits = broker.Exits
 	}
 	cfg.Profile.Sections = append(slices.DeleteFunc(cfg.Profile.Sections, func(s conformance.Section) bool {
 		_, replaced := s.(deliverytest.Section)

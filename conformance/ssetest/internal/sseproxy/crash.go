@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/crash"
 	"github.com/assay/assay/conformance/internal/longlock"
 	"github.com/assay/assay/conformance/internal/repro"
 	"github.com/assay/assay/conformance/internal/sse/wire"
@@ -55,7 +56,7 @@ func (s *featureSet) lacks(f feature) bool {
 // crashTrials keeps what came of each provocation, since every crash costs a restart.
 type crashTrials struct {
 	longlock.Mutex
-	byID map[string]*crashTrial
+	byID map[string]*crashTrial // with the key of the crash that was sought
 }
 
 type crashTrial struct {
@@ -72,19 +73,19 @@ func (t *T) explainCrash(run *conformance.T, f conformance.Finding) conformance.
 	t.crashes.Lock()
 	defer t.crashes.Unlock()
 	found, ok := triage.Simplest(t.provocations(), func(p provocation, _ bool) triage.Outcome {
-		if slices.ContainsFunc(p.features, t.sent.lacks) || t.crashes.byID[p.id] == nil && !run.CanRevive() {
+		if slices.ContainsFunc(p.features, t.sent.lacks) || t.crashes.byID[p.id+f.Crash] == nil && !run.CanRevive() {
 			return triage.Skipped
 		}
-		if t.crashes.byID[p.id] == nil {
+		if t.crashes.byID[p.id+f.Crash] == nil {
 			trial := &crashTrial{}
 			run.Try(asCase(func(t *T) {
 				t.explains = true
 				trial.exchange = p.play(t)
 			}))
 			time.Sleep(run.Timing().Quiet) // a process that is dying may still accept a connection
-			trial.killed, t.crashes.byID[p.id] = run.Killed(), trial
+			trial.killed, t.crashes.byID[p.id+f.Crash] = run.Killed(), trial
 		}
-		return triage.If(t.crashes.byID[p.id].killed)
+		return triage.If(t.crashes.byID[p.id+f.Crash].killed)
 	})
 	if !ok {
 		// A relay may die some time after the exchange that kills it, so a crash with a known cause may also be this one.
@@ -93,16 +94,13 @@ func (t *T) explainCrash(run *conformance.T, f conformance.Finding) conformance.
 		}
 		return f.Symptom
 	}
-	t.crash = t.crashes.byID[found.id]
-	return found.symptom()
+	t.crash = t.crashes.byID[found.id+f.Crash]
+	return crash.Triggered(f.Symptom, found.symptom(), found.when)
 }
 
 func (p provocation) symptom() conformance.Symptom {
-	s := conformance.Symptom{Kind: conformance.SymptomCrash, Consequence: conformance.Crashes, Headline: "Stops serving all clients"}
+	s := crash.Unkeyed(p.when)
 	s.Cause = "crash " + p.id
-	if p.when != "" {
-		s.Headline += " " + p.when
-	}
 	return s
 }
 

@@ -110,12 +110,19 @@ func TestNoCaseIsBlamedForABrokerThatWearsOut(t *testing.T) {
 			served.Store(0)
 			return nil
 		}
-		f := suitetest.Whole(t, Suite(), cfg, time.Hour).Footer
-		if f.Exit != conformance.ExitInconclusive || !strings.Contains(f.Wear, "about 199 plain connections") || f.Stopped != "" || f.Millis > 180_000 {
-			t.Errorf("exit %d after %.0f ms, %v, stopped: %q", f.Exit, f.Millis, f.Counts, f.Stopped)
+		res := suitetest.Whole(t, Suite(), cfg, time.Hour)
+		f, wear := res.Footer, res.Cases[len(res.Cases)-1]
+		if f.Exit != conformance.ExitBroken || wear.ID != "stomp/process/wears-out" || !strings.Contains(wear.Findings[0].Headline, "after 199 connections") ||
+			f.Stopped != "" || f.Millis > 300_000 {
+			t.Errorf("exit %d after %.0f ms, %v, stopped: %q; %s", f.Exit, f.Millis, f.Counts, f.Stopped, suitetest.Told(wear))
 		}
-		if n := f.Counts; n[conformance.Fail]+n[conformance.Lax]+n[conformance.Blocked] > 0 || n[conformance.Pass] < 10*n[conformance.Inconclusive] {
+		if n := f.Counts; n[conformance.Fail] != 1 || n[conformance.Lax] > 0 || n[conformance.Pass] < 10*(n[conformance.Inconclusive]+n[conformance.Blocked]) {
 			t.Errorf("want nearly all cases to pass: %v", n)
+		}
+		served.Store(0)
+		cfg.Baseline = new(conformance.Baseline).Update("", res.Cases)
+		if f := suitetest.Whole(t, Suite(), cfg, time.Hour).Footer; f.Exit != conformance.ExitHeld {
+			t.Errorf("with its baseline: exit %d, %+v", f.Exit, f.Baseline)
 		}
 	})
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/crash"
 	"github.com/assay/assay/conformance/internal/shrink"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 )
@@ -37,7 +38,7 @@ func withArticle(command string) string {
 }
 
 func crashAfter(shape string) conformance.Symptom {
-	return monitor.Fault(conformance.SymptomCrash, "", conformance.Crashes, "Stops serving all clients after "+shape)
+	return crash.Unkeyed("after " + shape)
 }
 
 // A fatalFrame is a frame that was seen to bring the target down.
@@ -51,7 +52,7 @@ func (l *ledger) explainCrash(s *T, f conformance.Finding) explanation {
 	stored, _ := s.Known.found.LoadOrStore(conformance.SymptomCrash, new([]fatalFrame))
 	fatal := stored.(*[]fatalFrame) // the runner explains crashes one at a time
 	for _, k := range *fatal {
-		if slices.ContainsFunc(l.steps, func(st *sent) bool { return st.shape() == k.shape && (st.version == k.version || !st.valid) }) {
+		if k.Symptom.Crash == f.Crash && slices.ContainsFunc(l.steps, func(st *sent) bool { return st.shape() == k.shape && (st.version == k.version || !st.valid) }) {
 			return k.explanation
 		}
 	}
@@ -74,7 +75,7 @@ func (l *ledger) explainCrash(s *T, f conformance.Finding) explanation {
 		return true
 	}
 	if len(sc) == 0 || !kills(sc.clone()) {
-		return explanation{Explanation: conformance.Explanation{Symptom: cmp.Or(l.onlySuspect(), f.Symptom)}}
+		return explanation{Explanation: conformance.Explanation{Symptom: cmp.Or(l.onlySuspect(f.Symptom), f.Symptom)}}
 	}
 	shrink.List(slices.DeleteFunc(sc.clone(), func(st step) bool { return st.Command == "CONNECT" }), func(dropped []step) bool {
 		less := slices.DeleteFunc(sc.clone(), func(st step) bool { return slices.ContainsFunc(dropped, func(o step) bool { return o.id == st.id }) })
@@ -84,6 +85,9 @@ func (l *ledger) explainCrash(s *T, f conformance.Finding) explanation {
 		sc = less
 		return true
 	})
+	if f.Crash != "" && !s.CanRevive() {
+		return explanation{Explanation: conformance.Explanation{Symptom: f.Symptom}}
+	}
 	bare := sc.clone()
 	for i, st := range bare {
 		if st.Command != "CONNECT" {
@@ -104,6 +108,7 @@ func (l *ledger) explainCrash(s *T, f conformance.Finding) explanation {
 		k.Symptom = k.Symptom.After(crashAfter(st.shape()), crashAfter("a valid "+st.Command))
 	}
 	k.Symptom.InvalidInput, k.Symptom.Evidence = !last.valid, conformance.Escape([]byte(last.Command))
+	k.Symptom = crash.Triggered(f.Symptom, k.Symptom, "after "+k.shape)
 	k.Exchange = least.s.recorder.journal.excerpt(func(e *entry) bool { return e.conn.traffic.scripted }, last.peer.conn)
 	k.least = source{least.s.recorder, last.peer.conn}
 	// Nearly every case has a valid SEND, and a frame can be invalid in many ways, so neither tells why another case crashed.
@@ -115,7 +120,7 @@ func (l *ledger) explainCrash(s *T, f conformance.Finding) explanation {
 }
 
 // onlySuspect returns the symptom of a crash in a case that sent just one kind of invalid frame; zero for any other case.
-func (l *ledger) onlySuspect() (symptom conformance.Symptom) {
+func (l *ledger) onlySuspect(seen conformance.Symptom) (symptom conformance.Symptom) {
 	for _, p := range l.peers {
 		i := slices.IndexFunc(p.sent, func(s *sent) bool { return !s.valid && !s.leaves })
 		if i < 0 {
@@ -123,6 +128,7 @@ func (l *ledger) onlySuspect() (symptom conformance.Symptom) {
 		}
 		found := monitor.At(conformance.Escape([]byte(p.sent[i].Command)), crashAfter(p.sent[i].shape()))
 		found.InvalidInput = true
+		found = crash.Triggered(seen, found, "after "+p.sent[i].shape())
 		if symptom.Headline != "" && symptom.Headline != found.Headline {
 			return conformance.Symptom{}
 		}

@@ -33,12 +33,17 @@ type source struct {
 
 var errNoRestart = errors.New("playing it again would bring the target down, and Assay cannot restart it without --start")
 
+var errNoTrigger = errors.New("this run did not look further for the trigger; assay replay does")
+
 // reproducer returns the function that makes the program for a symptom, from the first of the sources that yields one.
 func (s *T) reproducer(symptom conformance.Symptom, needs []need, sources ...source) repro.Maker {
 	if s.Known.Reference == nil {
 		return nil
 	}
 	return func() (r *repro.Repro, outcome repro.Outcome, err error) {
+		if symptom.Crash != "" && !s.CanRevive() {
+			return nil, outcome, errNoTrigger
+		}
 		if symptom.Kind == conformance.SymptomCrash && !s.CanRevive() {
 			return nil, outcome, errNoRestart
 		}

@@ -1,0 +1,58 @@
+package baseline
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/assay/assay/conformance/internal/crash"
+	"github.com/assay/assay/conformance/result"
+)
+
+// Which case meets a crash is often chance, so a baseline knows a crash by its key, in any case. Earlier releases had no such keys: their
+// entry lists the crash that its case shows, or if that shows none, one whose trigger the run has not found.
+
+// knownCrashes returns the entries by the key of the crash that each lists.
+func (b *Baseline) knownCrashes(cases []result.CaseResult) map[string][]BaselineEntry {
+	known, results := map[string][]BaselineEntry{}, map[string]result.CaseResult{}
+	for _, c := range cases {
+		results[c.ID] = c
+	}
+	var spare []BaselineEntry
+	for _, e := range b.Entries {
+		switch c := results[e.Case]; {
+		case e.Crash != "":
+			known[e.Crash] = append(known[e.Crash], e)
+		case c.Crash() != "" && e.matches(c):
+			known[c.Crash()] = append(known[c.Crash()], e)
+		case e.listsDeath() && c.Verdict != result.Fail && c.Verdict != result.NotRun:
+			spare = append(spare, e)
+		}
+	}
+	for _, c := range cases {
+		if key := c.Crash(); key != "" && known[key] == nil && isOfProcess(c.ID) {
+			known[key] = spare
+		}
+	}
+	return known
+}
+
+// listsDeath reports whether an entry has the check of a death, by its id, by its number or as a testee's crash.
+func (e BaselineEntry) listsDeath() bool {
+	return slices.ContainsFunc(strings.Fields(e.Checks), func(check string) bool {
+		_, id, _ := strings.Cut(check, "#")
+		return id == crash.Check || id == "0" || strings.HasPrefix(id, string(result.SymptomCrash))
+	})
+}
+
+// crashShows reports whether some result has the crash that an entry lists.
+func (k knownDefects) crashShows(e BaselineEntry, cases []result.CaseResult) bool {
+	return len(k.byCrash) > 0 && slices.ContainsFunc(cases, func(c result.CaseResult) bool { return slices.Contains(k.byCrash[c.Crash()], e) })
+}
+
+// isOfProcess reports whether an id is that of a death which belongs to no case. A run without that death has no such result.
+func isOfProcess(id string) bool { return strings.Contains(id, result.ProcessGroup) }
+
+// isUnkeyedDeath reports whether a defect is a death that is known only by its trigger. The headline is all that was stored of that.
+func (d Defect) isUnkeyedDeath() bool {
+	return d.Key == "" && strings.HasPrefix(d.Headline, crash.Unkeyed("").Headline)
+}
