@@ -8,6 +8,7 @@ import (
 	"net"
 	"os"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -38,6 +39,12 @@ func beTestee(role string) int {
 	case "crash":
 		fmt.Println("a word before the end")
 		return 3
+	case "panics-when-told":
+		c := dial()
+		fmt.Fprint(c, "hello")
+		if n, _ := c.Read(make([]byte, 1)); n > 0 {
+			panic("told")
+		}
 	case "twice":
 		for _, hello := range []string{"one", "two"} {
 			fmt.Fprint(dial(), hello)
@@ -203,5 +210,22 @@ func TestExecTargetIsOneWordToAShell(t *testing.T) {
 	again, err := ParseTarget(target.Spec)
 	if err != nil || again.Command != target.Command {
 		t.Errorf("%+v, %v", again, err)
+	}
+}
+
+func TestATesteeThatCrashesOnceFails(t *testing.T) {
+	var played atomic.Bool
+	race := does("race", func(t *T) {
+		c, err := t.Testee().Accept("a")
+		if err != nil || played.Swap(true) {
+			return
+		}
+		_, _ = c.Write([]byte("x"))
+		<-t.Testee().proc.Done()
+		t.Broken(Break{Law: "STOMP-FRAME-001", Reason: "it goes on", Symptom: Symptom{Kind: SymptomCrash, Consequence: Crashes}})
+	})
+	res, err := Run(t.Context(), clients(race), Config{Target: playing("panics-when-told")})
+	if err != nil || res.Footer.Exit != ExitBroken || res.Cases[len(res.Cases)-1].Crash() != "panic in conformance.beTestee" {
+		t.Errorf("%v: %+v", err, res)
 	}
 }

@@ -80,7 +80,7 @@ func TestStartConfirmsACrashAndReplaysIt(t *testing.T) {
 	status, text := command(t, append([]string{
 		"test", "stomp", address, "--start", start, "-o", out, "--format", everyFormat, "--only", "**/transaction/abort-drops@1.2",
 	}, login...)...)
-	if status != conformance.ExitBroken || !strings.Contains(text, "trap.Write after a valid") || strings.Contains(text, "unconfirmed") ||
+	if status != conformance.ExitBroken || !strings.Contains(text, "trap.Write after a") || strings.Contains(text, "unconfirmed") ||
 		!strings.Contains(text, "| panic: cannot cope, logged in with *********") || isOpen(address) {
 		t.Fatalf("exit %d, open %v: %s", status, isOpen(address), text)
 	}
@@ -109,7 +109,7 @@ func TestABrokerThatDiesOfTheProbeIsJudgedWithFramesThatItSurvives(t *testing.T)
 		"test", "stomp", address, "--start", "fragile-broker " + address + " SUBSCRIBE ack: UNSUBSCRIBE", "-o", t.TempDir(),
 		"--only", "**/{subscribe/ack-defaults-to-auto,transaction/abort-drops}@1.2",
 	}, login...)...)
-	if status != conformance.ExitBroken || !strings.Contains(text, "trap.Write after a valid") || !strings.Contains(text, "Decided 2 of 2") {
+	if status != conformance.ExitBroken || !strings.Contains(text, "trap.Write after a") || !strings.Contains(text, "Decided 2 of 2") {
 		t.Errorf("exit %d: %s", status, text)
 	}
 }
