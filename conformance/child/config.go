@@ -41,6 +41,9 @@ type Config struct {
 	Grace time.Duration
 	// StopGroup makes Stop send SIGTERM to the whole group, and give the grace to every process that still has the output open.
 	StopGroup bool
+	// LargePipe gives the output a pipe of 1 MiB on Linux. Node drops what does not fit into the pipe as it crashes, and prints the line of
+	// source first, which in a bundle is most of the program.
+	LargePipe bool
 }
 
 // Validate returns an error that names the first field that is out of range.

@@ -82,6 +82,9 @@ func Start(cfg Config) (*Process, error) {
 		_ = log.Close()
 		return nil, fmt.Errorf("start %s: output pipe: %w", cfg.Name, err)
 	}
+	if cfg.LargePipe {
+		enlarge(r)
+	}
 	cmd := &exec.Cmd{
 		Path:   cfg.Path,
 		Args:   append([]string{cfg.Path}, cfg.Args...),

@@ -53,7 +53,7 @@ func (r *Running) newService() *service.Service {
 		commands = append(commands, service.Command{
 			Start: func(variable string) (*child.Process, error) {
 				return child.Start(child.Config{
-					Name: c.name, Path: c.path, Args: c.args, Env: append(r.plan.env(c.env), variable), Dir: r.plan.dir,
+					Name: c.name, Path: c.path, Args: c.args, Env: append(r.plan.env(c.env), variable), Dir: r.plan.dir, LargePipe: true,
 					LogPath: log, LogLimit: r.options.LogLimit, Grace: c.grace,
 				})
 			},

@@ -71,6 +71,7 @@ func TestOnlyAnEndOfItsOwnIsACrash(t *testing.T) {
 		"segmentation fault":      {child.ExitError{Code: 139, Output: logged}, "SIGSEGV"},
 		"abort":                   {child.ExitError{Code: -1, Signal: syscall.SIGABRT}, "SIGABRT"},
 		"under npm":               {child.ExitError{Code: 1, Output: all["node"].Output + strings.Repeat("npm error\n", 9)}, "TypeError in relay (app.js)"},
+		"cut off":                 {child.ExitError{Code: 1, Output: "file:///app/all.js:2\n" + strings.Repeat("f();", 16<<10)}, "an uncaught exception in all.js"},
 		"rust":                    {child.ExitError{Code: 101, Output: "thread 'main' (7) panicked at src/hub.rs:3:9:\nno\n"}, "panic in hub.rs"},
 	} {
 		if got := KeyOf(Of(c.exit)); got != c.key {

@@ -17,7 +17,7 @@ type trace struct {
 
 // lastTrace returns the last uncaught trace, or else the last one; nil if there is none.
 func lastTrace(lines []string) (best *trace) {
-	for _, read := range []func([]string) *trace{goTrace, pythonTrace, nodeTrace, jvmTrace, rustTrace} {
+	for _, read := range []func([]string) *trace{goTrace, pythonTrace, nodeTrace, cutNodeTrace, jvmTrace, rustTrace} {
 		t := read(lines)
 		if t != nil && (best == nil || t.uncaught && !best.uncaught || t.uncaught == best.uncaught && t.end > best.end) {
 			best = t
@@ -172,6 +172,18 @@ func nodeTrace(lines []string) *trace {
 		break
 	}
 	return t
+}
+
+var nodeLocation = regexp.MustCompile(`^(\S+\.[cm]?js):\d+$`)
+
+// cutNodeTrace reads what is left if the line of source that Node prints first has filled the pipe.
+func cutNodeTrace(lines []string) *trace {
+	const smallestPipe = 4 << 10
+	at, location := lastMatch(lines, nodeLocation)
+	if location == nil || at != len(lines)-2 || len(lines[at+1]) < smallestPipe {
+		return nil
+	}
+	return &trace{kind: "an uncaught exception", frame: fileName(location[1]), uncaught: true, shownFrom: at, end: len(lines)}
 }
 
 var (

@@ -18,7 +18,7 @@ exit $?`
 // StartServer starts a command line that serves until it is stopped, with one more environment variable. Stop reaches all processes of
 // its group, since the server may be the child of a launcher script.
 func StartServer(command, variable string, grace time.Duration) (*child.Process, error) {
-	cfg := child.Config{Name: "the command", Env: append(os.Environ(), variable), LogPath: os.DevNull, Grace: grace, StopGroup: true}
+	cfg := child.Config{Name: "the command", Env: append(os.Environ(), variable), LogPath: os.DevNull, Grace: grace, StopGroup: true, LargePipe: true}
 	if runtime.GOOS == "windows" {
 		return startCommand(command, cfg)
 	}
