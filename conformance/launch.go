@@ -32,6 +32,10 @@ type Launched struct{ target *launch.Target }
 // Launch starts the target of cfg and returns when it answers. It sets Revive, Kill, Pause and Output of cfg, so that a run with cfg
 // can restart the target and report its output. ctx bounds only the start; the caller must call [Launched.Stop]. An error quotes the last
 // lines of the output, masked.
+//
+// On Linux the calling process is a child subreaper (PR_SET_CHILD_SUBREAPER) while a launched target runs: all its orphaned descendants
+// become its children, and Assay reaps each child that was not started through os or os/exec. The earlier setting is restored when the
+// last target has stopped.
 func Launch(ctx context.Context, suite *Suite, cfg *Config, o LaunchOptions) (*Launched, error) {
 	l := &launch.Target{Command: o.Command, Address: cmp.Or(o.Address, cfg.Target.Address), Timeout: cmp.Or(o.Timeout, DefaultLaunchTimeout)}
 	if l.Address == "" {

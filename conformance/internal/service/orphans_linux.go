@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"sync"
 	"time"
+	"unsafe"
 
 	"golang.org/x/sys/unix"
 )
@@ -24,13 +25,28 @@ const (
 var adopters struct {
 	sync.Mutex
 	count int
+	// before says that the program was a subreaper when the first of them started.
+	before bool
 }
 
 func countAdopters(change int) {
 	adopters.Lock()
 	defer adopters.Unlock()
+	if adopters.count == 0 {
+		adopters.before = isSubreaper()
+	}
 	adopters.count += change
+	if adopters.before {
+		return
+	}
 	_ = unix.Prctl(unix.PR_SET_CHILD_SUBREAPER, uintptr(min(adopters.count, 1)), 0, 0, 0) // or else init gets them
+}
+
+func isSubreaper() bool {
+	var flag int32
+	// unix.Prctl takes the address as a number, which would be stale if the stack moved.
+	_, _, errno := unix.Syscall(unix.SYS_PRCTL, unix.PR_GET_CHILD_SUBREAPER, uintptr(unsafe.Pointer(&flag)), 0)
+	return errno == 0 && flag != 0
 }
 
 // adoptOrphans makes this process the parent of its orphaned descendants, and reaps each that ends, until stop. A process that nobody has

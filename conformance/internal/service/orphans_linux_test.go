@@ -89,3 +89,20 @@ func TestOtherChildrenKeepTheirExitStatus(t *testing.T) {
 		}
 	}
 }
+
+func TestTheSubreaperFlagIsRestored(t *testing.T) {
+	for _, before := range []uintptr{1, 0} {
+		if err := unix.Prctl(unix.PR_SET_CHILD_SUBREAPER, before, 0, 0, 0); err != nil {
+			t.Skip(err)
+		}
+		stopFirst, stopSecond := adoptOrphans(), adoptOrphans()
+		stopFirst()
+		if !isSubreaper() {
+			t.Error("the flag is cleared while a service runs")
+		}
+		stopSecond()
+		if after := isSubreaper(); after != (before == 1) {
+			t.Errorf("the flag was %d, and is %v", before, after)
+		}
+	}
+}
