@@ -1,7 +1,6 @@
 package wire
 
 import (
-	"bytes"
 	"compress/gzip"
 	"compress/zlib"
 	"errors"
@@ -34,13 +33,13 @@ var Decoders = map[string]Decoder{
 
 func newGzip(r io.Reader) (io.ReadCloser, error) { return gzip.NewReader(r) }
 
-func (st *Stream) decoder() Decoder {
+func (st *Stream) coding() string {
 	coding, _ := st.Resp.Field("Content-Encoding")
-	return Decoders[strings.ToLower(coding)]
+	return strings.ToLower(coding)
 }
 
 // Compressed reports whether the body has any of the codings that Assay decodes.
-func (st *Stream) Compressed() bool { return st.decoder() != nil }
+func (st *Stream) Compressed() bool { return Decoders[st.coding()] != nil }
 
 // maxInflated bounds a decompressed body, in octets.
 const maxInflated = 16 << 20
@@ -54,23 +53,63 @@ func (r *Response) Gzipped() bool {
 // Gzipped reports whether the body of the response is compressed with gzip.
 func (st *Stream) Gzipped() bool { return st.Resp.Gzipped() }
 
-// inflate returns what more can be decoded with this piece. It decodes from the start each time: a reader that is left waiting
-// for input holds back output after a partial flush, which would look like the server's delay.
-func (st *Stream) inflate(piece []byte) []byte {
-	st.compressed = append(st.compressed, piece...)
-	var text []byte
-	r, err := st.decoder()(bytes.NewReader(st.compressed))
-	if err == nil {
-		defer r.Close()
-		text, err = io.ReadAll(io.LimitReader(r, maxInflated))
+var errTooLarge = errors.New("a compressed body of over 16 MiB")
+
+func endOfInput(err error) bool { return errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) }
+
+// An inflater decompresses the body of one response.
+type inflater struct {
+	input         *Pieces
+	output        []byte // of the current piece
+	read, written int
+}
+
+func (z *inflater) Write(p []byte) (int, error) {
+	z.output, z.written = append(z.output, p...), z.written+len(p)
+	if z.written >= maxInflated {
+		return len(p), errTooLarge
 	}
-	switch {
-	case max(len(text), len(st.compressed)) >= maxInflated:
-		st.Blocks.fault = "a compressed body of over 16 MiB"
-	case err != nil && !errors.Is(err, io.EOF) && !errors.Is(err, io.ErrUnexpectedEOF):
+	return len(p), nil
+}
+
+// release frees the decoder, if there is one.
+func (z *inflater) release() {
+	if z != nil {
+		_ = z.input.End() // Add has returned any error but the end of the input
+	}
+}
+
+func (z *inflater) decode(coding string) error {
+	switch coding {
+	case "gzip", "x-gzip":
+		return copyGzip(z, z.input)
+	case "deflate":
+		return copyZlib(z, z.input)
+	}
+	r, err := Decoders[coding](z.input)
+	if err != nil {
+		return err
+	}
+	defer r.Close()
+	_, err = io.Copy(z, r)
+	return err
+}
+
+// inflate returns what more can be decoded with this piece.
+func (st *Stream) inflate(piece []byte) []byte {
+	if st.inflater == nil {
+		z, coding := &inflater{}, st.coding()
+		z.input = NewPieces(func(*Pieces) error { return z.decode(coding) })
+		st.inflater = z
+		st.T.Cleanup(z.release)
+	}
+	z := st.inflater
+	z.output, z.read = nil, z.read+len(piece)
+	switch err := z.input.Add(piece); {
+	case max(z.read, z.written) >= maxInflated:
+		st.Blocks.fault = errTooLarge.Error()
+	case err != nil && !endOfInput(err):
 		st.Resp.End, st.Resp.fault = bodyBad, "the body cannot be decompressed: "+err.Error()
 	}
-	from := min(st.inflated, len(text))
-	st.inflated = len(text)
-	return text[from:]
+	return z.output
 }

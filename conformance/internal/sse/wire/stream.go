@@ -38,9 +38,8 @@ type Stream struct {
 	// Interpret, if set, may change each event as it arrives.
 	Interpret func(*Event)
 	// Heard is when the last octet of the body arrived.
-	Heard      time.Time
-	compressed []byte
-	inflated   int
+	Heard    time.Time
+	inflater *inflater // nil until a compressed body begins
 }
 
 // Bounds of what is kept of one response.
@@ -186,6 +185,7 @@ func (st *Stream) Pull(deadline time.Time) bool {
 		if e, _ := st.Conn.Ending(); e != conformance.Open {
 			st.Resp.Over(e == conformance.EOF)
 			st.show(nil, time.Now())
+			st.inflater.release()
 		}
 		return false
 	}
@@ -196,6 +196,9 @@ func (st *Stream) Pull(deadline time.Time) bool {
 	}
 	if len(body) > 0 && st.Compressed() {
 		body = st.inflate(body)
+	}
+	if st.Resp.End != BodyOpen {
+		st.inflater.release()
 	}
 	st.show(body, chunk.At)
 	if st.Tap != nil && st.Resp.Status == http.StatusOK {

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"iter"
 
 	"github.com/assay/assay/conformance/internal/sse/wire"
 )
@@ -20,8 +19,7 @@ var (
 	errNoBytes  = errors.New("a compressed stream brought no byte; if its server has written events, it does not flush them")
 )
 
-// An inflater decompresses a body that comes in pieces. A decoder asks for its input, so it runs as a coroutine that waits for
-// the next piece.
+// An inflater decompresses a body that comes in pieces.
 type inflater struct {
 	coding string
 	// undecoded is the beginning of the body, until something has come of it.
@@ -29,26 +27,18 @@ type inflater struct {
 	decoded   bool
 	tail      []byte // the last bytes
 
-	input    []byte
+	input    *wire.Pieces
 	inflated int // from the current piece
-	err      error
-
-	wait   func(struct{}) bool // false: no more input will come
-	resume func() (struct{}, bool)
-	stop   func()
 }
 
 func newInflater(coding string, output func([]byte) error) *inflater {
 	z := &inflater{coding: coding}
-	z.resume, z.stop = iter.Pull(func(wait func(struct{}) bool) {
-		z.wait = wait
-		z.err = z.inflate(output)
-	})
+	z.input = wire.NewPieces(func(input *wire.Pieces) error { return z.inflate(input, output) })
 	return z
 }
 
-func (z *inflater) inflate(output func([]byte) error) error {
-	r, err := wire.Decoders[z.coding](z)
+func (z *inflater) inflate(input io.Reader, output func([]byte) error) error {
+	r, err := wire.Decoders[z.coding](input)
 	if err == nil {
 		defer r.Close()
 	}
@@ -72,47 +62,25 @@ func (z *inflater) inflate(output func([]byte) error) error {
 	return errDecoding
 }
 
-// Read gives the decoder its input.
-func (z *inflater) Read(p []byte) (int, error) {
-	for len(z.input) == 0 {
-		if z.wait == nil || !z.wait(struct{}{}) {
-			z.wait = nil
-			return 0, io.EOF
-		}
-	}
-	n := copy(p, z.input)
-	z.input = z.input[n:]
-	return n, nil
-}
-
 // write decompresses as much as a piece allows.
 func (z *inflater) write(piece []byte) error {
-	z.input, z.inflated = piece, 0
+	z.inflated = 0
 	if !z.decoded {
 		z.undecoded = append(z.undecoded, piece[:min(len(piece), maxUndecoded-len(z.undecoded))]...)
 	}
-	z.tail = append(z.tail, piece[max(0, len(piece)-len(syncFlush)):]...)
-	z.tail = z.tail[max(0, len(z.tail)-len(syncFlush)):]
-	z.resume()
-	z.input = nil
-	return z.err
+	z.tail = append(z.tail, piece[max(0, len(piece)-len(wire.SyncFlush)):]...)
+	z.tail = z.tail[max(0, len(z.tail)-len(wire.SyncFlush)):]
+	return z.input.Add(piece)
 }
 
 // close hands out what the decompressor still has.
-func (z *inflater) close() error {
-	z.stop()
-	return z.err
-}
+func (z *inflater) close() error { return z.input.End() }
 
-const (
-	maxUndecoded = 64 << 10
-	// syncFlush is the empty block with which deflate ends a flush.
-	syncFlush = "\x00\x00\xff\xff"
-)
+const maxUndecoded = 64 << 10
 
 // caughtUp reports whether all that a client could decode has been handed out. After a partial flush of deflate, Go keeps some.
 func (z *inflater) caughtUp() bool {
-	return z.coding == "br" || z.coding == "zstd" || string(z.tail) == syncFlush
+	return z.coding == "br" || z.coding == "zstd" || string(z.tail) == wire.SyncFlush
 }
 
 // holdsBack reports whether the body has bytes, and a client can decode nothing of them. The empty flush of an idle stream is no such thing.

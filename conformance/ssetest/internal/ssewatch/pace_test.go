@@ -16,6 +16,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/sse/wire"
 )
 
 // wait lets time pass as a relay does.
@@ -134,7 +135,7 @@ func TestWhatDoesNotComeOrComesTooOften(t *testing.T) {
 		"gzip without a flush": {func(x *traffic) { x.compressed("gzip", false, events("a b c")...) }, unflushed},
 		"br without a flush":   {func(x *traffic) { x.compressed("br", false, events("a b c")...) }, errNoBytes.Error()},
 		"a partial flush": {func(x *traffic) {
-			x.drip(with("Content-Encoding: gzip"), 5*time.Second, strings.TrimSuffix(gzipped(strings.Repeat("data: a\n\n", 20)), syncFlush))
+			x.drip(with("Content-Encoding: gzip"), 5*time.Second, strings.TrimSuffix(gzipped(strings.Repeat("data: a\n\n", 20)), wire.SyncFlush))
 		}, ""},
 
 		"each event twice":               {func(x *traffic) { x.drip(head, 0, events("hello a a b b c c")...) }, twice},
