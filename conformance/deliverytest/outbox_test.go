@@ -41,6 +41,23 @@ func TestErrorsAndTheDatabase(t *testing.T) {
 	})
 }
 
+func TestACommitIsLostAfterManyQueries(t *testing.T) {
+	testtier.Slow(t)
+	t.Parallel()
+	type row struct {
+		statement string
+		schedules int
+	}
+	each(t, map[string]row{"readable": {"COMMIT ", 1}, "unreadable": {"", 0}}, func(t *testing.T, with row) {
+		cfg := configWith(suitetest.InGo(), deliverytest.Settings{Expect: []string{"exactly-once"}, Database: startBroker(t).address})
+		cfg.Selection.Only, cfg.Out, cfg.Sessions = []string{"*/lost-answer"}, t.TempDir(), with.schedules
+		res, headlines := run(t, deliverytest.SuiteFor(shop{commitsAgain: true, queries: 70, commit: with.statement}), cfg)
+		if !slices.Equal(headlines, []string{"Commits a send twice after a fault on the sender's database link"}) {
+			t.Error(written(t, res))
+		}
+	})
+}
+
 func TestPointsOfAnApplication(t *testing.T) {
 	testtier.Long(t)
 	t.Parallel()

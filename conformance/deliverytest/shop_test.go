@@ -26,6 +26,10 @@ type shop struct {
 	listsNothing   bool
 	checksFirst    bool // the receiver looks for a duplicate, and then inserts
 	swallowsErrors bool // it answers although its handler has failed
+
+	// No mistakes: it asks the database so many times before its first order, and begins a commit with this statement.
+	queries int
+	commit  string
 }
 
 // A table is a file of texts in a state folder, or without one a list in memory.
@@ -58,16 +62,22 @@ func (t *table) all() []string {
 	return strings.Fields(string(data))
 }
 
-func post(ctx context.Context, address, text string) (answered bool) {
+// post sends each text once the one before it is answered.
+func post(ctx context.Context, address string, texts ...string) (answered bool) {
 	c, err := network.Dial(ctx, address)
 	if err != nil {
 		return false
 	}
 	defer c.Close()
 	defer context.AfterFunc(ctx, func() { c.Close() })()
-	fmt.Fprintln(c, text)
-	_, err = bufio.NewReader(c).ReadString('\n')
-	return err == nil
+	answers := bufio.NewReader(c)
+	for _, text := range texts {
+		fmt.Fprintln(c, text)
+		if _, err := answers.ReadString('\n'); err != nil {
+			return false
+		}
+	}
+	return true
 }
 
 func (s shop) Sender(ctx context.Context, e deliverytest.Endpoint, events deliverytest.Events) (func(string), error) {
@@ -81,7 +91,14 @@ func (s shop) Sender(ctx context.Context, e deliverytest.Endpoint, events delive
 	if !s.noScan && !s.noOutbox {
 		go relay(ctx, e.Address(), orders)
 	}
+	database := fmt.Sprint(e.Host, ":", e.DatabasePort)
+	readSchema := sync.OnceFunc(func() {
+		for s.queries > 0 && !post(ctx, database, slices.Repeat([]string{"SELECT"}, s.queries)...) && ctx.Err() == nil {
+			time.Sleep(100 * time.Millisecond)
+		}
+	})
 	return func(text string) {
+		readSchema()
 		if s.postsFirst {
 			post(ctx, e.Address(), text)
 		}
@@ -91,7 +108,7 @@ func (s shop) Sender(ctx context.Context, e deliverytest.Endpoint, events delive
 		}
 		orders.insert(text)
 		// The database only echoes, which stands for its answer to the commit.
-		if e.DatabasePort != 0 && !post(ctx, fmt.Sprint(e.Host, ":", e.DatabasePort), text) {
+		if e.DatabasePort != 0 && !post(ctx, database, s.commit+text) {
 			if !s.commitsAgain {
 				events.Failed(text)
 				return

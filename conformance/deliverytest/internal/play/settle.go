@@ -50,6 +50,8 @@ type Outcome struct {
 	Raced bool
 	// Answers counts those on each link since its last fault was armed.
 	Answers map[string]int
+	// CommitAnswers are those of them that were seen to answer a COMMIT.
+	CommitAnswers map[string][]int
 	// SharedExits is how often the driver has exited in the same way while it served many runs, if no single schedule repeats that.
 	SharedExits int
 	// HeldBack says that a backlog was left unfinished, because the sender stopped answering.
@@ -233,10 +235,10 @@ func (r *run) settle(ctx context.Context, last bool) bool {
 func (r *run) conclude(err error) *Outcome {
 	o := r.outcome
 	o.Passed, o.Reads, o.Shows = map[string][2]int{}, map[string][2][]int{}, map[deliverymodel.Anomaly][]string{}
-	o.Answers = map[string]int{}
+	o.Answers, o.CommitAnswers = map[string]int{}, map[string][]int{}
 	for name, link := range r.links {
 		status := link.Status()
-		o.Answers[name] = status.Answers
+		o.Answers[name], o.CommitAnswers[name] = status.Answers, status.Commits
 		forth, back := DirectionOf(name, false), DirectionOf(name, true)
 		o.Broke = o.Broke || status.Broken > 0
 		o.Passed[name] = [2]int{status.Passed[forth], status.Passed[back]}

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"io"
 	"net"
+	"regexp"
 	"slices"
 	"sync"
 	"time"
@@ -21,14 +22,15 @@ const (
 
 // A conn is one connection through a link. The link's lock guards it.
 type conn struct {
-	id     int
-	ends   [2]network.Conn // by the direction that is read from each; ends[Down] is nil until upstream has been dialled
-	spoke  [2]bool
-	asked  bool // the client has written since the server last did
-	broken bool // nothing passes any more
-	stale  bool
-	kept   []network.Conn // stale ends that stay open until EndStale
-	view   view
+	id      int
+	ends    [2]network.Conn // by the direction that is read from each; ends[Down] is nil until upstream has been dialled
+	spoke   [2]bool
+	asked   bool // the client has written since the server last did
+	commits bool // what it has written has a COMMIT
+	broken  bool // nothing passes any more
+	stale   bool
+	kept    []network.Conn // stale ends that stay open until EndStale
+	view    view
 }
 
 func reset(c network.Conn) {
@@ -161,6 +163,16 @@ func (l *Link) pump(c *conn, d Direction) {
 	}
 }
 
+// commitStatement matches that of SQL, MongoDB and Redis.
+var commitStatement = regexp.MustCompile(`(?i)\b(commit(transaction)?|exec)\b`)
+
+// hasCommit looks only at the ends of a long request, since all the bytes of every link pass here.
+func hasCommit(request []byte) bool {
+	const searched = 64
+	start := min(len(request), searched)
+	return commitStatement.Match(request[:start]) || len(request) > start && commitStatement.Match(request[len(request)-searched:])
+}
+
 // admit waits while d is held. It returns how many of the bytes pass, and the fault that is due after them.
 func (l *Link) admit(c *conn, d Direction, data []byte) (pass int, breaks *Fault, open bool) {
 	l.mu.Lock()
@@ -174,6 +186,9 @@ func (l *Link) admit(c *conn, d Direction, data []byte) (pass int, breaks *Fault
 	if !c.broken {
 		pass, l.status.LastByte = len(data), time.Now()
 		answers := d == Down && c.asked
+		if d == Up {
+			c.commits = c.asked && c.commits || hasCommit(data)
+		}
 		c.asked = d == Up
 		switch f := l.fault; {
 		case f == nil || l.broken:
@@ -188,6 +203,9 @@ func (l *Link) admit(c *conn, d Direction, data []byte) (pass int, breaks *Fault
 			}
 		}
 		if answers && pass > 0 {
+			if c.commits {
+				l.status.Commits = append(l.status.Commits, l.status.Answers)
+			}
 			l.status.Answers++
 		}
 		if len(l.status.Reads[d]) < maxReads {

@@ -66,6 +66,7 @@ type Status struct {
 	Passed    [2]int   // bytes since Arm, by direction
 	Reads     [2][]int // the offsets since Arm at which the first reads began, by direction
 	Answers   int      // that have passed since Arm
+	Commits   []int    // those of the answers, counted from 0, whose requests were seen to commit a transaction
 	Triggered bool     // the fault's byte has been reached
 	LastByte  time.Time
 	Open      int  // connections, without those that were broken
@@ -143,7 +144,7 @@ func (l *Link) Arm(f Fault) {
 	defer l.mu.Unlock()
 	l.fault, l.broken = &f, false
 	l.status.Triggered, l.status.Passed, l.status.Reads = false, [2]int{}, [2][]int{}
-	l.status.Answers = 0
+	l.status.Answers, l.status.Commits = 0, nil
 }
 
 // Break carries out the armed fault now, unless that has happened.

@@ -9,9 +9,6 @@ import (
 	"github.com/assay/assay/conformance/deliverytest/internal/proxy"
 )
 
-// ofAnswers is how many answers of the database are lost at most, each in a schedule of its own.
-const ofAnswers = 64
-
 // databaseFaults leave out those that wait for a reconnect, since a pool dials only when it next has work.
 var databaseFaults = []linkFault{
 	{"lost-answer", "is cut in place of each answer, such as that to a COMMIT", func(w *sweep, link string) []series {
@@ -19,9 +16,7 @@ var databaseFaults = []linkFault{
 		s := series{name: "answer lost, by the answers that pass before", schedule: func(passed int) play.Schedule {
 			return broken(link, play.Fault{Kind: proxy.LostAnswer, Back: true, At: passed}, false)
 		}}
-		for passed := range min(max(1, w.measured.Answers[link]), ofAnswers) {
-			s.offsets = append(s.offsets, passed)
-		}
+		s.offsets = answerOrder(max(1, w.measured.Answers[link]), w.measured.CommitAnswers[link])
 		return []series{s}
 	}},
 	{"cut", "is cut, drops bytes or is reset", func(w *sweep, link string) []series {

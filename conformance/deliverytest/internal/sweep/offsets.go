@@ -3,6 +3,7 @@ package sweep
 import (
 	"cmp"
 	"math/bits"
+	"math/rand/v2"
 	"slices"
 )
 
@@ -48,4 +49,23 @@ func offsets(size int, writes []int, most int) []int {
 		take(at)
 	}
 	return chosen
+}
+
+// answerOrder returns all answers of a database, in the order in which a short budget should lose them. Three lists take turns: the
+// answers to a COMMIT, all from the first on, and all shuffled. Even steps could meet the same statement of every transaction.
+func answerOrder(answers int, commits []int) (order []int) {
+	taken := map[int]bool{}
+	take := func(answer int) {
+		if !taken[answer] {
+			order, taken[answer] = append(order, answer), true
+		}
+	}
+	for i, shuffled := range rand.New(rand.NewPCG(1, 1)).Perm(answers) {
+		if i < len(commits) {
+			take(commits[i])
+		}
+		take(i)
+		take(shuffled)
+	}
+	return order
 }
