@@ -344,5 +344,9 @@ func (e *environment) newMasker(more ...string) *mask.Masker {
 	}
 	// A header or a variable may repeat an address, which does not make that a secret.
 	words = append(words, e.cfg.Target.Scheme+"://"+e.cfg.Target.Address+"/", "http://"+e.cfg.Listen+"/")
-	return mask.New(secrets, strings.Join(words, "\n"))
+	m := mask.New(secrets, strings.Join(words, "\n"))
+	if e.cfg.Target.Address != "" && !e.suite.Clients {
+		m.Server = &mask.Server{Nonce: e.cfg.Nonce}
+	}
+	return m
 }

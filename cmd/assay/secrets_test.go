@@ -10,7 +10,6 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/url"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -183,22 +182,10 @@ func TestGeneratedSecretsOfALogin(t *testing.T) {
 func TestAScriptHidesTheTokensOfItsLogin(t *testing.T) {
 	testtier.Slow(t)
 	t.Parallel()
-	if _, err := exec.LookPath("python3"); err != nil {
-		t.Skip(err)
-	}
 	secrets := newSecretSource()
 	target, profile := loginServer(t, secrets, http.StatusOK), loginProfile(t, "path: /login, session-header: X-Issued")
-	output, dir := secrets.run(t, "test", "sse-server", target, "--only", mediaTypeLaw, "--profile", profile)
-	scripts, _ := filepath.Glob(filepath.Join(dir, "repro", "*.py"))
-	if scripts == nil {
-		t.Fatalf("no script:\n%.2000s", output)
-	}
-	script := exec.CommandContext(t.Context(), "python3", scripts[0], target)
-	printed, err := script.CombinedOutput()
-	if script.ProcessState.ExitCode() != 1 {
-		t.Errorf("%v\n%s", err, printed)
-	}
-	secrets.requireHidden(t, "the script", string(printed))
+	_, dir := secrets.run(t, "test", "sse-server", target, "--only", mediaTypeLaw, "--profile", profile)
+	secrets.runScripts(t, dir, target)
 }
 
 // stompCommands are those that take a broker as their next argument.

@@ -2,6 +2,7 @@ package evidence
 
 import (
 	"bytes"
+	"maps"
 	"slices"
 	"strings"
 
@@ -14,42 +15,86 @@ import (
 
 // Masked returns a result without secrets. Every result of a case passes through here before anything else sees it.
 func Masked(c result.CaseResult, m *mask.Masker) result.CaseResult {
-	c.Reason = m.Text(c.Reason)
-	for i := range c.Findings {
-		f := &c.Findings[i]
-		f.Reason, f.Expected, f.Seen = m.Text(f.Reason), m.Text(f.Expected), m.Text(f.Seen)
-		f.Subject, f.Headline, f.Cause, f.Evidence = m.Text(f.Subject), m.Text(f.Headline), m.Text(f.Cause), m.Text(f.Evidence)
-		f.When, f.ExplainedBy, f.Exception = m.Text(f.When), m.Text(f.ExplainedBy), m.Text(f.Exception)
-		f.Effect, f.Occurred = m.Text(f.Effect), m.Text(f.Occurred)
-		f.Check, f.Doubt, f.Crash = m.Text(f.Check), m.Text(f.Doubt), m.Text(f.Crash)
-	}
-	for i, n := range c.Notes {
-		c.Notes[i] = result.Note{Key: m.Text(n.Key), Value: m.Text(n.Value)}
-	}
-	if c.Output != nil {
-		c.Output = strings.Split(m.Text(strings.Join(c.Output, "\n")), "\n")
-	}
-	maskRecords(m, c.Transcript)
+	// The records come first, since the texts may repeat a token of theirs without its name.
+	x := maskRecords(m, c.Transcript)
 	if c.Minimal != nil {
 		minimal := map[string][]result.Record{}
-		for headline, records := range c.Minimal {
+		for _, records := range c.Minimal {
 			maskRecords(m, records)
+		}
+		for headline, records := range c.Minimal {
 			minimal[m.Text(headline)] = records
 		}
 		c.Minimal = minimal
+	}
+	c.Reason = x.Text(c.Reason)
+	for i := range c.Findings {
+		f := &c.Findings[i]
+		f.Expected, f.Seen, f.Evidence, f.Doubt = x.Text(f.Expected), x.Text(f.Seen), x.Text(f.Evidence), x.Text(f.Doubt)
+		// Baselines know a finding by its wording, so that loses only known secrets.
+		f.Reason, f.Check = m.Text(f.Reason), m.Text(f.Check)
+		f.Subject, f.Headline, f.Cause = m.Text(f.Subject), m.Text(f.Headline), m.Text(f.Cause)
+		f.When, f.ExplainedBy, f.Exception = m.Text(f.When), m.Text(f.ExplainedBy), m.Text(f.Exception)
+		f.Effect, f.Occurred = m.Text(f.Effect), m.Text(f.Occurred)
+	}
+	for i, n := range c.Notes {
+		c.Notes[i] = result.Note{Key: m.Text(n.Key), Value: x.Text(n.Value)}
+	}
+	if c.Output != nil {
+		c.Output = strings.Split(x.Text(strings.Join(c.Output, "\n")), "\n")
 	}
 	c.Repros = maskedRepros(m, c.Repros)
 	return c
 }
 
-func maskRecords(m *mask.Masker, records []result.Record) {
+// A stream is one direction of a connection.
+type stream struct {
+	records []*result.Record
+	parts   []mask.Part
+	hide    []func(string) string
+}
+
+// maskRecords masks in place, and returns what masks the texts that quote these records.
+func maskRecords(m *mask.Masker, records []result.Record) *mask.Exchange {
+	x := m.NewExchange()
+	streams := streamsOf(m, x, records)
+	for _, s := range streams {
+		if isLogin(m, s.records[0]) {
+			s.hide = append(s.hide, mask.StreamShape)
+		} else if x.Foreign(s.records[0].Dir) {
+			masked := x.Learn(mask.Joined(s.parts))
+			s.hide = append(s.hide, func(string) string { return masked })
+		}
+	}
+	// Any stream may repeat a token of another, so none is masked before all are read.
+	for _, s := range streams {
+		mask.Stream(s.parts, append(s.hide, m.AcrossChunks)...)
+		for i, r := range s.records {
+			if bytes.Contains(s.parts[i].Data, []byte("*")) {
+				r.Text = result.Escape(s.parts[i].Data)
+			}
+		}
+	}
+	for i, r := range records {
+		if r.Dir == "-" {
+			records[i].Text = x.Text(r.Text)
+		}
+	}
+	return x
+}
+
+// streamsOf sorts the records of bytes into streams, and adds them to x.
+func streamsOf(m *mask.Masker, x *mask.Exchange, records []result.Record) []*stream {
 	type source struct {
 		conn, dir string
 		login     int // all logins of a case have one name
 	}
-	streams, logins := map[source][]*result.Record{}, 0
+	streams, logins := map[source]*stream{}, 0
 	for i := range records {
 		r := &records[i]
+		if r.Dir == "-" {
+			continue
+		}
 		key := source{conn: r.Conn, dir: r.Dir}
 		if isLogin(m, r) {
 			if r.Dir == ">" { // a request is one write
@@ -57,36 +102,18 @@ func maskRecords(m *mask.Masker, records []result.Record) {
 			}
 			key.login = logins
 		}
-		if r.Dir != "-" {
-			streams[key] = append(streams[key], r)
-		} else {
-			r.Text = m.Text(r.Text)
+		if streams[key] == nil {
+			streams[key] = &stream{}
 		}
+		data, _ := corpus.Unquote(r.Text) // Escape wrote it
+		s, part := streams[key], mask.Part{Data: data, Cut: r.Cut}
+		s.records, s.parts = append(s.records, r), append(s.parts, part)
+		x.Add(r.Dir, part)
 	}
-	for _, stream := range streams {
-		maskStream(m, stream)
-	}
+	return slices.Collect(maps.Values(streams))
 }
 
 func isLogin(m *mask.Masker, r *result.Record) bool { return r.Conn == mask.LoginConn && m.LoggedIn() }
-
-func maskStream(m *mask.Masker, records []*result.Record) {
-	parts := make([]mask.Part, len(records))
-	for i, r := range records {
-		data, _ := corpus.Unquote(r.Text) // Escape wrote it
-		parts[i] = mask.Part{Data: data, Cut: r.Cut}
-	}
-	if isLogin(m, records[0]) {
-		mask.Stream(parts, m.Text, mask.StreamShape)
-	} else {
-		mask.Stream(parts, m.Text)
-	}
-	for i, r := range records {
-		if bytes.Contains(parts[i].Data, []byte("*")) {
-			r.Text = result.Escape(parts[i].Data)
-		}
-	}
-}
 
 // maskedRepros drops a program that holds a secret, since it would not work without it.
 func maskedRepros(m *mask.Masker, repros map[string]*repro.Repro) map[string]*repro.Repro {

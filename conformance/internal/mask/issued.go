@@ -16,6 +16,8 @@ type issued struct {
 	plain    index // all, as they are
 	// The other forms of the latest tokens. When encoded is full, it replaces older.
 	encoded, older index
+	// All forms of the latest tokens that came without a login. Each response may bring some, so they are replaced in the same way.
+	noticed, noticedEarlier index
 }
 
 // Learn adds the tokens that a login has brought, if any. One that is short or a word of the vocabulary is left out, since it cannot be
@@ -45,6 +47,31 @@ func (m *Masker) Learn(tokens ...string) {
 	}
 }
 
+// maxNoticedBytes bounds each of the two indexes of tokens that came without a login.
+const maxNoticedBytes = 4 << 20
+
+// notice adds tokens that came without a login.
+func (m *Masker) notice(tokens []string) {
+	known := m.issued
+	known.mu.Lock()
+	defer known.mu.Unlock()
+	for _, token := range tokens {
+		if known.noticed.forms[token] || strings.Contains(m.vocabulary, token) {
+			continue
+		}
+		if known.noticed.bytes > maxNoticedBytes {
+			known.noticedEarlier, known.noticed = known.noticed, index{}
+		}
+		token = strings.Clone(token) // or the index would keep its whole stream
+		known.noticed.add(token, shortPiece)
+		for _, form := range encodings(token) {
+			if form != token && distinct(form) {
+				known.noticed.add(form, len(form))
+			}
+		}
+	}
+}
+
 // LoggedIn reports whether [Masker.Learn] was called.
 func (m *Masker) LoggedIn() bool {
 	if m == nil {
@@ -58,7 +85,7 @@ func (m *Masker) LoggedIn() bool {
 func (known *issued) hide(out []byte, text string) {
 	known.mu.RLock()
 	defer known.mu.RUnlock()
-	for _, x := range []*index{&known.plain, &known.encoded, &known.older} {
+	for _, x := range []*index{&known.plain, &known.encoded, &known.older, &known.noticed, &known.noticedEarlier} {
 		if x.bytes > 0 {
 			x.hideWhole(out, text)
 			x.hideParts(out, text)

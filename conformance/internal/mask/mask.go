@@ -31,6 +31,9 @@ var (
 
 // A Masker knows the secrets of one run. It is safe for concurrent use.
 type Masker struct {
+	// Server is nil if the target issues no tokens. Set it before the first use.
+	Server *Server
+
 	forms      map[string]bool // true: masked only behind a label
 	pieces     map[string]bool
 	inPlace    []*regexp.Regexp // their group is masked
@@ -47,7 +50,7 @@ func New(secrets []string, vocabulary string) *Masker {
 // with returns a masker that also knows these secrets, the pieces of raw, and more words.
 func (m *Masker) with(secrets, raw []string, vocabulary string) *Masker {
 	more := &Masker{forms: map[string]bool{}, pieces: map[string]bool{}, vocabulary: m.vocabulary + "\n" + vocabulary}
-	more.inPlace, more.issued = slices.Clone(m.inPlace), m.issued
+	more.inPlace, more.issued, more.Server = slices.Clone(m.inPlace), m.issued, m.Server
 	for _, secret := range slices.Compact(slices.Sorted(slices.Values(secrets))) {
 		if pattern := placed(secret); pattern != nil {
 			more.inPlace = append(more.inPlace, pattern)
@@ -163,6 +166,15 @@ func (m *Masker) hideEnds(out []byte, text string) {
 func blank(b []byte) {
 	for i := range b {
 		b[i] = '*'
+	}
+}
+
+// copyStars masks in out what is masked in another copy of the same text.
+func copyStars(out []byte, masked string) {
+	for i := range out {
+		if masked[i] == '*' {
+			out[i] = '*'
+		}
 	}
 }
 

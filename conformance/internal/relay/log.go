@@ -97,14 +97,20 @@ func (l *Log) Close() {
 
 // Secret takes a credential, and keeps the latest ones: a finding is masked when it is made, and again at the end.
 func (l *Log) Secret(value string) {
-	if value == "" || slices.Contains(l.secrets, value) {
+	if value == "" {
 		return
 	}
+	// A login that is in use must outlast the tokens that each connection brings.
+	l.secrets = slices.DeleteFunc(l.secrets, func(known string) bool { return known == value })
 	l.secrets = append(l.secrets[max(0, len(l.secrets)+1-maxWatchSecrets):], strings.Clone(value))
 }
 
 // Masker also knows the secrets of the traffic.
-func (l *Log) Masker() *mask.Masker { return l.newMasker(l.secrets...) }
+func (l *Log) Masker() *mask.Masker {
+	m := l.newMasker(l.secrets...)
+	m.Server = &mask.Server{Watched: true}
+	return m
+}
 
 // Found takes a finding.
 func (l *Log) Found(s watch.Sighting) {

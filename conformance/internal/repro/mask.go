@@ -12,6 +12,12 @@ var maskText string
 // maskLines are those that masking adds to a script. They do not count against its length, so that every stored program still fits.
 const maskLines = 18
 
+//go:embed issued.py.tmpl
+var issuedText string
+
+// issuedLines are those with which a script hides the tokens of a server. They do not count either.
+const issuedLines = 17
+
 // loginMaskLines are those that a script with a login has on top of them.
 const loginMaskLines = 6
 

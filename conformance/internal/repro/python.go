@@ -34,6 +34,7 @@ var scriptTemplate = parse(scriptText)
 func parse(text string) *template.Template {
 	t := template.Must(template.New("script").Funcs(template.FuncMap{"join": strings.Join}).Parse(text))
 	template.Must(t.New("mask").Parse(maskText))
+	template.Must(t.New("issued").Parse(issuedText))
 	return t
 }
 
@@ -112,7 +113,7 @@ func (r *Repro) python(h Heading, short bool) (string, error) {
 		return "", err
 	}
 	s.Modules = strings.Join(r.modules(s.TLS, s.Masks), ", ")
-	maxLines := MaxLines
+	maxLines := MaxLines + issuedLines
 	if s.LogsIn {
 		maxLines += loginMaskLines
 	}

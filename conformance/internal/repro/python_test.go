@@ -109,7 +109,7 @@ func TestALongProgramMakesNoScript(t *testing.T) {
 func TestTheLongestStoredProgramsStillFit(t *testing.T) {
 	r := sample("tcp")
 	r.Steps = append(r.Steps, slices.Repeat([]Step{{Conn: "b", Do: Send, Text: "x"}}, 12)...)
-	if script, err := r.Python(Heading{}); err != nil || strings.Count(script, "\n") > MaxLines+maskLines {
+	if script, err := r.Python(Heading{}); err != nil || strings.Count(script, "\n") > MaxLines+maskLines+issuedLines {
 		t.Error(err, script)
 	}
 	served := Served{Protocol: STOMP, Moves: append(slices.Repeat([]Move{{Kind: Called}}, 20), Move{Kind: Connected})}

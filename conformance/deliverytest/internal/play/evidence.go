@@ -116,7 +116,7 @@ func (e *evidence) masked() []record {
 		streams[r.source] = append(streams[r.source], mask.Part{Data: records[i].data, Cut: r.size > len(r.data)})
 	}
 	for _, parts := range streams {
-		mask.Stream(parts, e.secrets().Text, mask.Found, hideHeaders)
+		mask.Stream(parts, e.secrets().Text, mask.Found, mask.Received, hideHeaders)
 	}
 	return records
 }

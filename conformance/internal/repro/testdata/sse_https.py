@@ -19,6 +19,20 @@ def mask(data: bytes) -> bytes:  # hides credentials, also where they are escape
     forms += [form for raw in map(os.fsencode, SECRETS) if raw for form in (base64.b64encode(raw).decode(), raw.hex())]
     patterns = [*map(pattern, sorted(forms, key=len, reverse=True))]
     return re.sub(os.fsencode("|".join(patterns) or "^"), lambda found: b"*" * len(found[0]), data, flags=re.IGNORECASE)
+SENT, TOKENS = bytearray(), set[bytes]()
+def hide_issued(data: bytes, shown: bytes) -> bytes:  # hides in shown what may be a token of the server's in data
+    places = [at for part in re.finditer(rb"(?s)(?:\r\n|(?<=\r\n\r\n))[0-9a-fA-F]+\r\n|(.+?(?:\r\n\r\n|(?=\r\n[0-9a-fA-F]+\r\n)|\Z))", data) for at in range(*part.span(1))]
+    text, name = bytes(data[at] for at in places), rb"(?i)(?:token|secret|pass(?:word|code)|key|auth(?:orization)?|sig(?:nature)?|jwt|credential|ticket|cookie|session.?id)s?(?:[_-][\w-]*)?"
+    values = [name + rb'(\\*)"\s*:\s*\1"((?:\1\1\\\\|\1\\\1"|(?!\1").)+)', name + rb'\\*"\s*:\s*[{\[](.*)', name + rb"[:=] ?([^\r\n\0&]+)", rb'(?:[?&#]|amp;|u0026)[\w.-]+=([^\s\0"&\\]+)', rb"(eyJ[\w.-]{20,})"]
+    found = [match for value in values for match in re.finditer(value, text)]
+    if head := re.match(rb"(?s)(?:CONNECTED|[^\n]*HTTP/).*?(?:\n\r?\n|\Z)", text):
+        found += re.compile(rb"(?i)\n(?!(?:content-(?:type|length)|[a-z]+-encoding|cache-control|connection|date|retry-after|last-event-id|x-qwen-event-epoch|server):)[^:\n]+: *([^\r\n]+)").finditer(head[0])
+    spans = [match.span(match.re.groups) for match in found if match[match.re.groups if len(match[match.re.groups]) > 7 else 0] not in SENT]
+    TOKENS.update(text[start:stop] for start, stop in spans if 7 < stop - start < 4096)
+    spans += [(match.start(), match.start() + len(token)) for token in TOKENS for match in re.finditer(re.escape(token[:3]), text) if token.startswith(text[match.start():match.start() + len(token)])]
+    spans += [(head.end() + 3, len(text))] if head and re.search(rb"(?i)\ncontent-encoding:(?! *identity)", head[0]) else []
+    hidden = {at for start, stop in spans for at in places[start:stop]}
+    return bytes(ord("*") if at in hidden else byte for at, byte in enumerate(shown))
 sys.excepthook = lambda kind, error, trace: end(2, "Cannot tell: " + mask(ascii(error).encode()).decode() if sys.argv[1:] else "Pass the address: https://HOST:PORT [UPSTREAM_HOST:PORT]")
 URL, RUN = urllib.parse.urlsplit(sys.argv[1]), os.urandom(4).hex().encode()
 NAMES: dict[bytes, bytes] = {b"{host}": URL.netloc.encode(), b"{q1}": b"assayq1x" + RUN}
@@ -39,6 +53,7 @@ class Conn:
             self.sock = ssl.create_default_context().wrap_socket(self.sock, server_hostname=URL.hostname)
     def send(self, data: bytes, *answer: bytes, pause: float = 0.1) -> object:
         print(self.name, ">", data[:8000])
+        SENT.extend(data)
         with contextlib.suppress(OSError):
             self.sock.settimeout(5)
             self.sock.sendall(fill(data))
@@ -52,7 +67,9 @@ class Conn:
             if isinstance(error, socket.timeout):
                 return
         printed, self.got, self.closed = len(self.got), self.got + data, not data
-        print(self.name, "<", mask(self.got)[printed:][:8000] or "closed")
+        shown = mask(self.got)
+        near = slice(max(0, printed - 16000), printed + 8000)  # searching all of a long stream would slow the reading down
+        print(self.name, "<", hide_issued(self.got[near], shown[near])[printed - near.start:] or "closed")
     def frames(self) -> list[bytes]:  # the head, each event as a browser would parse it, and END for the last chunk
         head, blank, body = self.got.partition(b"\r\n\r\n")
         head, last = re.sub(rb"\n([\w-]+): *", lambda name: b"\n%s:" % name[1].lower(), head) + b"\r\n", []

@@ -2,9 +2,11 @@ HEADLINE = "Loses a message"
 # STOMP-SEND-004: https://example.org/
 # python3 x.py tcp://HOST:PORT exits 1 if the fault shows, 0 if not, and 2 if it cannot tell.
 import base64, contextlib, html, json, os, re, socket, struct, sys, time, urllib.parse  # noqa: I001
+
 def end(status: int, text: str) -> None:
     print(text, flush=True)
     os._exit(status)
+
 SECRETS = [os.environ.get(name, "") for name in ["STOMP_LOGIN"]]
 def spelled(c: str) -> str:
     raw = os.fsencode(c)
@@ -19,19 +21,35 @@ def mask(data: bytes) -> bytes:  # hides credentials, also where they are escape
     forms += [form for raw in map(os.fsencode, SECRETS) if raw for form in (base64.b64encode(raw).decode(), raw.hex())]
     patterns = [*map(pattern, sorted(forms, key=len, reverse=True))]
     return re.sub(os.fsencode("|".join(patterns) or "^"), lambda found: b"*" * len(found[0]), data, flags=re.IGNORECASE)
+SENT, TOKENS = bytearray(), set[bytes]()
+def hide_issued(data: bytes, shown: bytes) -> bytes:  # hides in shown what may be a token of the server's in data
+    places = [at for part in re.finditer(rb"(?s)(?:\r\n|(?<=\r\n\r\n))[0-9a-fA-F]+\r\n|(.+?(?:\r\n\r\n|(?=\r\n[0-9a-fA-F]+\r\n)|\Z))", data) for at in range(*part.span(1))]
+    text, name = bytes(data[at] for at in places), rb"(?i)(?:token|secret|pass(?:word|code)|key|auth(?:orization)?|sig(?:nature)?|jwt|credential|ticket|cookie|session.?id)s?(?:[_-][\w-]*)?"
+    values = [name + rb'(\\*)"\s*:\s*\1"((?:\1\1\\\\|\1\\\1"|(?!\1").)+)', name + rb'\\*"\s*:\s*[{\[](.*)', name + rb"[:=] ?([^\r\n\0&]+)", rb'(?:[?&#]|amp;|u0026)[\w.-]+=([^\s\0"&\\]+)', rb"(eyJ[\w.-]{20,})"]
+    found = [match for value in values for match in re.finditer(value, text)]
+    if head := re.match(rb"(?s)(?:CONNECTED|[^\n]*HTTP/).*?(?:\n\r?\n|\Z)", text):
+        found += re.compile(rb"(?i)\n(?!(?:version|session|heart-beat|server):)[^:\n]+: *([^\r\n]+)").finditer(head[0])
+    spans = [match.span(match.re.groups) for match in found if match[match.re.groups if len(match[match.re.groups]) > 7 else 0] not in SENT]
+    TOKENS.update(text[start:stop] for start, stop in spans if 7 < stop - start < 4096)
+    spans += [(match.start(), match.start() + len(token)) for token in TOKENS for match in re.finditer(re.escape(token[:3]), text) if token.startswith(text[match.start():match.start() + len(token)])]
+    hidden = {at for start, stop in spans for at in places[start:stop]}
+    return bytes(ord("*") if at in hidden else byte for at, byte in enumerate(shown))
 sys.excepthook = lambda kind, error, trace: end(2, "Cannot tell: " + mask(ascii(error).encode()).decode() if sys.argv[1:] else "Pass the address: tcp://HOST:PORT")
 URL, RUN = urllib.parse.urlsplit(sys.argv[1]), os.urandom(4).hex().encode()
 NAMES: dict[bytes, bytes] = {b"{q1}": b"assayq1x" + RUN}
 for name, header, variable in [(b"{login}", b"login", "STOMP_LOGIN")]:  # logins come from the environment
     NAMES[name] = b"%s:%s\n" % (header, os.environ[variable].encode()) if variable in os.environ else b""
+
 def fill(text: bytes) -> bytes:
     return re.sub(rb"\{\w+\}", lambda name: NAMES.get(name[0], name[0]), text)
+
 class Conn:
     def __init__(self, name: str) -> None:
         self.name, self.got, self.closed = name, b"", False
         self.sock = socket.create_connection((URL.hostname, URL.port or 61613), 5)
     def send(self, data: bytes, *answer: bytes, pause: float = 0.1) -> object:
         print(self.name, ">", data[:400])
+        SENT.extend(data)
         with contextlib.suppress(OSError):
             self.sock.settimeout(5)
             self.sock.sendall(fill(data))
@@ -45,7 +63,9 @@ class Conn:
             if isinstance(error, socket.timeout):
                 return
         printed, self.got, self.closed = len(self.got), self.got + data, not data
-        print(self.name, "<", mask(self.got)[printed:][:400] or "closed")
+        shown = mask(self.got)
+        near = slice(max(0, printed - 16000), printed + 400)  # searching all of a long stream would slow the reading down
+        print(self.name, "<", hide_issued(self.got[near], shown[near])[printed - near.start:] or "closed")
     def wait(self, seconds: float, *parts: bytes, count: int = 1, lacks: bytes = b"") -> list[bytes]:
         deadline = time.monotonic() + seconds
         while True:  # until count frames begin with the first part and have the others
@@ -62,6 +82,7 @@ class Conn:
         print(self.name, "closes")
         self.sock.close()
         time.sleep(pause)
+
 a = Conn("a")
 a.send(b"CONNECT\n{login}\n\0", b"CONNECTED")
 NAMES[b"{id1}"] = a.need(b"MESSAGE", count=2).split(b"\nack:")[1].splitlines()[0]

@@ -19,6 +19,19 @@ def mask(data: bytes) -> bytes:  # hides credentials, also where they are escape
     forms += [form for raw in map(os.fsencode, SECRETS) if raw for form in (base64.b64encode(raw).decode(), raw.hex())]
     patterns = [*map(pattern, sorted(forms, key=len, reverse=True))]
     return re.sub(os.fsencode("|".join(patterns) or "^"), lambda found: b"*" * len(found[0]), data, flags=re.IGNORECASE)
+SENT, TOKENS = bytearray(), set[bytes]()
+def hide_issued(data: bytes, shown: bytes) -> bytes:  # hides in shown what may be a token of the server's in data
+    places = [at for part in re.finditer(rb"(?s)(?:\r\n|(?<=\r\n\r\n))[0-9a-fA-F]+\r\n|(.+?(?:\r\n\r\n|(?=\r\n[0-9a-fA-F]+\r\n)|\Z))", data) for at in range(*part.span(1))]
+    text, name = bytes(data[at] for at in places), rb"(?i)(?:token|secret|pass(?:word|code)|key|auth(?:orization)?|sig(?:nature)?|jwt|credential|ticket|cookie|session.?id)s?(?:[_-][\w-]*)?"
+    values = [name + rb'(\\*)"\s*:\s*\1"((?:\1\1\\\\|\1\\\1"|(?!\1").)+)', name + rb'\\*"\s*:\s*[{\[](.*)', name + rb"[:=] ?([^\r\n\0&]+)", rb'(?:[?&#]|amp;|u0026)[\w.-]+=([^\s\0"&\\]+)', rb"(eyJ[\w.-]{20,})"]
+    found = [match for value in values for match in re.finditer(value, text)]
+    if head := re.match(rb"(?s)(?:CONNECTED|[^\n]*HTTP/).*?(?:\n\r?\n|\Z)", text):
+        found += re.compile(rb"(?i)\n(?!(?:version|session|heart-beat|server):)[^:\n]+: *([^\r\n]+)").finditer(head[0])
+    spans = [match.span(match.re.groups) for match in found if match[match.re.groups if len(match[match.re.groups]) > 7 else 0] not in SENT]
+    TOKENS.update(text[start:stop] for start, stop in spans if 7 < stop - start < 4096)
+    spans += [(match.start(), match.start() + len(token)) for token in TOKENS for match in re.finditer(re.escape(token[:3]), text) if token.startswith(text[match.start():match.start() + len(token)])]
+    hidden = {at for start, stop in spans for at in places[start:stop]}
+    return bytes(ord("*") if at in hidden else byte for at, byte in enumerate(shown))
 sys.excepthook = lambda kind, error, trace: end(2, "Cannot tell: " + mask(ascii(error).encode()).decode() if sys.argv[1:] else "Pass the address: wss://HOST:PORT/PATH")
 URL, RUN = urllib.parse.urlsplit(sys.argv[1]), os.urandom(4).hex().encode()
 NAMES: dict[bytes, bytes] = {b"{q1}": b"assayq1x" + RUN}
@@ -35,9 +48,10 @@ class Conn:
         head = f"GET {URL.path or '/'}{URL.query and '?'}{URL.query} HTTP/1.1\nHost: {URL.netloc}\nUpgrade: websocket\nConnection: Upgrade\n".encode()
         self.sock.sendall((head + fill(b"Sec-WebSocket-Version: 13\n") + b"\n").replace(b"\n", b"\r\n"))
         if b" 101 " not in (answer := self.sock.recv(4096)):
-            raise ConnectionError(mask(answer)[:40])
+            raise ConnectionError(mask(answer).partition(b"\r")[0][:40])
     def send(self, data: bytes, *answer: bytes, pause: float = 0.1) -> object:
         print(self.name, ">", data[:400])
+        SENT.extend(data)
         data = fill(data)
         size = bytes([0x80 + len(data)]) if len(data) < 126 else b"\xfe" + len(data).to_bytes(2, "big") if len(data) < 65536 else b"\xff" + len(data).to_bytes(8, "big")
         with contextlib.suppress(OSError):
@@ -56,7 +70,9 @@ class Conn:
         while self.raw[1:] and (stop := (start := {126: 4, 127: 10}.get(self.raw[1], 2)) + (int.from_bytes(self.raw[2:start], "big") or self.raw[1])) <= len(self.raw):
             self.got += self.raw[start:stop] if self.raw[0] & 15 < 8 else b""
             self.raw, self.closed = self.raw[stop:], self.closed or self.raw[0] & 15 == 8
-        print(self.name, "<", mask(self.got)[printed:][:400] or ("closed" if self.closed else "no whole message yet"))
+        shown = mask(self.got)
+        near = slice(max(0, printed - 16000), printed + 400)  # searching all of a long stream would slow the reading down
+        print(self.name, "<", hide_issued(self.got[near], shown[near])[printed - near.start:] or ("closed" if self.closed else "no whole message yet"))
     def wait(self, seconds: float, *parts: bytes, count: int = 1, lacks: bytes = b"") -> list[bytes]:
         deadline = time.monotonic() + seconds
         while True:  # until count frames begin with the first part and have the others

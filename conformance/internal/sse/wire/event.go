@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/assay/assay/conformance/internal/mask"
 )
 
 // A webBlock is what a body holds between two empty lines, as it was sent.
@@ -168,7 +170,10 @@ func (e *Event) open() {
 func (e *Event) Data() string { return strings.Join(e.dataLines, "\n") }
 
 // Excerpt returns the beginning of the event on one line, for a sentence of a report.
-func (e *Event) Excerpt() string { return Clip(strings.Join(e.Lines, `\n`), 200) }
+func (e *Event) Excerpt() string {
+	text := mask.Received(Clip(strings.Join(e.Lines, "\n"), 200))
+	return strings.ReplaceAll(text, "\n", `\n`)
+}
 
 // SetData replaces the data by its decoded form. Lines and Raw stay as they were sent.
 func (e *Event) SetData(data string) { e.dataLines = []string{data} }

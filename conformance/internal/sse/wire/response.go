@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
 )
 
@@ -49,6 +50,14 @@ func (r *Response) Values(name string) (values []string) {
 		}
 	}
 	return values
+}
+
+// Tokens returns what the header fields may have issued.
+func (r *Response) Tokens() (all []string) {
+	for _, f := range r.fields {
+		all = append(all, mask.TokensInHeader(f.Name, f.Value)...)
+	}
+	return all
 }
 
 // feed takes octets in and returns those of the body.

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 )
 
@@ -117,7 +118,7 @@ func (s *subscriber) requireStream() {
 		remedy = strings.ToUpper(advice[:1]) + advice[1:]
 	case status/100 == 3:
 		location, _ := s.Resp.Field("Location")
-		remedy = "Use the URL that it redirects to: " + wire.Clip(location, 200)
+		remedy = "Use the URL that it redirects to: " + wire.Clip(mask.Location(location), 200)
 	}
 	s.h.Inconclusive("%s gives no event stream (%s). %s", s.h.session.Path(""), s.Answer(), remedy)
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 )
@@ -45,6 +46,7 @@ type exchange struct {
 	response wire.Response
 	stream   *monitor.Stream
 	begun    bool      // the head of the response has been looked at
+	searched int       // bytes of the body, for tokens
 	inflater *inflater // nil: the body is not compressed
 	// silent is since when nothing of a compressed body could be decoded, as far as the relay was reading.
 	silent time.Time
@@ -175,7 +177,7 @@ func (c *conn) readHead(x *exchange) {
 	switch coding = strings.ToLower(coding); {
 	case !x.stream.Reads(), coding == "", coding == "identity":
 	case wire.Decoders[coding] != nil:
-		x.inflater = newInflater(coding, x.stream.Body)
+		x.inflater = newInflater(coding, x.readDecoded)
 	case monitor.Typed(head.ContentType):
 		x.err = errCoding
 	default:
@@ -192,8 +194,19 @@ func (x *exchange) readBody(body []byte) {
 		}
 		x.err = x.inflater.write(body)
 	default:
-		x.err = x.stream.Body(body)
+		x.err = x.readDecoded(body)
 	}
+}
+
+// greetingBytes is how much of a stream is searched for tokens, which a finding may quote much later and without their names.
+const greetingBytes = 2 << 10
+
+func (x *exchange) readDecoded(body []byte) error {
+	if greeting := body[:min(len(body), greetingBytes-x.searched)]; len(greeting) > 0 {
+		x.searched += len(greeting)
+		x.stream.Secrets = append(x.stream.Secrets, mask.Tokens(string(greeting))...)
+	}
+	return x.stream.Body(body)
 }
 
 func (c *conn) end(x *exchange, how monitor.Ending, at time.Time) {

@@ -53,7 +53,7 @@ const leastQuerySecret = 8
 
 // secrets returns the credentials of an exchange.
 func secrets(r *http.Request, response *wire.Response) []string {
-	all := mask.Find(r.RequestURI)
+	all := append(response.Tokens(), mask.Find(r.RequestURI)...)
 	for name, values := range r.URL.Query() {
 		for _, value := range values {
 			if len(value) >= leastQuerySecret {

@@ -84,6 +84,13 @@ func (m *Monitor) learnSecrets(f frame) {
 	}
 }
 
+// learnTokens passes on those of a CONNECTED, which either side may repeat.
+func (m *Monitor) learnTokens(f frame) {
+	for _, token := range mask.Tokens(f.Head) {
+		m.cfg.Secret(token)
+	}
+}
+
 // readable reports whether the head of a frame may be shown. Bytes that are no frame may be the rest of a body or of a password.
 func (m *Monitor) readable(f frame) bool {
 	if !m.cfg.Private || knows(f.side, strings.ToUpper(f.Command)) {

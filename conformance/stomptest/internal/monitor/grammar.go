@@ -75,6 +75,9 @@ func (c *Conn) judgeGrammar(f frame) bool {
 	if f.side == client && (f.Command == "CONNECT" || f.Command == "STOMP") {
 		c.m.learnSecrets(f)
 	}
+	if f.Command == "CONNECTED" && c.m.cfg.Secret != nil {
+		c.m.learnTokens(f)
+	}
 	if !c.judgeCommand(f) || !c.judgeLength(f) {
 		return false
 	}

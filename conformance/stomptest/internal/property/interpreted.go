@@ -7,6 +7,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/conformance/internal/words"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -84,7 +85,7 @@ func (d *dialogue) hear(sent, got *wire.Frame) {
 	sent = d.s.WithProfile(sent)
 	for _, h := range got.Headers {
 		_, own := sent.Lookup(h.Name)
-		if line := h.Name + ":" + h.Value; !own && run.Masker.Text(line) == line {
+		if line := h.Name + ":" + h.Value; !own && run.Masker.Text(line) == line && !mask.MayBeIssued(h.Name, h.Value) {
 			run.Search.Words.Hear(h.Name, h.Value)
 		}
 	}
