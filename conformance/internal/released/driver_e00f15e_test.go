@@ -20,6 +20,10 @@ func TestMain(m *testing.M) {
 		serveDriver(os.Args[2])
 		return
 	}
+	if len(os.Args) == 2 && programs[os.Args[1]] != nil {
+		programs[os.Args[1]]()
+		return
+	}
 	os.Exit(m.Run())
 }
 

@@ -3,7 +3,6 @@ package released
 import (
 	"encoding/json"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -86,11 +85,8 @@ func TestCorpusOfSessionsResumes(t *testing.T) {
 	}
 }
 
-// It has to fail, so TestSavedFuzzInputStillFindsItsFault runs it in a process of its own.
 func FuzzAbortThatCommits(f *testing.F) {
-	if _, err := os.Stat(filepath.Join("testdata", "fuzz", f.Name())); err != nil {
-		f.Skip("there is no saved input here")
-	}
+	skipWithoutSavedInput(f)
 	ref, err := stomptest.Server().Reference(f.Context())
 	if err != nil {
 		f.Fatal(err)
@@ -102,16 +98,7 @@ func FuzzAbortThatCommits(f *testing.F) {
 
 func TestSavedFuzzInputStillFindsItsFault(t *testing.T) {
 	testtier.Slow(t)
-	program, err := os.Executable()
-	check(t, err)
-	cmd := exec.CommandContext(t.Context(), program, "-test.run", "FuzzAbortThatCommits/saved")
-	cmd.Dir = t.TempDir()
-	inputs := filepath.Join(cmd.Dir, "testdata", "fuzz", "FuzzAbortThatCommits")
-	check(t, os.MkdirAll(inputs, 0o700))
-	check(t, os.WriteFile(filepath.Join(inputs, "saved"), read(t, fifth+"fuzz-broker-input"), 0o600))
-	if out, err := cmd.CombinedOutput(); err == nil || !strings.Contains(string(out), "STOMP-TX-003") {
-		t.Errorf("%v\n%s", err, out)
-	}
+	savedInputBreaks(t, "FuzzAbortThatCommits", fifth+"fuzz-broker-input", "STOMP-TX-003")
 }
 
 func TestResultWithWorkersGivesItsScript(t *testing.T) {

@@ -47,6 +47,7 @@ func TestIDs(t *testing.T) {
 	requireIDs(t, unzip(t, third+"ids.txt.gz"), now)
 	requireIDs(t, unzip(t, fourth+"ids.txt.gz"), now)
 	requireIDs(t, unzip(t, fifth+"ids.txt.gz"), now)
+	requireIDs(t, unzip(t, sixth+"ids.txt.gz"), now)
 }
 
 // A corpus or a replay finds its generator only among those of a campaign, so it is not enough that the id exists.
@@ -59,4 +60,5 @@ func TestGeneratorIDs(t *testing.T) {
 	requireIDs(t, read(t, third+"generators.txt"), now)
 	requireIDs(t, read(t, fourth+"generators.txt"), now)
 	requireIDs(t, read(t, fifth+"generators.txt"), now)
+	requireIDs(t, read(t, sixth+"generators.txt"), now)
 }

@@ -1,0 +1,2 @@
+deadlines: {quiet: 100ms}
+http: {publish: {method: POST, path: /publish, body: "{text}"}}
