@@ -3,6 +3,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -95,7 +96,7 @@ func execute(ctx context.Context, args []string, s streams) (status int) {
 	if err != nil {
 		return usage(s, err, "assay --help\" or \"assay COMMAND --help")
 	}
-	if err := refuseEmptyArguments(kctx); err != nil {
+	if err := cmp.Or(refuseEmptyCommand(args), refuseEmptyArguments(kctx)); err != nil {
 		return usage(s, err, "assay "+commandName(kctx)+" --help")
 	}
 	kctx.BindTo(ctx, (*context.Context)(nil))

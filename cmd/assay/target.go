@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"reflect"
 	"slices"
@@ -24,7 +25,16 @@ func refuseEmptyArguments(kctx *kong.Context) error {
 	return nil
 }
 
-// refuseMissingTarget catches an unquoted one, by the settings that the reference has no use for.
+// refuseEmptyCommand reads the raw arguments, since the parser drops the "--".
+func refuseEmptyCommand(args []string) error {
+	at := slices.Index(args, "--")
+	if at >= 0 && (at == len(args)-1 || strings.TrimSpace(args[at+1]) == "") {
+		return errors.New("no command follows --; is a variable not set?")
+	}
+	return nil
+}
+
+// refuseMissingTarget catches an unquoted variable, by the settings that the reference has no use for.
 func (c *runFlags) refuseMissingTarget(suite *conformance.Suite, cfg conformance.Config) error {
 	if c.Target != "" {
 		return nil
