@@ -181,7 +181,7 @@
   statement: >-
     If a part is safe for concurrent use, the results of concurrent calls are those of some order in which no call comes before one that had
     returned when it began. So of concurrent claims of a new key exactly one comes first. Of subscriber queues only the publishes are
-    ordered, as delivery may be asynchronous.
+    ordered, as delivery may be asynchronous. An error is a result too, unless the contract lets the caller repeat the call.
   kind: safety
   source: EVENTBUS-CONCURRENCY-002, SUBSTRATE-DEDUPE-007
   check: Call from four threads, and search for an order.

@@ -41,6 +41,8 @@ type DedupeContract struct {
 	Unscoped bool
 	// Concurrent says that the table is safe for concurrent use, so that one of several claims of a key wins.
 	Concurrent bool
+	// Retryable says that a concurrent call may return an error and have no effect, as under a busy database. It is then repeated alone.
+	Retryable bool
 }
 
 // TestDedupeTable checks that a repeat is known for as long as promised, and that distinct keys never collide.
@@ -57,7 +59,7 @@ func FuzzDedupeTable(f *testing.F, newTable func(testing.TB) DedupeTable, c Dedu
 
 func (c DedupeContract) tester(newTable func(testing.TB) DedupeTable) *tester {
 	return newTester(newTable, callTable, parts.Contract{
-		Role: parts.DedupeTable, Concurrent: c.Concurrent, Durable: c.Durable, Unscoped: c.Unscoped,
+		Role: parts.DedupeTable, Concurrent: c.Concurrent, Retryable: c.Retryable, Durable: c.Durable, Unscoped: c.Unscoped,
 		Dedupe: dedupemodel.Contract{
 			Retention: c.Retention, ForgetsAfter: c.ForgetsAfter, Sliding: c.Sliding, Capacity: c.Capacity, EvictsAny: c.EvictsAny,
 		},

@@ -54,6 +54,8 @@ type QueuesContract struct {
 	MaxSubscribers int
 	// Concurrent says that the queues are safe for concurrent use.
 	Concurrent bool
+	// Retryable says that a concurrent call may return an error and have no effect, as under a busy database. It is then repeated alone.
+	Retryable bool
 }
 
 // TestQueues checks that nothing is lost below the cap, that the policy holds above it, that a slow subscriber harms no other, and that
@@ -96,7 +98,7 @@ func (c channel[T]) Poll() (string, bool) {
 
 func (c QueuesContract) tester(newQueues func(testing.TB) Queues) *tester {
 	return newTester(newQueues, callQueues, parts.Contract{
-		Role: parts.Queues, Concurrent: c.Concurrent, Delay: c.Delay,
+		Role: parts.Queues, Concurrent: c.Concurrent, Retryable: c.Retryable, Delay: c.Delay,
 		Queues: queuemodel.Contract{Cap: c.Cap, Policy: queuemodel.Policy(c.Policy), InFlight: c.InFlight, MaxSubscribers: c.MaxSubscribers},
 	})
 }

@@ -36,6 +36,8 @@ type ReplayContract struct {
 	ResumesAtEdge bool
 	// Concurrent says that the buffer is safe for concurrent use.
 	Concurrent bool
+	// Retryable says that a concurrent call may return an error and have no effect, as under a busy database. It is then repeated alone.
+	Retryable bool
 }
 
 // TestReplayBuffer checks that a buffer replays exactly what followed an id, and passes off no incomplete replay as complete.
@@ -52,7 +54,7 @@ func FuzzReplayBuffer(f *testing.F, newBuffer func(testing.TB) ReplayBuffer, c R
 
 func (c ReplayContract) tester(newBuffer func(testing.TB) ReplayBuffer) *tester {
 	return newTester(newBuffer, callBuffer, parts.Contract{
-		Role: parts.ReplayBuffer, Concurrent: c.Concurrent,
+		Role: parts.ReplayBuffer, Concurrent: c.Concurrent, Retryable: c.Retryable,
 		Replay: replaymodel.Contract{
 			Count: c.Count, Bytes: c.Bytes, Overhead: c.Overhead, Age: c.Age, SignalsGaps: c.SignalsGaps, ResumesAtEdge: c.ResumesAtEdge,
 		},

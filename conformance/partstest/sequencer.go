@@ -30,6 +30,8 @@ type SequencerContract struct {
 	IdenticalDuplicates bool
 	// Concurrent says that the sequencer is safe for concurrent use.
 	Concurrent bool
+	// Retryable says that a concurrent call may return an error and have no effect, as under a busy database. It is then repeated alone.
+	Retryable bool
 }
 
 // TestSequencer checks that each message is released once, in order and as soon as possible, and that duplicates and numbers beyond the
@@ -47,7 +49,7 @@ func FuzzSequencer(f *testing.F, newSequencer func(testing.TB) Sequencer, c Sequ
 
 func (c SequencerContract) tester(newSequencer func(testing.TB) Sequencer) *tester {
 	return newTester(newSequencer, callSequencer, parts.Contract{
-		Role: parts.Sequencer, Concurrent: c.Concurrent, IdenticalDuplicates: c.IdenticalDuplicates,
+		Role: parts.Sequencer, Concurrent: c.Concurrent, Retryable: c.Retryable, IdenticalDuplicates: c.IdenticalDuplicates,
 		Sequencer: sequencemodel.Contract{Window: c.Window, First: c.First, WrapAfter: c.WrapAfter},
 	})
 }

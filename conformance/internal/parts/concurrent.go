@@ -15,16 +15,21 @@ const threadCount = 4
 type operation struct {
 	Call
 	Result
+	repeated bool // after an error, alone
 }
 
-// together runs threads of calls. It returns nil if the session has ended.
-func (s *session) together(threads [][]Call) (history []operation) {
+// together runs threads of calls, and judges their errors. It returns nil if there is nothing more to judge.
+func (s *session) together(threads [][]Call, rule errorRule) (history []operation) {
 	if !s.ok() {
 		return nil
 	}
 	s.mu.Lock()
 	s.threads = threads
 	s.mu.Unlock()
+	if s.control {
+		s.playControl()
+		return nil
+	}
 	results, err := s.target.Together(threads)
 	if err != nil {
 		s.abort(err)
@@ -32,11 +37,19 @@ func (s *session) together(threads [][]Call) (history []operation) {
 	}
 	for i, thread := range threads {
 		for k, call := range thread {
-			history = append(history, operation{call, results[i][k]})
+			history = append(history, operation{Call: call, Result: results[i][k]})
+			s.slept += results[i][k].took
 		}
 	}
 	if overlaps(history) {
 		s.reached[partlaw.CallLinearizable] = true
+	}
+	if s.Retryable {
+		history = s.retry(history, rule)
+	}
+	s.judgeErrors(history, rule)
+	if !s.ok() {
+		return nil
 	}
 	return history
 }
@@ -50,16 +63,20 @@ func overlaps(history []operation) bool {
 	return false
 }
 
-// inspect makes a call that shows what concurrent calls have left. It is not among the printed calls.
-func (s *session) inspect(call Call) (result Result) {
-	if !s.ok() {
-		return result
+// inspect makes a call that shows what concurrent calls have left.
+func (s *session) inspect(call Call) Result { return s.alone([]Call{call})[0] }
+
+// alone makes calls one at a time. They are not judged, and not among the printed calls.
+func (s *session) alone(calls []Call) []Result {
+	results := make([]Result, len(calls))
+	for i := 0; i < len(calls) && s.ok(); i++ {
+		var err error
+		if results[i], err = s.target.Call(calls[i:]); err != nil {
+			s.abort(err)
+		}
+		s.slept += results[i].took
 	}
-	result, err := s.target.Call([]Call{call})
-	if err != nil {
-		s.abort(err)
-	}
-	return result
+	return results
 }
 
 // linearizable reports whether step accepts the operations in some order that respects their times. The state must depend only on

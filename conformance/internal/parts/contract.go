@@ -22,6 +22,7 @@ import (
 type Contract struct {
 	Role       *Role
 	Concurrent bool
+	Retryable  bool
 
 	Replay replaymodel.Contract
 
@@ -59,6 +60,7 @@ func (c Contract) Validate() error {
 	period := func(field string, d time.Duration) {
 		demand(d >= 0 && d <= maxTime && d%time.Millisecond == 0, field, "is %v, and must be whole milliseconds from 0 to 366 days", d)
 	}
+	demand(c.Concurrent || !c.Retryable, "Retryable", "needs %s", c.Spell("Concurrent"))
 	r, q, s, d := c.Replay, c.Queues, c.Sequencer, c.Dedupe
 	switch c.Role {
 	case ReplayBuffer:
@@ -95,6 +97,8 @@ func (c Contract) Validate() error {
 func (c Contract) Hint(f *Failure) string {
 	var condition, field string
 	switch {
+	case f.contended && !c.Retryable:
+		condition, field = "such a call has had no effect and its caller has to repeat it", "Retryable"
 	case f.Fault == queuemodel.OverCap:
 		condition, field = "events also wait outside the queue", "InFlight"
 	case f.Fault == queuemodel.Refused && c.Queues.MaxSubscribers == 0:

@@ -2,6 +2,7 @@ package parts
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/assay/assay/model/dedupemodel"
@@ -27,6 +28,7 @@ type dedupePlayer struct {
 	*session
 	model  *dedupemodel.Table
 	styles []uint8 // of the keys of all fills
+	firsts int     // claims that were taken for new, so that the table has at most as many keys
 }
 
 func newDedupePlayer(s *session) player {
@@ -92,6 +94,9 @@ func (p *dedupePlayer) judge(call Call, r Result) *partlaw.Violation {
 		p.model.Reopen()
 		return nil
 	}
+	if r.First {
+		p.firsts++
+	}
 	v := p.model.Claim(dedupemodel.Key{Scope: call.Scope.Value, ID: call.Text.Value}, r.First, r.took)
 	if v != nil && r.First {
 		p.wrong = "first"
@@ -121,9 +126,13 @@ func (p *dedupePlayer) race(n int, variant int64) {
 		p.do(p.judge, claims...)
 		p.play(advance(max(p.Dedupe.Retention, p.Dedupe.ForgetsAfter) + time.Millisecond))
 	}
+	permitted := mustSucceed
+	if capacity := p.Dedupe.Capacity; capacity > 0 && p.firsts+n >= capacity {
+		permitted = mayRefuseAsAlone
+	}
 	byKey := map[string][]operation{}
-	for _, op := range p.together([][]Call{claims, claims, claims, claims}) {
-		// A claim that loses a race may be told to try again.
+	for _, op := range p.together([][]Call{claims, claims, claims, claims}, always(permitted)) {
+		// Any error that is left is the refusal of a full table.
 		if op.Error == "" {
 			byKey[op.Text.Value] = append(byKey[op.Text.Value], op)
 		}
@@ -134,6 +143,10 @@ func (p *dedupePlayer) race(n int, variant int64) {
 			if op.First {
 				winners++
 			}
+		}
+		// A key may have expired before the repeat of its claim.
+		if p.Timed() && p.slept >= p.Dedupe.Retention && slices.ContainsFunc(history, func(op operation) bool { return op.repeated }) {
+			continue
 		}
 		// A table may notice the expiry at any moment, or never.
 		if expired && winners <= 1 {

@@ -52,7 +52,7 @@ func (l *Local) Prepare(t *testing.T, limits Limits) error {
 	if l.bubble {
 		steps = []Step{subscribe(1), publish(min(l.Queues.Cap, 1))}
 	}
-	r, out := l.run(t, steps, limits, true)
+	r, out := l.run(t, steps, limits, purpose{first: true})
 	if out.Undecided != nil || out.Failure != nil {
 		return out.Undecided // a failure is found again, and shrunk, by the first check
 	}
@@ -64,25 +64,30 @@ func (l *Local) Prepare(t *testing.T, limits Limits) error {
 
 // Play plays a sequence on a new part.
 func (l *Local) Play(t *testing.T, steps []Step, limits Limits) Outcome {
-	_, out := l.run(t, steps, limits, false)
-	return out
+	return withControl(func(control bool) Outcome {
+		_, out := l.run(t, steps, limits, purpose{control: control})
+		return out
+	})
 }
 
 // Spinning reports whether so many hanging calls use a processor that no more should be provoked.
 func (l *Local) Spinning() bool { return l.spinning >= 3 }
 
-func (l *Local) run(t *testing.T, steps []Step, limits Limits, first bool) (*localRun, Outcome) {
+// A purpose says whether a run is that of Prepare, or a control.
+type purpose struct{ first, control bool }
+
+func (l *Local) run(t *testing.T, steps []Step, limits Limits, p purpose) (*localRun, Outcome) {
 	if time.Now().After(limits.Deadline) {
 		return nil, Outcome{Undecided: ErrTooSlow}
 	}
-	r := &localRun{Local: *l, first: first, done: make(chan struct{})}
-	r.session = &session{Contract: l.Contract, target: r, steps: steps}
+	r := &localRun{Local: *l, first: p.first, done: make(chan struct{})}
+	r.session = &session{Contract: l.Contract, target: r, steps: steps, control: p.control}
 	go r.main(t)
 	out := l.watch(r, limits)
 	r.late.Store(true)
 	if errors.Is(out.Undecided, ErrOnMutexes) && l.Role == Queues && !l.onMutexes {
 		l.onMutexes = true
-		return l.run(t, steps, limits, first)
+		return l.run(t, steps, limits, p)
 	}
 	return r, out
 }

@@ -240,7 +240,13 @@ func (r *localRun) Together(threads [][]Call) ([][]Result, error) {
 	r.enter(calling)
 	results, err := Instance(func(call Call) Result {
 		defer r.progress.Add(1)
-		return r.instance(call)
+		if !r.bubble {
+			return r.instance(call)
+		}
+		start := time.Now()
+		result := r.instance(call)
+		result.took = time.Since(start)
+		return result
 	}).Together(threads)
 	if err == nil && r.Role == Queues {
 		r.settle(settling)

@@ -36,29 +36,57 @@ func (p *queuePlayer) race(n int, overflow bool) {
 			break // a slot may be freed in the background
 		}
 	}
-	history := p.together(threads)
+	history := p.together(threads, p.errorRule(events > p.Queues.Cap))
+	if history == nil {
+		return
+	}
 
 	var order []string
+	offered, ended := events, false
 	for _, op := range history {
+		ended = ended || op.Ended
+		if p.Retryable && op.Method == Publish && op.Error != "" {
+			offered--
+		}
 		if op.Data != "" {
 			order = append(order, op.Data)
 		}
 	}
 	for range events + 1 {
-		data := p.inspect(poll).Data
-		if data == "" {
+		r := p.inspect(poll)
+		if r.Error != "" && !ended {
+			p.fail(unexplainedError(Poll, r.Error, "after the concurrent calls"))
+		}
+		if r.Data == "" {
 			break
 		}
-		order = append(order, data)
+		order = append(order, r.Data)
 	}
 	delivered := slices.DeleteFunc(history, func(op operation) bool { return op.Method != Publish || !slices.Contains(order, op.Text.Value) })
-	least := min(events, p.Queues.Cap)
-	if events > least && p.Queues.Policy != queuemodel.DropNewest {
+	least := min(offered, p.Queues.Cap)
+	if events > p.Queues.Cap && p.Queues.Policy != queuemodel.DropNewest {
 		least = 0 // an eviction may discard the backlog, and two publishers may each drop the oldest for one free place
 	}
 	inOrder := func(count int, op operation) (int, bool) { return count + 1, order[count] == op.Text.Value }
 	if len(order) < least || len(delivered) != len(order) || !linearizable(delivered, 0, inOrder) {
 		expected := fmt.Sprintf("subscriber %d gets at least %d events, each once and in the order of publishing", poll.Number, least)
 		p.fail(NotLinearizable.With(expected, partlaw.List(order...)))
+	}
+}
+
+func (p *queuePlayer) errorRule(overflows bool) errorRule {
+	return func(op operation, history []operation) permission {
+		endedBefore := func(other operation) bool { return other.Ended && other.End < op.Start }
+		switch {
+		case op.Method == Poll && slices.ContainsFunc(history, endedBefore):
+			return mayRefuse
+		case op.Method != Publish || !overflows:
+			return mustSucceed
+		case p.Retryable:
+			return mayRefuse // one queue may be full while another has the event, which a repeat would give it twice
+		case p.Queues.InFlight > 0:
+			return mayRefuse // only a burst fills a shared intake
+		}
+		return mayRefuseAsAlone
 	}
 }

@@ -163,11 +163,14 @@ func (p *replayPlayer) race(n int) {
 		thread := 1 + i%(threadCount-1)
 		threads[thread] = append(threads[thread], p.appendCall(0))
 	}
-	history := p.together(threads)
+	history := p.together(threads, always(mustSucceed))
+	if history == nil {
+		return
+	}
 	order := p.inspect(resume).Events
 	inOrder := func(count int, op operation) (int, bool) {
 		if op.Method == After {
-			return count, !op.Gap && op.Error == "" && slices.Equal(op.Events, order[:count])
+			return count, !op.Gap && slices.Equal(op.Events, order[:count])
 		}
 		return count + 1, order[count] == replaymodel.Event{ID: op.ID, Data: op.Text.Value}
 	}

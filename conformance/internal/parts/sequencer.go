@@ -121,8 +121,19 @@ func (p *sequencePlayer) race(n int, duplicates bool) {
 			}
 		}
 	}
-	history := p.together(threads)
+	history := p.together(threads, func(op operation, _ []operation) permission {
+		switch {
+		case p.model.Classify(op.Number) != sequencemodel.Fresh:
+			return mayRefuse
+		case duplicates:
+			return mayRefuseAsAlone
+		}
+		return mustSucceed
+	})
 	push := func(before *sequencemodel.Sequencer, op operation) (*sequencemodel.Sequencer, bool) {
+		if op.Error != "" && before.Classify(op.Number) == sequencemodel.Fresh {
+			return before, false
+		}
 		after := before.Clone()
 		_, v := after.Push(op.Number, op.Text.Value, op.Released)
 		return after, v == nil

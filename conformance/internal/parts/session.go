@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/assay/assay/model/partlaw"
 )
@@ -38,7 +39,8 @@ type Failure struct {
 	// Wrong is a Go condition that holds of the last call's wrong results; empty if there is no simple one.
 	Wrong string
 
-	played int // how many of Steps were begun
+	played    int  // how many of Steps were begun
+	contended bool // it is the error of a concurrent call
 }
 
 // An Outcome is what came of one sequence or of several.
@@ -48,6 +50,9 @@ type Outcome struct {
 	Reached          partlaw.Reached
 	Sequences, Calls int
 	Stuck            bool // patience ran out, so that more of it may give another outcome
+
+	suspect      *Failure // holds unless the part refuses the same calls alone
+	refusesAlone bool     // what a control has found
 }
 
 // A session is one sequence on one instance. Once it has failed or is undecided, it makes no more calls.
@@ -56,10 +61,15 @@ type session struct {
 	target  Target
 	steps   []Step
 	reached partlaw.Reached
-	wrong   string // for Failure.Wrong
+	wrong   string        // for Failure.Wrong
+	slept   time.Duration // by all calls since the first concurrent one
 
 	failure   *Failure
 	undecided error
+	suspect   *Failure
+
+	// A control makes the concurrent calls one at a time, and only notes whether any is refused.
+	control, refusesAlone bool
 
 	// mu lets a watchdog read the calls of a session that hangs.
 	mu      sync.Mutex
@@ -69,9 +79,14 @@ type session struct {
 	threads [][]Call
 }
 
-// Play plays a sequence on a new instance.
-func Play(c Contract, target Target, steps []Step) Outcome {
-	return (&session{Contract: c, target: target, steps: steps}).play()
+// Play plays a sequence. renew gives the target a new instance.
+func Play(c Contract, target Target, renew func() error, steps []Step) Outcome {
+	return withControl(func(control bool) Outcome {
+		if err := renew(); err != nil {
+			return Outcome{Undecided: err}
+		}
+		return (&session{Contract: c, target: target, steps: steps, control: control}).play()
+	})
 }
 
 func (s *session) play() Outcome {
@@ -87,7 +102,10 @@ func (s *session) play() Outcome {
 		player.play(step)
 	}
 	s.reached[partlaw.CallReturns] = s.begun > 0
-	return Outcome{Failure: s.failure, Undecided: s.undecided, Reached: s.reached, Sequences: 1, Calls: s.begun + len(slices.Concat(s.threads...))}
+	return Outcome{
+		Failure: s.failure, Undecided: s.undecided, Reached: s.reached, Sequences: 1, Calls: s.begun + len(slices.Concat(s.threads...)),
+		suspect: s.suspect, refusesAlone: s.refusesAlone,
+	}
 }
 
 func (s *session) ok() bool { return s.failure == nil && s.undecided == nil }

@@ -26,7 +26,7 @@ func fields(c *parts.Contract) map[string]any {
 			"Durable": &c.Durable, "Unscoped": &c.Unscoped,
 		},
 	}[c.Role]
-	all["Concurrent"] = &c.Concurrent
+	all["Concurrent"], all["Retryable"] = &c.Concurrent, &c.Retryable
 	return all
 }
 

@@ -53,12 +53,16 @@ type remote struct {
 }
 
 func (r *remote) play(steps []parts.Step) parts.Outcome {
+	return parts.Play(r.contract, r, r.renew, steps)
+}
+
+func (r *remote) renew() error {
 	r.fetched, r.batch = nil, 16
-	if err := r.t.Adapter().Call(r.t.Context(), "new", roleRequest{r.contract.Role.Name}, nil); err != nil {
+	err := r.t.Adapter().Call(r.t.Context(), "new", roleRequest{r.contract.Role.Name}, nil)
+	if err != nil {
 		r.dead = true
-		return parts.Outcome{Undecided: err}
 	}
-	return parts.Play(r.contract, r, steps)
+	return err
 }
 
 func (r *remote) ask(op string, request, reply any) error {

@@ -99,6 +99,11 @@ func TestSoundPartsPass(t *testing.T) {
 	})
 }
 
+const raisesIfLocked = `if self.lock.locked():
+            raise KeyError(key)
+        with self.lock:
+            threading.Event().wait(0.0001)`
+
 func TestBugsBehindAnAdapter(t *testing.T) {
 	testtier.Long(t)
 	for _, bug := range []struct{ fault, check, program, old, replacement, calls string }{
@@ -106,6 +111,7 @@ func TestBugsBehindAnAdapter(t *testing.T) {
 		{"blocks", "queues/leaving", "python3", "self.poll()  #", "#", "subs[1].close()"},
 		{"error", "sequencer/order", "python3", "self.held.pop(self.expected)", "self.held.pop(0)", `part.push(1, "m1")`},
 		{"race", "dedupe-table/concurrent", "node", "this.keys.add(key)", "await null; this.keys.add(key)", "concurrently, in thread 4"},
+		{"race", "dedupe-table/concurrent", "python3", "with self.lock:", raisesIfLocked, "state retryable"},
 		{"exit", "queues/overflow", "node", "else this.queues.delete(queue)", "else process.exit(1)", "i < 5"},
 		{"hang", "dedupe-table/repeats", "node", "return false", "await new Promise(() => {})", `part.claim("p", "k1")`},
 	} {
