@@ -127,12 +127,16 @@ func (r *run) finish(ctx context.Context, remains string) (*Result, error) {
 			f.Exit = ExitInconclusive
 		}
 	}
-	if (len(r.faults) > 0 || f.Stopped != "" || f.Wear != "" || len(f.Unspoken) > 0 || r.testedNothing()) && f.Exit == ExitHeld {
+	if (f.Stopped != "" || f.Wear != "" || len(f.Unspoken) > 0 || r.testedNothing()) && f.Exit == ExitHeld {
 		f.Exit = ExitInconclusive
 	}
 	r.result.Footer = f
+	// The command ends with an error in these cases, whatever was found, and the report has to name the same status.
+	if len(r.faults) > 0 || r.cfg.Accept && r.result.UnfitForBaseline() != "" {
+		r.result.Footer.Exit = ExitInconclusive
+	}
 	if r.writer != nil && r.writeErr == nil {
-		r.writeErr = r.writer.Footer(f)
+		r.writeErr = r.writer.Footer(r.result.Footer)
 	}
 	if r.writeErr != nil {
 		return nil, fmt.Errorf("result: %w", r.writeErr)

@@ -121,7 +121,7 @@ func (c *runFlags) concludeWithBaseline(s streams, cfg conformance.Config, res *
 	if _, isStatus := errors.AsType[exit.Status](err); !c.WriteBaseline || err != nil && !isStatus {
 		return err
 	}
-	if why := unfitForBaseline(res); why != "" {
+	if why := res.UnfitForBaseline(); why != "" {
 		return fmt.Errorf("%s is not written: %s", c.Baseline, why)
 	}
 	known := cfg.Baseline.Update(res.Header.Target, res.Cases)
@@ -140,22 +140,6 @@ func (c *runFlags) concludeWithBaseline(s streams, cfg conformance.Config, res *
 		return fmt.Errorf("wrote %s: it excuses %s, and leaves out the %d that ran out of time; to complete it, run again with less load or longer deadlines",
 			c.Baseline, excused, len(delta.OutOfTime))
 	}
-	fmt.Fprintf(s.err, "assay: wrote %s: it excuses %s from now on; exit 0\n", c.Baseline, excused)
-	return nil
-}
-
-// unfitForBaseline returns why a baseline of a run would excuse what was never tested; empty if it would not.
-func unfitForBaseline(res *conformance.Result) string {
-	f := res.Footer
-	switch {
-	case f.Stopped != "":
-		return "the run ended early: " + f.Stopped
-	case f.Wear != "":
-		return f.Wear
-	case f.Silent != "":
-		return f.Silent
-	case !slices.ContainsFunc(res.Cases, func(c conformance.CaseResult) bool { return c.Verdict.Decided() }) && len(res.Header.Selection) == 0:
-		return "the run decided nothing"
-	}
-	return ""
+	fmt.Fprintf(s.err, "assay: wrote %s: it excuses %s from now on; exit %d\n", c.Baseline, excused, res.Footer.Exit)
+	return exit.Code(res.Footer.Exit)
 }

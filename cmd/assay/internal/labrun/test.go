@@ -192,18 +192,22 @@ func (c *Test) judge(of, name, version, endpoint string, cfg conformance.Config)
 			}
 		}
 	}
-	if c.WriteBaseline && res.Footer.Stopped == "" {
-		err = c.writeBaseline(baseline, baselineName, version, res)
+	if !c.WriteBaseline {
+		return res, nil
 	}
-	return res, err
+	if why := res.UnfitForBaseline(); why != "" {
+		fmt.Fprintf(c.Stderr, "assay: the baseline of %s is not written: %s\n", name, report.Line(why))
+		return res, nil
+	}
+	return res, c.writeBaseline(baseline, baselineName, version, res)
 }
 
-// exitStatus is that of a result. One without a comparison is not red for what it found, only for ending early.
+// exitStatus is that of a result. One without a comparison is not red for what it found, only for ending early or seeing nothing.
 func exitStatus(res *conformance.Result) int {
 	switch {
 	case res.Footer.Baseline != nil:
 		return res.Footer.Exit
-	case res.Footer.Stopped != "":
+	case res.Footer.Stopped != "", res.Footer.Silent != "" && res.Footer.Exit == conformance.ExitInconclusive:
 		return conformance.ExitInconclusive
 	}
 	return conformance.ExitHeld

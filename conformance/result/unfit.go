@@ -1,0 +1,19 @@
+package result
+
+import "slices"
+
+// UnfitForBaseline returns why a baseline of the run would excuse what was never tested; empty if it would not.
+func (r *Result) UnfitForBaseline() string {
+	f := r.Footer
+	switch {
+	case f.Stopped != "":
+		return "the run ended early: " + f.Stopped
+	case f.Wear != "":
+		return f.Wear
+	case f.Silent != "":
+		return f.Silent
+	case !slices.ContainsFunc(r.Cases, func(c CaseResult) bool { return c.Verdict.Decided() }) && len(r.Header.Selection) == 0:
+		return "the run decided nothing"
+	}
+	return ""
+}
