@@ -37,7 +37,7 @@ func (r *run) attempt(ctx context.Context, a attempt) (CaseResult, *FaultError) 
 	end(outcomeOf(res))
 	r.noteFault(fault)
 	r.noteTesteeCrash(res)
-	return res, fault
+	return r.doubtSkipped(res), fault
 }
 
 // play runs an attempt, and runs it again if this process has stood still meanwhile.

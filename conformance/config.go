@@ -81,6 +81,7 @@ type Config struct {
 	// AllowRemote permits cases that may exhaust a server, although it is not on loopback and Assay cannot restart it.
 	AllowRemote bool
 
+	replay         *Replay        // set by Replay.Configure
 	launched       *launch.Target // set by Launch
 	watchedSecrets []string       // of the command that a watch runs
 }

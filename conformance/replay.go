@@ -69,6 +69,7 @@ func ReadReplay(file string) (*Replay, error) {
 // Configure returns cfg with the seed, the case and the steps that repeat the finding. The target stays that of cfg.
 func (r *Replay) Configure(cfg Config) Config {
 	cfg.Seed, cfg.Selection, cfg.Steps = r.Seed, Selection{Only: []string{r.Case}}, r.Steps
+	cfg.replay = r
 	return cfg
 }
 

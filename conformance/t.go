@@ -114,6 +114,7 @@ type environment struct {
 	reference *Reference
 	masker    *mask.Masker
 	testees   *pool.Processes[Testee] // nil unless the target is a testee's command
+	skipped   atomic.Pointer[string]  // the first step that the current attempt of a replay has left out
 	atEnd     []func()                // added by the probe
 
 	maskOutput func(string) string // set by the probe; nil: the masker is enough

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/assay/assay/cmd/assay/internal/exit"
@@ -13,7 +12,6 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/lab"
 	"github.com/assay/assay/conformance/report"
-	"github.com/assay/assay/conformance/ssetest"
 	"github.com/assay/assay/conformance/stomptest"
 	"github.com/assay/assay/conformance/suites"
 	"github.com/assay/assay/spec"
@@ -97,11 +95,6 @@ func (c *replayCommand) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
-	// A run that had no --start has left out the same restarts.
-	if res.Footer.Exit == conformance.ExitHeld && r.Start != "" && slices.ContainsFunc(res.Cases, skippedRestart) {
-		s.complain(errors.New("undecided: the finding needs a restart of the server. Stop the server, and let --start run it"))
-		return exit.Code(conformance.ExitInconclusive)
-	}
 	laws, err := spec.Load()
 	if err != nil {
 		return err
@@ -116,10 +109,6 @@ func (c *replayCommand) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	return exit.Code(res.Footer.Exit)
-}
-
-func skippedRestart(c conformance.CaseResult) bool {
-	return slices.ContainsFunc(c.Notes, func(n conformance.Note) bool { return n.Key == ssetest.NoteNoRestart })
 }
 
 // takeCommand makes one target of the words of a command, as test does.

@@ -55,6 +55,7 @@ func (g Inputs[I]) Judge(t *conformance.T) {
 			}
 		}
 		if decided == before && last.Verdict == conformance.Inconclusive {
+			t.Skipped("the inputs from number %d on: %s", at+1, last.Reason)
 			break // the target may be dead
 		}
 	}

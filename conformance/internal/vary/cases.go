@@ -207,7 +207,7 @@ func (s *search) replay(raw json.RawMessage) {
 	}
 	s.t.Steps(inputs)
 	s.t.Adopt(outcomes[0].CaseResult)
-	if len(inputs) == 1 && !outcomes[0].Verdict.Decided() {
+	if !slices.ContainsFunc(outcomes, func(o outcome) bool { return o.Verdict.Decided() }) {
 		s.t.Inconclusive("%s", outcomes[0].Reason)
 	}
 	s.t.Step()

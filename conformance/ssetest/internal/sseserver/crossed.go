@@ -28,9 +28,11 @@ func crossedCases() (cases []conformance.Case) {
 const eventsPerValue, spareEvents = 3, 5
 
 // has reports whether the probe and the profile leave an option to the target.
-func (h *history) has(option string) bool {
-	_, declined := h.Profile().Unsupported[option]
-	return !declined && h.Capabilities().Absent[option] == "" && h.Capabilities().Missing[option] == ""
+func (h *history) has(option string) bool { return targetHas(h.T.T, option) }
+
+func targetHas(t *conformance.T, option string) bool {
+	_, declined := t.Profile().Unsupported[option]
+	return !declined && t.Capabilities().Absent[option] == "" && t.Capabilities().Missing[option] == ""
 }
 
 func (h *history) replaysValues() bool {

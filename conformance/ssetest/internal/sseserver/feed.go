@@ -186,6 +186,8 @@ const NoteNoRestart = "no restart"
 
 const restartNeedsStart = "Assay restarts only a server that it has started: pass --start"
 
+const skippedRestart = "a restart. If the finding needs a restart, stop the server, and let --start run it"
+
 func (h *history) restartTarget() {
 	// A restart would hide that the target has died.
 	alive(h.T)

@@ -96,6 +96,7 @@ func (f *feed) comeBack(name string, missed int) replay {
 	}
 	s, live := f.reconnect(name, at)
 	if status := s.Resp.Status; status != f.HTTP().Gap.Status && (s.busy() && status != http.StatusConflict || len(f.readers) > 1 && status >= 400) {
+		f.Skipped("a resume, which the server refused with %d", status)
 		f.part(name, false)
 		return replay{}
 	}

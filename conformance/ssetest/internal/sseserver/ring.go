@@ -76,6 +76,7 @@ func (f *feed) doubtNotice(r replay) {
 func acrossRestart(f *feed) {
 	f.requirePlainResume()
 	if !f.canRestart() {
+		f.Skipped(skippedRestart)
 		f.tryLargerID()
 		f.Unsupported(restartNeedsStart)
 	}

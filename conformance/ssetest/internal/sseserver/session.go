@@ -34,14 +34,17 @@ func gapCases() []conformance.Case {
 func feedGenerators() []conformance.Case {
 	sessions := newCase("fuzz/sessions", "generated sessions of several readers lose nothing silently", lawDelivery, nil, hasPublish)
 	sessions.Laws = append(sessions.Laws, lawGap, lawAnnounce)
-	sessions = fromInputs(sessions, drawSession, func(h *history, steps []step) { onFeed(func(f *feed) { f.play(steps) })(h) })
-	judge := sessions.Run
+	sessions.Explores = true
 	sessions.Run = func(ctx context.Context, t *conformance.T) {
 		t.Untested(lawGap, lawAnnounce) // a session can break them, but need not reach them
 		if casecontext.From(ctx).Target.Kill == nil && replaysRestart(t) {
 			t.Note(NoteNoRestart, restartNeedsStart)
 		}
-		judge(ctx, t)
+		// A recorded session must hold only steps that were played, or its replay could never pass.
+		draw := func(r *rand.Rand) []step {
+			return slices.DeleteFunc(drawSession(r), func(st step) bool { return st.impossible(t) != "" })
+		}
+		fromInputs(sessions, draw, func(h *history, steps []step) { onFeed(func(f *feed) { f.play(steps) })(h) }).Run(ctx, t)
 	}
 	var all []conformance.Case
 	for _, c := range slices.Concat(deploymentCases(), gapCases(), []conformance.Case{overflowCase(), workersCase(), churnCase()}) {
@@ -100,6 +103,21 @@ const (
 	stepRestart  = "restart"
 )
 
+// impossible names the step and says why the target cannot take it; empty if it can.
+func (st step) impossible(t *conformance.T) string {
+	switch {
+	case st.Do == stepRestart && casecontext.From(t.Context()).Target.Kill == nil:
+		return skippedRestart
+	case st.Do == stepOverflow && !targetHas(t, hasLossless):
+		return "an overflow, since the profile allows gaps"
+	case st.Do == stepResume && !targetHas(t, hasLossless):
+		return "a resume, since the profile allows gaps"
+	case st.Do == stepResume && !(targetHas(t, hasIDs) && targetHas(t, hasReplay)):
+		return "a resume, since the server replays nothing, or the profile says so"
+	}
+	return ""
+}
+
 var readerNames = []string{"a", "b", "c", "d"}
 
 func drawSteps(r *rand.Rand, n int) []step {
@@ -133,9 +151,15 @@ func (f *feed) play(steps []step) {
 	resumes := f.resumesPlainly()
 	for _, st := range steps {
 		if time.Since(f.began) > f.Timing().Case/2 && f.last > 0 {
+			f.Skipped("its last steps for lack of time; raise deadlines.case in the profile")
 			break
 		}
-		if st.Do != stepResume || resumes {
+		switch why := st.impossible(f.T.T); {
+		case why != "":
+			f.Skipped("%s", why)
+		case st.Do == stepResume && !resumes:
+			f.Skipped("a resume, since the server fails even the simplest one")
+		default:
 			f.take(st, names[int(st.Reader)%len(names)])
 		}
 	}
@@ -147,9 +171,13 @@ func (f *feed) play(steps []step) {
 func (f *feed) take(st step, name string) {
 	switch s := f.readers[name]; {
 	case st.Do == stepOpen && s == nil:
-		f.join(name)
+		if f.join(name) == nil {
+			f.Skipped("a reader, which the server did not serve beside the others")
+		}
 	case st.Do == stepPublish:
-		f.burst(int(st.Count))
+		if !f.burst(int(st.Count)) {
+			f.Skipped("some events for lack of time; raise deadlines.case in the profile")
+		}
 	case st.Do == stepStall && s != nil:
 		s.Conn.Hold()
 		f.record(repro.FeedStall, name, 0)
@@ -162,9 +190,9 @@ func (f *feed) take(st step, name string) {
 		f.comeBack(name, int(st.Count))
 	case st.Do == stepIdle:
 		f.idle(f.Timing().Quiet)
-	case st.Do == stepOverflow && f.has(hasLossless):
+	case st.Do == stepOverflow:
 		f.overflow(st)
-	case st.Do == stepRestart && f.canRestart():
+	case st.Do == stepRestart:
 		f.restart()
 	}
 }

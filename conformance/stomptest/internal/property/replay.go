@@ -36,6 +36,9 @@ func (x *search) replay(raw json.RawMessage) {
 		}
 	}
 	if len(several) > 0 {
+		if slices.ContainsFunc(several, func(moves []move) bool { return len(x.possible(moves)) < len(moves) }) {
+			x.t.Skipped("steps that the target cannot do")
+		}
 		x.t.Played(several)
 		x.repeat(counterexample{}, several, x.t.Timing().Reply/2)
 		return

@@ -248,6 +248,7 @@ func replayCounted(t *conformance.T) {
 	if err := json.Unmarshal(t.Replaying(), &sessions); err != nil {
 		t.Inconclusive("the steps of the replay cannot be read: %v", err)
 	}
+	anyEnded := false
 	for _, c := range sessions {
 		if countConditions[c.Of] == "" || c.Count < 1 || c.Count > mostCounted {
 			t.Inconclusive("the steps of the replay ask for %d of %q, which this generator never draws", c.Count, c.Of)
@@ -261,5 +262,9 @@ func replayCounted(t *conformance.T) {
 		if c.Headline != "" && !ended {
 			t.Inconclusive("%s", res.Reason)
 		}
+		anyEnded = anyEnded || ended
+	}
+	if !anyEnded {
+		t.Skipped("the end of every session")
 	}
 }

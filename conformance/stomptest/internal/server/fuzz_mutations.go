@@ -77,7 +77,7 @@ func mutations(s *wire.T) {
 	place, start := s.Place(), time.Now()
 	s.Known.MayHold(place)
 	for i, m := range sessions {
-		if i > 1 && time.Since(start) > s.Timing().Reply {
+		if i > 1 && s.Replaying() == nil && time.Since(start) > s.Timing().Reply {
 			break
 		}
 		// If connecting fails the case ends, and the runner finds out whether the broker is dead.

@@ -61,18 +61,18 @@ func (f *memoryFeed) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-func TestAReplayWithoutItsRestartIsUndecided(t *testing.T) {
+func TestAReplayThatSkipsAStepIsUndecided(t *testing.T) {
 	testtier.Slow(t)
 	t.Parallel()
-	const session, restarts = "fuzz/sessions/round-1", `[[{"do":"restart"},{"do":"open"},{"do":"publish","count":1}]]`
-	for name, row := range map[string]struct {
-		id, steps, start string
-		exit             int
-	}{
-		"fixed case":                 {id: "session/restart", start: "./serve", exit: conformance.ExitInconclusive},
-		"session":                    {id: session, steps: restarts, start: "./serve", exit: conformance.ExitInconclusive},
-		"session without a restart":  {id: session, steps: `[[{"do":"open"},{"do":"publish","count":1}]]`, start: "./serve"},
-		"found without --start, too": {id: session, steps: restarts},
+	const session = "fuzz/sessions/round-1"
+	with := func(step string) string { return `[[{"do":"open"},{"do":"publish","count":1},{"do":"` + step + `"}]]` }
+	for name, row := range map[string]struct{ id, steps, start, profile, skips string }{
+		"fixed case":            {id: "session/restart", start: "./serve", skips: "a restart"},
+		"restart":               {id: session, steps: with("restart"), start: "./serve", skips: "a restart"},
+		"found without --start": {id: session, steps: with("restart"), skips: "a restart"},
+		"resume":                {id: session, steps: with("resume"), profile: "unsupported: {replay: none}", skips: "a resume"},
+		"overflow":              {id: session, steps: with("overflow"), profile: "  lossy: true", skips: "an overflow"},
+		"every step is played":  {id: session, steps: with("resume"), start: "./serve"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -84,10 +84,14 @@ func TestAReplayWithoutItsRestartIsUndecided(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			profile := writeFile(t, "deadlines: {close: 100ms, quiet: 50ms}\nhttp: {publish: {method: POST, path: /publish, body: '{text}'}}\n")
+			profile := writeFile(t, "deadlines: {close: 100ms, quiet: 50ms}\nhttp:\n  publish: {method: POST, path: /publish, body: '{text}'}\n"+row.profile)
 			status, text := said(t, "replay", writeFile(t, string(replay)), server.URL, "--profile", profile)
-			if status != row.exit || strings.Contains(text, "needs a restart") != (row.exit != conformance.ExitHeld) {
-				t.Errorf("exit %d, want %d: %s", status, row.exit, text)
+			want, says := conformance.ExitHeld, "exit 0"
+			if row.skips != "" {
+				want, says = conformance.ExitInconclusive, "the replay skipped "+row.skips
+			}
+			if status != want || !strings.Contains(text, says) {
+				t.Errorf("exit %d, want %d: %s", status, want, text)
 			}
 		})
 	}
