@@ -29,7 +29,7 @@ type LaunchOptions struct {
 // A Launched is a target that [Launch] has started. Calls of its methods must not overlap.
 type Launched struct{ target *launch.Target }
 
-// Launch starts the target of cfg and returns when it answers. It sets Revive, Kill, Pause and Output of cfg, so that a run with cfg
+// Launch starts the target of cfg and returns when it answers. It sets Revive, Kill, Pause, Output and Exits of cfg, so that a run with cfg
 // can restart the target and report its output. ctx bounds only the start; the caller must call [Launched.Stop]. An error quotes the last
 // lines of the output, masked.
 //

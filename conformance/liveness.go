@@ -93,7 +93,7 @@ func (r *run) maskedOutput(text string) []string {
 	if r.maskOutput != nil {
 		text = r.maskOutput(text)
 	}
-	return splitLines(r.masker.Text(text))
+	return splitLines(r.masker.NewExchange().Text(text))
 }
 
 func (r *run) keptOutput() []string {

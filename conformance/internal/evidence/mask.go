@@ -32,7 +32,7 @@ func Masked(c result.CaseResult, m *mask.Masker) result.CaseResult {
 		f := &c.Findings[i]
 		f.Expected, f.Seen, f.Evidence, f.Doubt = x.Text(f.Expected), x.Text(f.Seen), x.Text(f.Evidence), x.Text(f.Doubt)
 		// Baselines know a finding by its wording, so that loses only known secrets.
-		f.Reason, f.Check = m.Text(f.Reason), m.Text(f.Check)
+		f.Reason, f.Check, f.Crash = m.Text(f.Reason), m.Text(f.Check), m.Text(f.Crash)
 		f.Subject, f.Headline, f.Cause = m.Text(f.Subject), m.Text(f.Headline), m.Text(f.Cause)
 		f.When, f.ExplainedBy, f.Exception = m.Text(f.When), m.Text(f.ExplainedBy), m.Text(f.Exception)
 		f.Effect, f.Occurred = m.Text(f.Effect), m.Text(f.Occurred)
