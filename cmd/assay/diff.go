@@ -41,7 +41,7 @@ func (diffCommand) Help() string {
 	return `Example:
   assay diff stomp tcp://127.0.0.1:61613 tcp://127.0.0.1:61614 --profile-a activemq-classic --profile-b artemis
 
-Exit status: 0 no difference; 1 some; 2 a run ended early or nothing was comparable; 64 usage.`
+Exit status: 0 no difference; 1 some; 2 a run ended early, nothing was comparable, or a case was decided on only one; 64 usage.`
 }
 
 // launches returns how each broker is started.
@@ -117,7 +117,7 @@ func (c *diffCommand) Run(ctx context.Context, s streams) error {
 	switch {
 	case out.Stopped == "" && len(out.Differences) > 0:
 		return exit.Status(conformance.ExitBroken)
-	case out.Stopped != "" || out.Cases+out.Sessions == 0:
+	case out.Stopped != "" || out.Cases+out.Sessions == 0 || len(out.Undecided) > 0:
 		return exit.Status(conformance.ExitInconclusive)
 	}
 	return nil

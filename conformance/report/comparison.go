@@ -17,8 +17,9 @@ type Comparison struct {
 	Cases       int          `json:"cases"`    // that could be compared
 	Sessions    int          `json:"sessions"` // generated
 	Differences []Difference `json:"differences"`
-	Unsteady    []string     `json:"unsteady,omitempty"` // cases that differed at first, and then varied on one target
-	Stopped     string       `json:"stopped,omitempty"`  // why it is incomplete
+	Unsteady    []string     `json:"unsteady,omitempty"`  // cases that differed at first, and then varied on one target
+	Undecided   []string     `json:"undecided,omitempty"` // cases that may differ: they were inconclusive or blocked on only one target
+	Stopped     string       `json:"stopped,omitempty"`   // why it is incomplete
 }
 
 // briefSteps is how much of a fixed case's exchange is shown unless all is asked for.
@@ -60,6 +61,13 @@ func (c Comparison) Text(verbose bool) string {
 	say("%s in %s and %s.", count(len(found), "difference"), count(c.Cases, "comparable case"), count(c.Sessions, "generated session"))
 	for _, id := range c.Unsteady {
 		say("Not counted, because it varies between runs: %s", id)
+	}
+	if len(c.Undecided) > 0 {
+		ids := strings.Join(c.Undecided, ", ")
+		if !verbose {
+			ids = short(ids, 200)
+		}
+		say("Not compared: %s decided on only one of the two: %s", count(len(c.Undecided), "case"), ids)
 	}
 	if c.Stopped != "" {
 		say("Incomplete, and not all of it may be confirmed: %s", c.Stopped)

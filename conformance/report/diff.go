@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/result"
 )
 
 // A Difference is one case in which two targets behave differently in every run.
@@ -28,10 +29,16 @@ var (
 	measurement   = regexp.MustCompile(`[0-9.]+ ?(ms|µs|s)\b|\d+ (inversions|of \d+)`)
 )
 
+// lacksFeature reports whether a case is unsupported because of its target, and not of the transport, the version or a missing setting.
+func lacksFeature(c Case) bool {
+	notSetUp := slices.ContainsFunc(c.Notes, func(n conformance.Note) bool { return n.Key == result.NoteNotSetUp })
+	return c.FoundAbsent() || c.Verdict == conformance.Unsupported && c.Attempts > 0 && !notSetUp
+}
+
 // conduct says what a target did in a case, without ids, wording and timing; empty if the case was not decided.
 func conduct(c Case) string {
 	switch {
-	case c.FoundAbsent():
+	case lacksFeature(c):
 		return "not supported"
 	case !c.Verdict.Decided():
 		return ""
@@ -85,14 +92,17 @@ func Diff(a, b []*conformance.Result) (differences []Difference, compared int) {
 			shown.Finding = shown.Case.Findings[0]
 		}
 		steps, _ := exchange(shown)
-		differences = append(differences, Difference{id, x.Title, without(conduct(x), conduct(y)), without(conduct(y), conduct(x)), steps, nil, ""})
+		differences = append(differences, Difference{id, x.Title, contrast(x, y), contrast(y, x), steps, nil, ""})
 	}
 	return differences, compared
 }
 
-// without drops the observations that the other target shares.
-func without(own, other string) string {
-	parts, shared := strings.Split(own, " | "), strings.Split(other, " | ")
+// contrast says what a target did, without the observations that the other shares.
+func contrast(own, other Case) string {
+	if lacksFeature(own) {
+		return short(conduct(own)+": "+own.Reason, 200)
+	}
+	parts, shared := strings.Split(conduct(own), " | "), strings.Split(conduct(other), " | ")
 	rest := slices.DeleteFunc(parts[1:], func(p string) bool { return slices.Contains(shared, p) })
 	return short(strings.Join(parts[:1+len(rest)], " | "), 200)
 }

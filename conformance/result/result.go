@@ -133,6 +133,9 @@ type Note struct {
 	Value string `json:"value"`
 }
 
+// NoteNotSetUp is the key of the note on a case that ran, and is unsupported because of the run's settings and not of its target.
+const NoteNotSetUp = "not set up"
+
 // A Record is one entry of a wire transcript.
 type Record struct {
 	Millis float64 `json:"ms"`   // since the start of the case

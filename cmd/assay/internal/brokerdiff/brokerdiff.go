@@ -66,6 +66,7 @@ func (d Diff) compareCases(ctx context.Context, out *report.Comparison) ([]strin
 			if at := slices.IndexFunc(res.Cases, blockedByProbe); n > 0 && at >= 0 {
 				return nil, fmt.Errorf("%s no longer works as it did at first: %s", res.Header.Name, res.Cases[at].Reason)
 			}
+			d.markDeclared(res, cfg.Profile)
 			runs[i], *names[i] = append(runs[i], res), res.Header.Name
 			out.Differences, out.Cases = report.Diff(runs[0], runs[1])
 			if res.Footer.Stopped != "" {
@@ -76,6 +77,7 @@ func (d Diff) compareCases(ctx context.Context, out *report.Comparison) ([]strin
 			}
 		}
 	}
+	out.Undecided = undecidedOnOne(runs[0][0], runs[1][0])
 	atFirst, _ := report.Diff(runs[0][:1], runs[1][:1])
 	for _, found := range atFirst {
 		if !slices.ContainsFunc(out.Differences, func(kept report.Difference) bool { return kept.Case == found.Case }) {
@@ -87,6 +89,36 @@ func (d Diff) compareCases(ctx context.Context, out *report.Comparison) ([]strin
 		out.Differences = slices.Insert(out.Differences, 0, report.Difference{Case: "stomp/probe", Title: "protocol versions", A: strings.Join(a, ", "), B: strings.Join(b, ", ")})
 	}
 	return slices.DeleteFunc(slices.Clone(a), func(v string) bool { return !slices.Contains(b, v) }), nil
+}
+
+// markDeclared has a feature that the profile declares unsupported count like one that the probe has found absent.
+func (d Diff) markDeclared(res *conformance.Result, p conformance.Profile) {
+	declared := map[string]string{} // an option, by case
+	for _, in := range conformance.Instances(d.Suite.Cases) {
+		for _, option := range in.Case.Needs.Options {
+			if _, lacks := p.Unsupported[option]; lacks && (in.Version == "" || slices.Contains(res.Header.Versions, in.Version)) {
+				declared[in.ID()] = option
+			}
+		}
+	}
+	for i, c := range res.Cases {
+		res.Cases[i].Absent = cmp.Or(c.Absent, declared[c.ID])
+	}
+}
+
+// undecidedOnOne returns the cases that are decided in one run, and inconclusive or blocked in the other.
+func undecidedOnOne(a, b *conformance.Result) (ids []string) {
+	all, decided := slices.Concat(a.Cases, b.Cases), map[string]bool{}
+	for _, c := range all {
+		decided[c.ID] = decided[c.ID] || c.Verdict.Decided()
+	}
+	for _, c := range all {
+		if decided[c.ID] && (c.Verdict == conformance.Inconclusive || c.Verdict == conformance.Blocked) {
+			ids = append(ids, c.ID)
+		}
+	}
+	slices.Sort(ids)
+	return ids
 }
 
 func (d Diff) compareSessions(ctx context.Context, out *report.Comparison) error {

@@ -29,7 +29,7 @@ type dialogue struct {
 	serial int    // of receipts and bodies
 	tardy  bool   // the target keeps the RECEIPT of a transactional frame back until COMMIT
 
-	lacksReceipt bool // it is over because a RECEIPT did not come, which broke no law
+	cause stopCause // of its being over
 
 	names    map[slot]string         // on the wire
 	messages map[string]*sentMessage // by body
@@ -104,7 +104,7 @@ func newDialogue(s *wire.T, a abilities, moves []move, redelivers, reuses bool) 
 			break
 		}
 		if o := d.peers[c].Await(wire.Is("CONNECTED"), s.Timing().Reply); o.Frame == nil {
-			d.stop("connecting was answered with %s", o)
+			d.stop(notConnected, "connecting was answered with %s", o)
 			break
 		}
 	}
@@ -121,9 +121,22 @@ func unreceipted(s *wire.T) map[string]bool {
 	return mute
 }
 
-func (d *dialogue) stop(format string, args ...any) {
+// A stopCause says what became of the step that ended a dialogue, in words that are the same for every broker.
+type stopCause string
+
+const (
+	refusedStep  stopCause = "is refused"
+	noReceipt    stopCause = "gets no RECEIPT"
+	lateReceipt  stopCause = "gets its RECEIPT late"
+	notRead      stopCause = "is not read"
+	notConnected stopCause = "gets no session"
+	foreignFrame stopCause = "gets a frame that no server sends"
+	notPlayed    stopCause = "is not played"
+)
+
+func (d *dialogue) stop(cause stopCause, format string, args ...any) {
 	if d.over == "" {
-		d.over = fmt.Sprintf(format, args...)
+		d.cause, d.over = cause, fmt.Sprintf(format, args...)
 	}
 }
 
@@ -136,7 +149,7 @@ func (d *dialogue) dial(c int) bool {
 	d.opened[c]++
 	conn, err := d.s.TryDial(name)
 	if err != nil {
-		d.stop("connection %s cannot be opened: %v", name, err)
+		d.stop(notConnected, "connection %s cannot be opened: %v", name, err)
 		return false
 	}
 	p := d.s.Wrap(name, conn)
@@ -303,7 +316,7 @@ func (d *dialogue) write(m move, hand *handed, frames ...*wire.Frame) bool {
 	d.emit(d.peers[c], m, frames)
 	if d.peers[c].WriteTimedOut {
 		d.stuck = true
-		d.stop("the target did not read a frame within %v", d.s.Timing().Reply)
+		d.stop(notRead, "the target did not read a frame within %v", d.s.Timing().Reply)
 	}
 	// A target may answer for a transactional frame at COMMIT only.
 	if id == "" || m.inTransaction() && d.tardy {
@@ -359,7 +372,7 @@ func (d *dialogue) demandReceipt(c int, f *wire.Frame) {
 			within = waited + d.s.Timing().Quiet
 		}
 		if d.await(c, id, within-waited) || !d.open(c) {
-			d.stop("the RECEIPT of %s came late", command) // the model does not know the later frame
+			d.stop(lateReceipt, "the RECEIPT of %s came late", command) // the model does not know the later frame
 			return
 		}
 	}
@@ -367,8 +380,7 @@ func (d *dialogue) demandReceipt(c int, f *wire.Frame) {
 	d.drain()
 	if owed := d.owedDespitePrefetch(); owed != nil && d.judge.book.posts[owed.body] != nil && d.open(c) {
 		if !d.catchUp() {
-			d.lacksReceipt = true
-			d.stop("no RECEIPT of %s within %v, while a connection stood still", command, within)
+			d.stop(noReceipt, "no RECEIPT of %s within %v, while a connection stood still", command, within)
 		}
 		d.drain()
 	}
@@ -376,15 +388,14 @@ func (d *dialogue) demandReceipt(c int, f *wire.Frame) {
 		return
 	}
 	if d.judge.book.session(c).receipts[id] == receiptAnswered {
-		d.stop("the RECEIPT of %s came late", command)
+		d.stop(lateReceipt, "the RECEIPT of %s came late", command)
 		return
 	}
 	d.s.Watched(within)
 	// No ACK is sent to lift a prefetch limit, since its RECEIPT might wait behind the missing one.
 	owed := d.owedDespitePrefetch()
 	if owed == nil {
-		d.lacksReceipt = true
-		d.stop("no RECEIPT of %s within %v", command, within)
+		d.stop(noReceipt, "no RECEIPT of %s within %v", command, within)
 		return
 	}
 	if owed.law == "STOMP-RECEIPT-001" {
@@ -406,7 +417,7 @@ func (d *dialogue) connect(c int) {
 			return
 		}
 		if !d.read(c, deadline) || time.Now().After(deadline) {
-			d.stop("CONNECT is not answered")
+			d.stop(notConnected, "CONNECT is not answered")
 		}
 	}
 }

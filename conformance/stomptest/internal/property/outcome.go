@@ -27,15 +27,14 @@ func (c *comparison) outcome(t *conformance.T, moves []move, pause time.Duration
 				steps[body] = cmp.Or(steps[body], i+1)
 			}
 			d.collect(time.Now().Add(pause))
+			if i == len(moves)-1 {
+				d.collect(time.Now().Add(5 * pause))
+			}
 			if d.over != "" {
-				seen = fmt.Sprintf("step %d is refused", i+1)
-				if d.lacksReceipt {
-					seen = fmt.Sprintf("step %d gets no RECEIPT", i+1)
-				}
+				seen = fmt.Sprintf("step %d %s", i+1, d.cause)
 				return
 			}
 		}
-		d.collect(time.Now().Add(5 * pause))
 		seen = describeDeliveries(d.judge.book, steps)
 	}))
 	if !res.Verdict.Decided() || t.Context().Err() != nil {

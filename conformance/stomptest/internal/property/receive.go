@@ -39,7 +39,7 @@ func (d *dialogue) take(c int) {
 		switch f.Command {
 		case "CONNECTED", "MESSAGE", "RECEIPT", "ERROR":
 		default:
-			d.stop("the target sent %s", f)
+			d.stop(foreignFrame, "the target sent %s", f)
 			return
 		}
 		d.observer.answered(f)
@@ -48,7 +48,7 @@ func (d *dialogue) take(c int) {
 		}
 		d.judge.received(c, d.modelled(f))
 		if f.Command == "ERROR" && d.held() {
-			d.stop("ERROR %q after %s", f.Get("message"), d.lastMove())
+			d.stop(refusedStep, "ERROR %q after %s", f.Get("message"), d.lastMove())
 			d.judgeRefusal(p, f.String())
 		}
 	}
@@ -94,7 +94,7 @@ func (d *dialogue) read(c int, deadline time.Time) bool {
 	d.peers[c] = nil
 	p.Close()
 	if !d.judge.book.session(c).ended {
-		d.stop("connection %s after %s", e, d.lastMove())
+		d.stop(refusedStep, "connection %s after %s", e, d.lastMove())
 		d.judgeRefusal(p, "connection "+e.String())
 	}
 	return true

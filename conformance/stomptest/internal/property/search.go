@@ -121,7 +121,7 @@ func (x *search) playOn(moves []move, hasty, reuses bool, needless func() bool) 
 		s.Hasty, d.needless, o.connected = hasty, needless, d.over == ""
 		for _, m := range moves {
 			if needless() {
-				d.stop("the campaign ended first")
+				d.stop(notPlayed, "the campaign ended first")
 				o.abandoned = true
 			}
 			d.play(m)

@@ -101,7 +101,7 @@ func connectCases() []conformance.Case {
 			Versions: wire.Since11,
 			Run: wire.Run(func(s *wire.T) {
 				if s.Section().Login == "" {
-					s.Unsupported("the profile names no login: the target may accept anybody")
+					s.NotSetUp("the profile names no login: the target may accept anybody")
 				}
 				p := s.Open("a")
 				p.Send(s.ConnectFrame(s.Version()).Without("passcode").With("passcode", s.Unique("wrong")))

@@ -316,7 +316,7 @@ func anyFrame(s *wire.T, lines, body string) string {
 // boundary checks that the reference takes octets(0) and refuses octets(1).
 func boundary(s *wire.T, law, what string, octets func(n int) string) {
 	if !s.Target().Reference() {
-		s.Unsupported("the limit is the reference's own")
+		s.NotSetUp("the limit is the reference's own")
 	}
 	s.Means(wrong(conformance.SymptomChanged, wire.SizeLimit, "Does not apply its stated limit of "+what))
 	at, over := behind(s.Connect("at"), octets(0)), behind(s.Connect("over"), octets(1))

@@ -152,7 +152,7 @@ func sendCases() []conformance.Case {
 			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Run: wire.Run(func(s *wire.T) {
 				if !s.MakesUpNames() {
-					s.Unsupported("the case makes up destinations, and the profile lists existing ones")
+					s.NotSetUp("the case makes up destinations, and the profile lists existing ones")
 				}
 				worked := false
 				for _, odd := range []string{"with space", "ünï-中", "colon:inside", "UPPER.dots-_~"} {

@@ -112,7 +112,7 @@ func (s *T) borrow(k kind) string {
 		if i := slices.IndexFunc(all.all, func(d *existing) bool { return d.kind == k && d.retired() }); i >= 0 {
 			s.Inconclusive("too few %s are left: %s could not be drained twice; %s", k, all.all[i].name, s.whoConsumes())
 		}
-		s.Unsupported("the case needs more %s than the %d that it can have: list more under destinations.%s in the profile", k, all.size[k], k)
+		s.NotSetUp("the case needs more %s than the %d that it can have: list more under destinations.%s in the profile", k, all.size[k], k)
 	}
 	s.lease.used = append(s.lease.used, d)
 	if !d.empty {

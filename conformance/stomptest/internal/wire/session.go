@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/result"
 )
 
 // T is what a case of this suite works with: the T of the runner and STOMP sessions over it.
@@ -285,4 +286,10 @@ func (s *T) Tolerated(b conformance.Break) {
 		return
 	}
 	s.Loose(b)
+}
+
+// NotSetUp ends the case as unsupported for a reason that says nothing of the broker.
+func (s *T) NotSetUp(format string, args ...any) {
+	s.Note(result.NoteNotSetUp, "the settings of this run rule the case out")
+	s.Unsupported(format, args...)
 }
