@@ -35,11 +35,12 @@ func contended(t *testing.T, role *parts.Role, name string, method parts.Method,
 			in, hasClock, err := newPart(t)
 			var running atomic.Int32
 			return func(call parts.Call) parts.Result {
+				running.Add(1)
 				defer running.Add(-1)
-				if running.Add(1) > 1 && call.Method == method {
+				runtime.Gosched()
+				if running.Load() > 1 && call.Method == method {
 					return behave(in, call)
 				}
-				runtime.Gosched()
 				return in(call)
 			}, hasClock, err
 		}

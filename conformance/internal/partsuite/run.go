@@ -165,7 +165,7 @@ func (c *checkRun) report(f *parts.Failure) {
 	}
 	symptom := conformance.Symptom{Headline: c.headline(f), Consequence: result.Misbehaves, Effect: inOneLine(script)}
 	if hint := c.contract.Hint(f); hint != "" {
-		symptom.Effect += " (" + hint + ")"
+		symptom.Effect = "(" + hint + ") " + symptom.Effect // the terminal cuts a long line of calls
 	}
 	if endsProcess(f) {
 		symptom.Consequence = result.Crashes
