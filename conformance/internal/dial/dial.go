@@ -22,6 +22,7 @@ func New(t target.Target, p profile.Profile, subprotocols []string) (*transport.
 	d, err := transport.NewDialer(Address(t), transport.Options{
 		Header: p.WebSocket.Header, Origin: p.WebSocket.Origin, Subprotocols: subprotocols,
 		ServerName: p.TLS.ServerName, CA: p.Path(p.TLS.CA), Cert: p.Path(p.TLS.Cert), Key: p.Path(p.TLS.Key),
+		MaskError: func(err error) error { return handshakeError{err} },
 	})
 	if err != nil {
 		return nil, fmt.Errorf("profile: %w", err)

@@ -21,6 +21,8 @@ type Options struct {
 	ServerName   string // default: the address's host
 	CA           string // PEM file; default: the system's authorities
 	Cert, Key    string // PEM files; without Key, Cert holds both
+	// MaskError, if not nil, gets the error of a WebSocket handshake, which may quote the server.
+	MaskError func(error) error
 }
 
 // A Dialer opens streams to one address.
@@ -31,11 +33,13 @@ type Dialer struct {
 	client       *http.Client
 	header       http.Header
 	tcp          *redialer
+	maskError    func(error) error
 }
 
 // NewDialer reads the files that o names, and opens no connection.
 func NewDialer(target Address, o Options) (*Dialer, error) {
 	d := &Dialer{tcp: &redialer{turn: make(chan struct{}, 1)}, target: target, subprotocols: o.Subprotocols, header: http.Header{}}
+	d.maskError = o.MaskError
 	for name, value := range o.Header {
 		d.header.Set(name, value)
 	}

@@ -7,16 +7,12 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"net/textproto"
-	"regexp"
 	"strings"
 	"sync/atomic"
 	"time"
 	"unicode/utf8"
 
 	"github.com/coder/websocket"
-
-	"github.com/assay/assay/conformance/internal/mask"
 )
 
 // maxMessage bounds one WebSocket message from a target, in bytes.
@@ -30,33 +26,15 @@ func (d *Dialer) dialWebSocket(ctx context.Context) (Stream, error) {
 	if err != nil && resp != nil && resp.StatusCode != http.StatusSwitchingProtocols {
 		return nil, fmt.Errorf("WebSocket handshake refused with %s. %s", resp.Status, d.remedy(ctx, resp.StatusCode))
 	}
+	if err != nil && d.maskError != nil {
+		err = d.maskError(err)
+	}
 	if err != nil {
-		return nil, handshakeError{err}
+		return nil, err
 	}
 	c.SetReadLimit(maxMessage)
 	return &WebSocket{conn: c}, nil
 }
-
-// A handshakeError masks the URL of a redirect and the header lines that net/http quotes. No transcript has them, so the masker of the
-// run does not know their tokens.
-type handshakeError struct{ cause error }
-
-var quotation = regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)
-
-func (e handshakeError) Error() string {
-	text := e.cause.Error()
-	if malformed, ok := errors.AsType[textproto.ProtocolError](e.cause); ok {
-		text = strings.Replace(text, malformed.Error(), "the answer has a malformed header line", 1)
-	}
-	return quotation.ReplaceAllStringFunc(text, func(quoted string) string {
-		if !strings.ContainsAny(quoted, "/?#") {
-			return quoted
-		}
-		return `"` + mask.Location(quoted[1:len(quoted)-1]) + `"`
-	})
-}
-
-func (e handshakeError) Unwrap() error { return e.cause }
 
 func (d *Dialer) remedy(ctx context.Context, status int) string {
 	const login = "credentials with --header 'Authorization: Bearer ...' or --header 'Cookie: ...' (in a profile: websocket.header)"
