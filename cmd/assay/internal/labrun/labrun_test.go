@@ -65,6 +65,7 @@ func TestBaselineOfAnotherVersionIsNotCompared(t *testing.T) {
 	c := Test{Baselines: t.TempDir(), Stdout: &printed, Stderr: &printed}
 	c.Run = func(_, _ string, _ *conformance.Suite, cfg conformance.Config) (*conformance.Result, error) {
 		res := &conformance.Result{Footer: conformance.Footer{Exit: conformance.ExitBroken}}
+		res.Cases = []conformance.CaseResult{{ID: "a/c", Verdict: conformance.Pass}} // a run that decides nothing gets no baseline
 		if cfg.Baseline != nil {
 			res.Footer.Baseline = &conformance.BaselineDelta{New: []string{"a/b"}}
 		}
