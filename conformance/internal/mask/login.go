@@ -162,7 +162,7 @@ func IssuedInHeader(name, value string) []string {
 var (
 	timestamp = regexp.MustCompile(`^\d{4}-\d\d-\d\d([T ][\d:.+Z-]+)?$`)
 	// compound matches an address, a sentence or a scheme with its token. Other text has the same words.
-	compound = regexp.MustCompile(`^(\w+://|/[a-z]+[/?]|[A-Za-z][a-z]+ [a-z]{2,}\b|(?i:bearer) )`)
+	compound = regexp.MustCompile(`^(\w+://|/[a-z]+[/?]|[A-Za-z][a-z]+ [a-z]{2,}([.,:]?( |$))|(?i:bearer) )`)
 	wordIn   = regexp.MustCompile(`[\w.~+%-]+`)
 )
 

@@ -2,6 +2,7 @@ package mask
 
 import (
 	"net/url"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -37,6 +38,9 @@ func (v value) spellings() []string {
 	return all
 }
 
+// mixedCase tells short random parts, as in KKWwF:qVHF, from the words that [Ordinary] takes them for.
+var mixedCase = regexp.MustCompile(`[a-z].*[A-Z]|.[A-Z].*[a-z]`)
+
 // tokens returns what of the value is masked in any other text too. That must be nothing that the wording of a check may have, since
 // baselines know a check by it.
 func (v value) tokens() (all []string) {
@@ -54,7 +58,8 @@ func (v value) tokens() (all []string) {
 		}
 		for _, c := range candidates {
 			phrase := v.naming == credential && len(c) >= minWordedToken && !strings.Contains(c, " ") && !plainSegment.MatchString(c)
-			if len(c) >= least && !timestamp.MatchString(c) && (phrase || !Ordinary(c)) {
+			random := v.naming == credential && mixedCase.MatchString(c)
+			if len(c) >= least && !timestamp.MatchString(c) && (phrase || random || !Ordinary(c)) {
 				all = append(all, c)
 			}
 		}
