@@ -1,0 +1,126 @@
+package scenario
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+)
+
+var (
+	clientCommands = strings.Fields("CONNECT STOMP SEND SUBSCRIBE UNSUBSCRIBE ACK NACK BEGIN COMMIT ABORT DISCONNECT")
+	serverCommands = strings.Fields("CONNECTED MESSAGE RECEIPT ERROR")
+	commands       = slices.Concat(clientCommands, serverCommands)
+
+	// freshNames may end with digits. lineNames stand for whole header lines.
+	freshNames = []string{"queue", "topic", "place", "unique", "tx"}
+	fixedNames = []string{"host", "version"}
+	lineNames  = []string{"login", "profile"}
+)
+
+// sent reads what a step sends.
+func (p *parser) sent(l *line) (f Frame) {
+	if l.takes("raw") {
+		for l.atQuote() {
+			f.Body = append(f.Body, p.text(l, "", true)...)
+		}
+		if f.Body.String() == "" {
+			l.fail(`raw needs bytes in quotes, as in: raw "BOGUS\n\n\0"`)
+		}
+		return f
+	}
+	f.Command = l.oneOf("frame that a client sends", append(slices.Clip(clientCommands), "raw")...)
+	if (f.Command == "ACK" || f.Command == "NACK") && identifier.MatchString(l.peek()) {
+		f.Settles = l.word()
+		p.requireCapture(l, f.Settles)
+	}
+	p.parts(l, &f, false)
+	return f
+}
+
+func endsFrame(word string) bool {
+	return slices.Contains([]string{"", "|", "=", "->", "as", "within"}, word) || lawShape.MatchString(word)
+}
+
+// parts reads the headers and the body of a frame.
+func (p *parser) parts(l *line, f *Frame, isPattern bool) {
+	for !endsFrame(l.peek()) {
+		switch word, quoted := l.peek(), l.atQuote(); {
+		case isPattern && l.takes("contains"):
+			f.Contains = append(f.Contains, p.quoted(l, word))
+		case isPattern && l.takes("lacks"):
+			f.Lacks = append(f.Lacks, p.quoted(l, word))
+		case strings.HasPrefix(word, "!"):
+			l.rest = l.rest[1:]
+			f.Headers = append(f.Headers, Header{Name: p.text(l, ":", false), Absent: true})
+		default:
+			text := p.text(l, ":", false)
+			switch {
+			case strings.HasPrefix(l.rest, ":"):
+				l.rest = l.rest[1:]
+				f.Headers = append(f.Headers, p.header(l, text, isPattern))
+			case !quoted:
+				l.fail(`%s is neither a header nor a body; write name:value, name:"a value with spaces" or "a body"`, shown(word))
+			default:
+				f.Body = append(f.Body, text...)
+			}
+		}
+		if !atSpace(l) {
+			l.fail(`a space is missing; inside quotes, write a quote as \", or put the text in '…'`)
+		}
+	}
+}
+
+func atSpace(l *line) bool {
+	r, size := utf8.DecodeRuneInString(l.rest)
+	return size == 0 || unicode.IsSpace(r)
+}
+
+func (p *parser) header(l *line, name Text, isPattern bool) Header {
+	if atSpace(l) {
+		l.fail(`the value of %s has to follow its colon at once; write an empty one as ""`, shown(name.String()))
+	}
+	if isPattern && l.takes("*") {
+		return Header{Name: name, Any: true}
+	}
+	return Header{Name: name, Value: p.text(l, "", false)}
+}
+
+func (p *parser) quoted(l *line, keyword string) Text {
+	if !l.atQuote() {
+		l.fail("%s needs a text in quotes", keyword)
+	}
+	return p.text(l, "", false)
+}
+
+// text reads a text, repeats it, and checks its names.
+func (p *parser) text(l *line, stops string, isRaw bool) Text {
+	text, times := l.text(stops)
+	size := len(text.String())
+	switch {
+	case times != 1 && len(text) > 1:
+		l.fail("a text with a name in it cannot be repeated")
+	case size > 0 && times > (maxBytes-p.bytes)/size:
+		l.fail("the texts of a file have at most %d MiB in all", maxBytes>>20)
+	case times != 1:
+		text[0].Literal = strings.Repeat(text[0].Literal, times)
+	}
+	p.bytes += size * times
+	for _, part := range text {
+		capture, _, ofCapture := strings.Cut(part.Name, ".")
+		switch {
+		case part.Name == "", slices.Contains(fixedNames, part.Name), isRaw && slices.Contains(lineNames, part.Name):
+		case ofCapture:
+			p.requireCapture(l, capture)
+		case slices.Contains(lineNames, part.Name):
+			l.fail("{%s} is for raw bytes; a frame gets those headers by itself", part.Name)
+		case slices.Contains(freshNames, KindOf(part.Name)):
+			if p.names[part.Name] = true; len(p.names) > maxNames {
+				l.fail("a scenario has at most %d names", maxNames)
+			}
+		default:
+			l.unknown(part.Name, `name that braces can hold (write a brace as "\{")`, slices.Concat(freshNames, fixedNames))
+		}
+	}
+	return text
+}

@@ -1,0 +1,186 @@
+// Package scenario reads STOMP tests that are written as text (docs/scenarios-reference.md), and writes the evidence of a finding as one.
+// It plays nothing.
+package scenario
+
+import (
+	"strings"
+	"time"
+)
+
+// Extension is that of a scenario's file.
+const Extension = ".stomp"
+
+// Limits of a file, and of each scenario in it.
+const (
+	MaxFileSize    = 1 << 20
+	maxFiles       = 1000
+	maxSteps       = 1000
+	maxConnections = 64
+	maxNames       = 64
+	maxBytes       = 16 << 20 // of the texts of a file, with their repetitions
+	maxWaiting     = 5 * time.Minute
+)
+
+// A Scenario is a list of steps on some connections.
+type Scenario struct {
+	Name, Title string // Name is empty if the file has no scenario line
+	File        string
+	Line        int
+	// Versions, Needs and Transports are those of a case. Laws are those that its steps cite, and those that it leaves to the monitor.
+	Versions, Needs, Transports, Laws []string
+	Alone, AsWritten                  bool
+	Waiting                           time.Duration // the sum of its fixed durations
+	Steps                             []Step
+}
+
+// An Action is what a step does.
+type Action int
+
+// The actions.
+const (
+	Send    Action = iota // a frame, or raw bytes
+	Expect                // one of the outcomes
+	Inspect               // a frame that an earlier step has captured
+	Open
+	Sync
+	Close
+	Reset
+	Drop // a reset, or DISCONNECT on a broker that is known to overlook a reset
+	Wait
+	Require // a check that is written in Go
+	Control // the same, after a scenario that would pass
+)
+
+// A Step is one line.
+type Step struct {
+	Line   int
+	Source string // without its law and its comment
+	Do     Action
+	// Of names the connection, the frame of Inspect, or the check of Require and Control.
+	Of       string
+	Argument string // of that check
+
+	Frame     Frame // without a Command, Body is written raw
+	Unordered bool  // nothing waits until the broker has dealt with it
+
+	Quantity Quantity
+	Count    int // of AtLeast and AtMost
+	Outcomes []Outcome
+	Time     Duration // of Wait, or how long Expect looks
+	Capture  string
+	Rule     Rule
+}
+
+// A Quantity says which frames of a connection an expectation looks at.
+type Quantity int
+
+// The quantities.
+const (
+	Next    Quantity = iota // the next with the command
+	Some                    // any that no step has taken
+	No                      // none of those
+	AtLeast                 // of all that have come
+	AtMost
+)
+
+// A Frame is one to send, or a pattern for one that arrives.
+type Frame struct {
+	Command         string
+	Settles         string // the captured MESSAGE that an ACK or NACK names
+	Headers         []Header
+	Body            Text   // nil: none, or any
+	Contains, Lacks []Text // on the wire
+}
+
+// A Header has a Value, unless it is Absent or may have Any.
+type Header struct {
+	Name, Value Text
+	Absent, Any bool
+}
+
+// An Event is something other than a frame that a step can expect.
+type Event string
+
+// The events.
+const (
+	Closes   Event = "close"
+	Nothing  Event = "nothing"
+	Accepted Event = "accepted" // what was sent last
+	Refused  Event = "refused"  // by ERROR or a close
+	Anything Event = "anything"
+)
+
+// An Outcome is one alternative of an expectation: an Event, or else a Frame.
+type Outcome struct {
+	Event Event
+	Frame Frame
+	Name  string // under which it is recorded
+	Then  Ending
+	Why   string // of Unsupported; the case that Blocked names
+}
+
+// An Ending ends a scenario at an outcome.
+type Ending string
+
+// The endings.
+const (
+	End         Ending = "end"
+	Unsupported Ending = "unsupported"
+	Blocked     Ending = "blocked"
+)
+
+// A Level says what follows if an expectation does not hold.
+type Level string
+
+// The levels.
+const (
+	Binding Level = "rule"
+	Lax     Level = "lax"
+	Info    Level = "info"
+	Choice  Level = "choice" // nothing: what has happened is recorded
+	Given   Level = "given"  // the scenario is blocked
+)
+
+// A Rule is what an expectation stands for.
+type Rule struct {
+	Level       Level
+	Law, Reason string
+	// Symptom names one that is defined in Go, and Detail completes it. Without a Symptom, Detail is the headline.
+	Symptom, Detail string
+	// Certain says that the symptom holds even if the exchange suggests a more basic fault.
+	Certain bool
+}
+
+// A Duration is a Fixed time, or so many Times a Deadline of the profile.
+type Duration struct {
+	Fixed    time.Duration
+	Deadline string
+	Times    int
+}
+
+// A Text is bytes with names in it.
+type Text []Part
+
+// A Part is Literal bytes, or the Name of a value.
+type Part struct{ Literal, Name string }
+
+// Expand returns the bytes of the text.
+func (t Text) Expand(value func(name string) string) string {
+	var b strings.Builder
+	for _, p := range t {
+		b.WriteString(p.Literal)
+		if p.Name != "" {
+			b.WriteString(value(p.Name))
+		}
+	}
+	return b.String()
+}
+
+// String returns the text with its names in braces.
+func (t Text) String() string { return t.Expand(func(name string) string { return "{" + name + "}" }) }
+
+// KindOf returns a name without the digits that tell several of a kind apart.
+func KindOf(name string) string { return strings.TrimRight(name, "0123456789") }
+
+// A Vocabulary has the names that are defined outside a file.
+type Vocabulary struct{ Laws, Options, Symptoms, Checks []string }
