@@ -47,6 +47,8 @@ type Case struct {
 	// Lasts is the duration of a load test. It extends the deadline. Such a case is not repeated to confirm its verdict, so its findings
 	// must not depend on timing.
 	Lasts time.Duration
+	// Waits is how long the case pauses on purpose. It extends the deadline.
+	Waits time.Duration
 	// Run performs the test and reports through t. Methods of t such as [T.Stop] end it early. It must not use t after it has returned.
 	Run func(ctx context.Context, t *T)
 

@@ -209,13 +209,14 @@ func (t *T) Timing() Timing { return t.timing }
 
 // Deadline returns the time limit of the whole case.
 func (t *T) Deadline() time.Duration {
+	more := t.inst.Case.Lasts + t.inst.Case.Waits
 	if t.inst.Case.Explores {
-		return ExploreFactor*t.timing.Case + t.inst.Case.Lasts
+		return ExploreFactor*t.timing.Case + more
 	}
 	if t.isLoad.Load() {
-		return 2*t.timing.Case + t.inst.Case.Lasts // on a slow target it would else be cut short, only to be repeated
+		return 2*t.timing.Case + more // on a slow target it would else be cut short, only to be repeated
 	}
-	return t.timing.Case + t.inst.Case.Lasts
+	return t.timing.Case + more
 }
 
 // Rand returns the case's source of randomness, seeded by the run's seed and the case's id.

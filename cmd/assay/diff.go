@@ -21,12 +21,13 @@ type diffCommand struct {
 	A     string `arg:"" help:"One broker: as in assay test, or lab:NAME."`
 	B     string `arg:"" help:"The other."`
 
-	For      *time.Duration `help:"How long to compare generated sessions (default 30s; with --only, 0s)." placeholder:"D"`
-	ProfileA string         `help:"Profile of the first." placeholder:"FILE"`
-	ProfileB string         `help:"Profile of the second." placeholder:"FILE"`
-	Version  string         `help:"Only this protocol version." placeholder:"V"`
-	Only     []string       `help:"As in assay test." placeholder:"GLOB|LAW" sep:"none"`
-	Skip     []string       `help:"As in assay test." placeholder:"GLOB|LAW" sep:"none"`
+	For       *time.Duration `help:"How long to compare generated sessions (default 30s; with --only or --scenarios, 0s)." placeholder:"D"`
+	ProfileA  string         `help:"Profile of the first." placeholder:"FILE"`
+	ProfileB  string         `help:"Profile of the second." placeholder:"FILE"`
+	Version   string         `help:"Only this protocol version." placeholder:"V"`
+	Only      []string       `help:"As in assay test." placeholder:"GLOB|LAW" sep:"none"`
+	Skip      []string       `help:"As in assay test." placeholder:"GLOB|LAW" sep:"none"`
+	Scenarios *string        `help:"Compare them on these scenarios, as in assay test." placeholder:"DIR"`
 
 	Start        []string      `help:"As in assay test. Given twice, the first command starts the first broker that has an address, and the second the other." placeholder:"'COMMAND'" sep:"none"`
 	StartA       string        `help:"Command that starts the first broker." placeholder:"'COMMAND'"`
@@ -71,19 +72,22 @@ func (c *diffCommand) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return exit.Usage(err)
 	}
+	suite := stomptest.Server()
+	if suite, c.Only, err = withScenarios(suite, c.Scenarios, c.Only); err != nil {
+		return err
+	}
 	release, err := report.Lock(c.Campaign.Out)
 	if err != nil {
 		return exit.Usage(err)
 	}
 	defer release()
-	suite := stomptest.Server()
 	suite = suite.WithCases(slices.DeleteFunc(suite.Cases, func(c conformance.Case) bool { return c.Explores })...)
 	bar := newProgress(s, "diff")
 	d := brokerdiff.Diff{Suite: suite, Report: c.Campaign.writeReports}
 	for i, side := range [][3]string{{c.A, c.ProfileA, "a"}, {c.B, c.ProfileB, "b"}} {
 		o := &runFlags{
 			Protocol: c.Suite, Target: side[0], Profile: side[1], Out: filepath.Join(c.Campaign.Out, side[2]),
-			Only: c.Only, Skip: c.Skip, Version: c.Version, Launch: launches[i],
+			Only: c.Only, Skip: c.Skip, Version: c.Version, Launch: launches[i], Scenarios: c.Scenarios,
 		}
 		cfg, stop, err := c.Campaign.prepare(ctx, s, o, suite)
 		if err != nil {
@@ -91,7 +95,7 @@ func (c *diffCommand) Run(ctx context.Context, s streams) error {
 		}
 		defer stop()
 		cfg.Progress, cfg.Command = bar.show, o.again(cfg.Target)
-		if name, inLab := strings.CutPrefix(side[0], "lab:"); inLab {
+		if name, inLab := strings.CutPrefix(side[0], "lab:"); inLab && c.Scenarios == nil {
 			cfg.Command = "assay lab test " + name
 		}
 		d.Configs[i] = cfg

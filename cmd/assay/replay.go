@@ -24,6 +24,8 @@ type replayCommand struct {
 	Profile string   `help:"Profile of the target; default: the one of the replay." placeholder:"FILE"`
 	Out     string   `short:"o" help:"Folder for the result; default: none is written." placeholder:"DIR"`
 
+	Scenarios *string `help:"For a finding of your own scenario: its folder or file; default: that of your own run." placeholder:"DIR"`
+
 	TargetB  string `help:"For a replay of diff: the second target." placeholder:"TARGET"`
 	ProfileB string `help:"Its profile." placeholder:"FILE"`
 	StartB   string `help:"The command that starts it." placeholder:"'COMMAND'"`
@@ -70,6 +72,13 @@ func (c *replayCommand) Run(ctx context.Context, s streams) error {
 	var restart func(context.Context) error
 	if sides[0].Launch.Start != "" {
 		restart = func(ctx context.Context) error { return launched.KillAndRestart(ctx) }
+	}
+	scenarios := cmp.Or(c.Scenarios, sides[0].Scenarios)
+	if scenarios == nil && strings.HasPrefix(r.Case, strings.TrimRight(stomptest.ScenarioCases, "*")) {
+		return exit.Usage(errors.New("the replay is of a scenario, which it does not hold; name the folder with --scenarios"))
+	}
+	if suite, _, err = withScenarios(suite, scenarios, nil); err != nil {
+		return err
 	}
 	fixed := suite
 	if suite, err = replaySuite(fixed, r, restart); err != nil {
@@ -190,6 +199,9 @@ func (c *replayCommand) sides(r *conformance.Replay) (sides [2]side, back func()
 // typedFiles returns the flags that name a file from where the user stands.
 func (c *replayCommand) typedFiles() []*string {
 	files := []*string{&c.File, &c.Out, &c.Access.CA, &c.Access.Cert, &c.Access.Key}
+	if c.Scenarios != nil {
+		files = append(files, c.Scenarios)
+	}
 	for _, profile := range []*string{&c.Profile, &c.ProfileB} {
 		if namesFile(*profile) {
 			files = append(files, profile)

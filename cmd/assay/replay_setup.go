@@ -8,12 +8,13 @@ import (
 
 // A setup is what a replay needs besides target and profile to run as the run did that wrote it. It is stored encrypted.
 type setup struct {
-	Dir    string     `json:"dir,omitempty"` // where the run was started
-	Access access     `json:"access,omitzero"`
-	Listen string     `json:"listen,omitempty"`
-	Lab    string     `json:"lab,omitempty"` // NAME or NAME:TRANSPORT of a target that the run started
-	Launch startFlags `json:"launch,omitzero"`
-	B      *sideB     `json:"b,omitempty"`
+	Dir       string     `json:"dir,omitempty"` // where the run was started
+	Access    access     `json:"access,omitzero"`
+	Listen    string     `json:"listen,omitempty"`
+	Lab       string     `json:"lab,omitempty"` // NAME or NAME:TRANSPORT of a target that the run started
+	Launch    startFlags `json:"launch,omitzero"`
+	Scenarios *string    `json:"scenarios,omitempty"`
+	B         *sideB     `json:"b,omitempty"`
 }
 
 // sideB is the second broker of diff.

@@ -25,6 +25,7 @@ type runFlags struct {
 	Version       string   `help:"Only cases of this protocol version; of the event bus: this dialect, seed or later; of the data bus: v010 or fenced." placeholder:"V"`
 	Only          []string `help:"Only cases that match a glob over case ids (** crosses slashes) or law ids, or that show a defect, given by two or more words of its headline; may be repeated." placeholder:"GLOB|LAW" sep:"none"`
 	Skip          []string `help:"Leave out the cases that match, as for --only." placeholder:"GLOB|LAW" sep:"none"`
+	Scenarios     *string  `help:"stomp: play the *.stomp files of a folder, or one file (docs/scenarios.md). Assay's own cases then run only if --only selects them." placeholder:"DIR"`
 	Title         string   `help:"Name of the target in reports (default: the profile's title, or else the name that the target gives itself)." placeholder:"TEXT"`
 	Verbose       bool     `help:"List every finding instead of the defects."`
 	List          bool     `help:"List the selected cases with their laws and exit."`
@@ -96,7 +97,7 @@ func (c *runFlags) config(suite *conformance.Suite) (conformance.Config, error) 
 	if err := c.Launch.check(cfg); err != nil {
 		return cfg, err
 	}
-	cfg.Command, cfg.Setup = c.again(cfg.Target), setup{Access: c.Access, Listen: c.Listen, Launch: c.Launch}.encode()
+	cfg.Command, cfg.Setup = c.again(cfg.Target), setup{Access: c.Access, Listen: c.Listen, Launch: c.Launch, Scenarios: c.Scenarios}.encode()
 	only, err := c.casesOfDefects(cfg.Baseline)
 	if err != nil {
 		return cfg, err
@@ -173,11 +174,17 @@ func (c *runFlags) again(target conformance.Target) string {
 	if c.Profile != "" {
 		words = append(words, "--profile", conformance.Quote(c.Profile))
 	}
+	if c.Scenarios != nil {
+		words = append(words, "--scenarios", conformance.Quote(*c.Scenarios))
+	}
 	return strings.Join(slices.Concat(words, c.Launch.words(), c.Access.words()), " ")
 }
 
 func (c *runFlags) list(suite *conformance.Suite, cfg conformance.Config, s streams) error {
 	laws, err := suites.Laws()
+	if err == nil {
+		laws, err = laws.With(suite.Laws...)
+	}
 	if err != nil {
 		return err
 	}

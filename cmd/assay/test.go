@@ -27,6 +27,7 @@ func (testCommand) Help() string {
   assay test stomp tcp://127.0.0.1:61613 --profile p.yaml
   assay test stomp tcp://127.0.0.1:61613 --start './broker --port 61613'
   assay test stomp tcp://127.0.0.1:61613 --only 'stomp/server/ack/**' --version 1.2
+  assay test stomp tcp://127.0.0.1:61613 --scenarios tests/
   assay test stomp --only STOMP-ESC-003 --list
   assay test stomp-client                              judge the reference client
   assay test stomp-client -- python3 testee.py         judge the library that testee.py uses
@@ -51,6 +52,9 @@ Exit status: 0 all held; 1 a law is broken; 2 inconclusive; 3 the baseline is st
 func (c *testCommand) Run(ctx context.Context, s streams) error {
 	suite, err := findSuite("test", c.Protocol)
 	if err != nil {
+		return err
+	}
+	if suite, c.Only, err = withScenarios(suite, c.Scenarios, c.Only); err != nil {
 		return err
 	}
 	cfg, err := c.config(suite)

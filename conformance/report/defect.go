@@ -42,9 +42,11 @@ type Defect struct {
 	// Repro is the path, from the folder of the report, of a Python script that shows the defect. NoRepro says why there is none.
 	Repro   string `json:"repro,omitempty"`
 	NoRepro string `json:"no_repro,omitempty"`
+	// Scenario is the path of the same as a scenario, if one can express it.
+	Scenario string `json:"scenario,omitempty"`
 
-	shown  Deviation // the finding that stands for the defect
-	script string
+	shown            Deviation // the finding that stands for the defect
+	script, scenario string
 }
 
 // Defects returns a target's defects: new before known, fail before lax, what hurts a correct peer before what needs invalid input,

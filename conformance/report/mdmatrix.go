@@ -80,6 +80,9 @@ func (m *Matrix) defectItem(t *Target, d Defect) string {
 	}
 	if m.scriptCommand(t, d) != "" {
 		item += ". Script: " + mdCode(d.Repro)
+		if d.Scenario != "" {
+			item += ". Scenario: " + mdCode(d.Scenario)
+		}
 	}
 	return item + "\n"
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/oneline"
 	"github.com/assay/assay/conformance/internal/repro"
+	"github.com/assay/assay/conformance/internal/scenario"
 )
 
 // program returns the one that the case has for the finding, or its reason to have none; nil if it has neither.
@@ -73,6 +74,9 @@ func (m *Matrix) addScripts(t *Target, defects []Defect) {
 		if uses[name] > 1 {
 			name = fmt.Sprintf("%s_%d", name, uses[name])
 		}
+		if text, ok := scenario.Of(d.shown.program(), d.Headline, d.Law); ok {
+			d.Scenario, d.scenario = path.Join(folder, name+scenario.Extension), text
+		}
 		script, err := t.script(d.shown, repro.Heading{File: name + ".py", Headline: d.Headline, Law: d.Law, Link: d.Link})
 		if err != nil {
 			d.NoRepro = oneline.Clean(err.Error(), 400)
@@ -82,10 +86,13 @@ func (m *Matrix) addScripts(t *Target, defects []Defect) {
 	}
 }
 
-// scripts returns the files of all defects' scripts.
+// scripts returns the files of all defects' scripts and scenarios.
 func (m *Matrix) scripts() (files []File) {
 	for _, t := range m.Targets {
 		for _, d := range m.Defects(t) {
+			if d.Scenario != "" {
+				files = append(files, File{Name: d.Scenario, Data: []byte(d.scenario)})
+			}
 			if d.Repro != "" {
 				files = append(files, File{Name: d.Repro, Data: []byte(d.script)})
 			}

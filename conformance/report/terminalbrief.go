@@ -67,6 +67,9 @@ func (p *terminal) brief(t *Target) {
 	if t.Exit != conformance.ExitHeld {
 		p.baseline(t)
 	}
+	if slices.ContainsFunc(defects, func(d Defect) bool { return d.Scenario != "" && p.m.scriptCommand(t, d) != "" }) {
+		p.line(p.paint(dim, "A .stomp file beside a script is the same as a regression test, for --scenarios."))
+	}
 	if len(defects) > 0 {
 		p.line(p.paint(dim, "The HTML report has each exchange; --verbose lists every finding."))
 	}

@@ -22,3 +22,10 @@ func ReferenceConfig() broker.Config { return reference.Config() }
 
 // ReferenceProfile returns the profile that matches [ReferenceConfig].
 func ReferenceProfile() conformance.Profile { return reference.Profile() }
+
+// ScenarioCases is the glob that selects the cases which [ServerWithScenarios] adds.
+const ScenarioCases = server.UserPrefix + "**"
+
+// ServerWithScenarios returns [Server] with a further case for each scenario (docs/scenarios.md) in a file, or in the *.stomp files in and
+// below a folder. An error names the file and the line.
+func ServerWithScenarios(path string) (*conformance.Suite, error) { return server.WithScenarios(path) }

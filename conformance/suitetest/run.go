@@ -22,6 +22,8 @@ type Options struct {
 	// Baseline lists known deviations. A case that deviates as listed passes, and one that no longer deviates fails. If it is nil, no
 	// violation is excused.
 	Baseline *conformance.Baseline
+	// Scenarios is a file or a folder of tests that are written as text (docs/scenarios.md). Only stomptest.TestBroker reads it.
+	Scenarios string
 }
 
 // Config returns the configuration for a run on target with these options.

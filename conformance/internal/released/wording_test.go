@@ -7,12 +7,14 @@ import (
 	"go/token"
 	"io/fs"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
 
 	"github.com/assay/assay/conformance/internal/reworded"
+	"github.com/assay/assay/corpus"
 )
 
 var trees = flag.String("released-trees", "", "the folder that has release-COMMIT for each commit among the arguments")
@@ -29,6 +31,13 @@ func TestRewordedReasonsAreListed(t *testing.T) {
 	for _, c := range reworded.Changes {
 		now[c.Released] = true
 	}
+	scenarios, _ := fs.Glob(corpus.FS, "stomp/scenarios/*")
+	var written strings.Builder // a reason there is whole, where Go may have joined it from parts
+	for _, file := range scenarios {
+		data, err := corpus.FS.ReadFile(file)
+		check(t, err)
+		written.Write(data)
+	}
 	if flag.NArg() == 0 {
 		t.Fatal("name the releases behind -args")
 	}
@@ -38,11 +47,15 @@ func TestRewordedReasonsAreListed(t *testing.T) {
 			t.Fatalf("only %d reasons of %s were found", len(released), release)
 		}
 		for reason := range released {
-			if !now[reason] && strings.Count(reason, " ") > 1 {
+			if !now[reason] && strings.Count(reason, " ") > 1 && !asPattern(reason).MatchString(written.String()) {
 				t.Errorf("%q of %s is gone: list it in conformance/internal/reworded", reason, release)
 			}
 		}
 	}
+}
+
+func asPattern(format string) *regexp.Regexp {
+	return regexp.MustCompile(regexp.MustCompile(`%[a-z]`).ReplaceAllString(regexp.QuoteMeta(format), ".*"))
 }
 
 // A new wording that is also a part of another text would change that text's fingerprint.

@@ -95,21 +95,6 @@ func disconnectCases() []conformance.Case {
 			Laws: []string{"STOMP-DISCONNECT-004"}, Needs: conformance.Needs{Options: []string{wire.Delivery, wire.Queues}},
 			Run: wire.Run(resetEndsSubscriptions),
 		},
-		{
-			ID:       "stomp/server/ambiguity/disconnect-without-receipt",
-			Title:    "what happens to the connection after DISCONNECT",
-			Laws:     []string{"STOMP-DISCONNECT-003"},
-			Versions: wire.AllVersions,
-			Run: wire.Run(func(s *wire.T) {
-				p := s.Connect("a")
-				p.Send(wire.NewFrame("DISCONNECT"))
-				seen := "left to the client to close"
-				if p.Ends(s.Timing().Quiet * 2) {
-					seen = "closed by the server"
-				}
-				s.Chose("STOMP-DISCONNECT-003", "no text says who closes after a DISCONNECT without receipt", seen)
-			}),
-		},
 	}
 }
 

@@ -77,20 +77,6 @@ func errorCases() []conformance.Case {
 			}),
 		},
 		{
-			ID:       "stomp/server/error/failed-send-disconnects-in-1.1",
-			Title:    "a SEND that cannot be processed ends in ERROR and disconnection",
-			Laws:     []string{"STOMP-ERROR-002"},
-			Versions: wire.Only11,
-			Run:      wire.Run(func(s *wire.T) { failedDisconnects(s, wire.NewFrame("SEND").Carrying("no destination")) }),
-		},
-		{
-			ID:       "stomp/server/error/failed-subscribe-disconnects-in-1.1",
-			Title:    "a SUBSCRIBE that cannot be processed ends in ERROR and disconnection",
-			Laws:     []string{"STOMP-ERROR-002"},
-			Versions: wire.Only11,
-			Run:      wire.Run(func(s *wire.T) { failedDisconnects(s, wire.NewFrame("SUBSCRIBE", "id", "1")) }),
-		},
-		{
 			ID:       "stomp/server/error/describes-the-problem",
 			Title:    "ERROR has a message header with a short description",
 			Laws:     []string{"STOMP-ERROR-003"},
@@ -113,65 +99,5 @@ func errorCases() []conformance.Case {
 				}
 			}),
 		},
-		{
-			ID:       "stomp/server/error/names-the-receipt",
-			Title:    "an ERROR about a frame with a receipt carries its receipt-id",
-			Laws:     []string{"STOMP-ERROR-004"},
-			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
-			Run: wire.Run(func(s *wire.T) {
-				p := s.Connect("a")
-				p.Send(wire.NewFrame("SEND", "receipt", "r7").Carrying("no destination"))
-				out := p.Await(wire.Is("ERROR"), s.Timing().Reply)
-				if out.Frame == nil {
-					s.Blocked("stomp/server/send/destination-is-required", "a SEND without destination is not answered with ERROR: %s", out)
-				}
-				s.Means(monitor.ErrorLacksReceipt).CheckEqual("STOMP-ERROR-004", "an ERROR identifies the frame that it is about by receipt-id", "r7", out.Frame.Get("receipt-id"))
-			}),
-		},
-		{
-			ID:       "stomp/server/error/names-the-receipt-of-subscribe",
-			Title:    "an ERROR about a SUBSCRIBE with a receipt carries its receipt-id",
-			Laws:     []string{"STOMP-ERROR-004"},
-			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
-			Run: wire.Run(func(s *wire.T) {
-				p := s.Connect("a")
-				p.Send(wire.NewFrame("SUBSCRIBE", "id", "1", "receipt", "r7"))
-				out := p.Await(wire.Is("ERROR"), s.Timing().Reply)
-				if out.Frame == nil {
-					s.Blocked("stomp/server/subscribe/destination-is-required", "a SUBSCRIBE without destination is not answered with ERROR: %s", out)
-				}
-				s.Means(monitor.ErrorLacksReceipt).CheckEqual("STOMP-ERROR-004", "an ERROR identifies the frame that it is about by receipt-id", "r7", out.Frame.Get("receipt-id"))
-			}),
-		},
-		{
-			ID:       "stomp/server/ambiguity/error-then-open",
-			Title:    "what a connection is worth after an ERROR that need not close it",
-			Laws:     []string{"STOMP-ERROR-002"},
-			Versions: []string{"1.0", "1.1"},
-			Needs:    conformance.Needs{Options: []string{wire.Transactions}},
-			Run: wire.Run(func(s *wire.T) {
-				p := s.Connect("a")
-				p.Send(wire.NewFrame("COMMIT", "transaction", s.Unique("tx")))
-				out := p.Await(wire.Is("ERROR"), s.Timing().Reply)
-				if out.Frame == nil {
-					s.RecordAnswer("STOMP-ERROR-002", "an unknown transaction need not be answered with ERROR here", out)
-					return
-				}
-				seen := "ERROR, connection stays open"
-				if p.Ends(s.Timing().Close) {
-					seen = "ERROR, then the connection is closed"
-				}
-				s.Chose("STOMP-ERROR-002", "only a failed SEND or SUBSCRIBE must disconnect before 1.2", seen)
-			}),
-		},
 	}
-}
-
-func failedDisconnects(s *wire.T, f *wire.Frame) {
-	p := s.Connect("a")
-	p.Send(f)
-	p.Error("STOMP-ERROR-002", "a "+f.Command+" that cannot be processed is answered with ERROR", "a "+f.Command+" without destination")
-	p.End("STOMP-ERROR-002", "the client is disconnected after a "+f.Command+" that cannot be processed")
 }

@@ -1,7 +1,6 @@
 package server
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -17,64 +16,6 @@ func escapeCases() []conformance.Case {
 
 func escapeTableCases() []conformance.Case {
 	return []conformance.Case{
-		{
-			ID:       "stomp/server/escape/in-values",
-			Title:    "the four escapes of 1.2 are decoded and encoded in values",
-			Laws:     []string{"STOMP-ESC-001", "STOMP-ESC-005"},
-			Versions: wire.Only12,
-			Needs:    relayed,
-			Run: wire.Run(func(s *wire.T) {
-				escaped(s, "STOMP-ESC-001", "STOMP-ESC-005", "x", "a\nb", "y", "a:b", "z", `a\b`, "cr", "a\rb", "all", "\r\n:\\ \\:\n\r",
-					"first", ":b", "last", "b:", "far", "0123456789:abcdef\\0123\n456789\r")
-			}),
-		},
-		{
-			ID:       "stomp/server/escape/in-names",
-			Title:    "the four escapes of 1.2 are decoded and encoded in names",
-			Laws:     []string{"STOMP-ESC-001", "STOMP-ESC-005"},
-			Versions: wire.Only12,
-			Needs:    relayed,
-			Run: wire.Run(func(s *wire.T) {
-				escaped(s, "STOMP-ESC-001", "STOMP-ESC-005", "a\nb", "1", "a:b", "2", `a\b`, "3", "a\rb", "4", ":b", "5", "b:", "6")
-			}),
-		},
-		{
-			ID:       "stomp/server/escape/in-values-of-1.1",
-			Title:    "the three escapes of 1.1 are decoded and encoded in values",
-			Laws:     []string{"STOMP-ESC-002", "STOMP-ESC-006"},
-			Versions: wire.Only11,
-			Needs:    relayed,
-			Run: wire.Run(func(s *wire.T) {
-				escaped(s, "STOMP-ESC-002", "STOMP-ESC-006", "x", "a\nb", "y", "a:b", "z", `a\b`, "all", "\n:\\ \\:\n",
-					"first", ":b", "last", "b:", "far", "0123456789:abcdef\\0123\n456789")
-			}),
-		},
-		{
-			ID:       "stomp/server/escape/in-names-of-1.1",
-			Title:    "the three escapes of 1.1 are decoded and encoded in names",
-			Laws:     []string{"STOMP-ESC-002", "STOMP-ESC-006"},
-			Versions: wire.Only11,
-			Needs:    relayed,
-			Run: wire.Run(func(s *wire.T) {
-				escaped(s, "STOMP-ESC-002", "STOMP-ESC-006", "a\nb", "1", "a:b", "2", `a\b`, "3", ":b", "4", "b:", "5")
-			}),
-		},
-		{
-			ID:       "stomp/server/escape/raw-cr-in-1.1",
-			Title:    "a CR in a 1.1 header is relayed raw, never as an escape",
-			Laws:     []string{"STOMP-ESC-006"},
-			Versions: wire.Only11,
-			Needs:    relayed,
-			Run: wire.Run(func(s *wire.T) {
-				r := newRelay(s)
-				t := r.try(r.lines("CR in a value", "x:a\rb\n"))[0]
-				if t.message == nil {
-					// The grammar of 1.1 leaves a CR to the value, but no text says that a server relays it.
-					s.Unsupported("a value with a CR is not taken in 1.1: %s", t.seen())
-				}
-				rawCR(s, t.message)
-			}),
-		},
 		{
 			ID:       "stomp/server/escape/in-receipt-ids",
 			Title:    "headers that the protocol defines are escaped like any other",
@@ -113,26 +54,6 @@ func escapeTableCases() []conformance.Case {
 			}),
 		},
 		{
-			ID:       "stomp/server/escape/none-in-1.0",
-			Title:    "1.0 has no escapes",
-			Laws:     []string{"STOMP-ESC-010"},
-			Versions: wire.Only10,
-			Needs:    relayed,
-			Run: wire.Run(func(s *wire.T) {
-				r := newRelay(s)
-				r.requireHeaders()
-				const value, reason = `a\nb\c\\d\t\`, "a backslash is an ordinary octet of a 1.0 header"
-				t := r.try(r.lines("backslashes", "x:"+value+"\n"))[0]
-				if !always(s, t, "STOMP-ESC-010", reason) {
-					return
-				}
-				if _, ok := t.message.Lookup("x"); !ok {
-					s.Unsupported("user headers are not relayed in 1.0, so that the value cannot be looked at")
-				}
-				header(s, t.message, "STOMP-ESC-010", reason, "x", value)
-			}),
-		},
-		{
 			ID:       "stomp/server/escape/decoded-for-1.0",
 			Title:    "what a later client escaped reaches a 1.0 subscriber without escapes",
 			Laws:     []string{"STOMP-ESC-010"},
@@ -164,73 +85,7 @@ func escapeTableCases() []conformance.Case {
 				across(s, "1.0", "STOMP-ESC-006", "a colon is written as an escape, whatever the sender's version has", "x", "a:b")
 			}),
 		},
-		{
-			ID:       "stomp/server/escape/cr-from-1.2-for-1.1",
-			Title:    "a CR that a 1.2 client escaped reaches a 1.1 subscriber raw, never as an escape",
-			Laws:     []string{"STOMP-ESC-006"},
-			Versions: wire.Only11,
-			Needs:    relayed,
-			Run: wire.Run(func(s *wire.T) {
-				if !slices.Contains(s.Capabilities().Versions, "1.2") {
-					s.Unsupported("the target does not negotiate version 1.2")
-				}
-				r := newRelay(s)
-				p := s.ConnectAs("sender-1.2", "1.2")
-				p.Send(wire.NewFrame("SEND", "destination", r.place, "x", "a\rb").Carrying(crossed))
-				o := r.witness.Await(wire.Is("MESSAGE"), s.Timing().Reply)
-				if o.Frame == nil {
-					// A server may have no way to say it in 1.1.
-					s.Unsupported("a value with a CR does not cross from 1.2 to 1.1: %s; the sender got %s", o, p.Await(wire.Is("ERROR"), 0))
-				}
-				rawCR(s, o.Frame)
-			}),
-		},
-		{
-			ID:       "stomp/server/escape/not-in-bodies",
-			Title:    "a body holds no escapes",
-			Laws:     []string{"STOMP-BODY-014"},
-			Versions: wire.AllVersions,
-			Needs:    relayed,
-			Run: wire.Run(func(s *wire.T) {
-				r := newRelay(s)
-				p := s.Connect("sender")
-				const body = `a\cb\n\\ \t:\`
-				p.Send(wire.NewFrame("SEND", "destination", r.place).Carrying(body))
-				r.gets("STOMP-BODY-014", "a body is relayed octet for octet, backslashes included", p, body)
-			}),
-		},
 	}
-}
-
-// escaped sends user headers in escaped form and checks that each arrives decoded, by the law decode, and
-// that its line was written escaped, by the law encode.
-func escaped(s *wire.T, decode, encode string, kv ...string) {
-	r := newRelay(s)
-	r.requireHeaders()
-	p := s.Connect("sender")
-	p.Send(wire.NewFrame("SEND", append([]string{"destination", r.place}, kv...)...).Carrying("escaped"))
-	m := r.gets(decode, "a frame with escapes of its version is legal", p, "escaped")
-	head, _, _ := strings.Cut(strings.ReplaceAll(string(m.Raw), "\r\n", "\n"), "\n\n")
-	for i := 0; i < len(kv); i += 2 {
-		if !header(s, m, decode, "an escape of the version's table stands for its octet", kv[i], kv[i+1]) {
-			continue
-		}
-		line := wire.Escape(kv[i], s.Version()) + ":" + wire.Escape(kv[i+1], s.Version())
-		s.Means(cmp.Or(s.Malformed(m, "STOMP-HDR-005"), monitor.Unescaped("CR")))
-		s.Check(strings.Contains(head+"\n", "\n"+line+"\n"), encode, "the octets of the version's table are written as escapes, and no others",
-			conformance.Escape([]byte(line)), conformance.EscapeMax([]byte(head), 400))
-	}
-}
-
-// rawCR checks that a 1.1 MESSAGE whose SEND had a header with a CR holds no escape for it.
-func rawCR(s *wire.T, m *wire.Frame) {
-	if _, ok := m.Lookup("x"); !ok {
-		s.Unsupported("a header with a CR is not relayed, so that its spelling cannot be looked at")
-	}
-	// An escaped backslash before an r is no escape for CR.
-	escapesCR := strings.Contains(strings.ReplaceAll(m.Head, `\\`, ""), `\r`)
-	s.Means(s.Showing(monitor.At("x:", monitor.EscapedCR), m)).Check(!escapesCR, "STOMP-ESC-006", `1.1 has no escape for CR: it is written raw, never as \r`,
-		`no \r on the wire`, conformance.EscapeMax(m.Raw, 300))
 }
 
 // escapedReceipt asks for a receipt under an id that needs escapes.
@@ -308,30 +163,6 @@ func escapeUndefinedCases() []conformance.Case {
 			Run:      wire.Run(everyEscape),
 		},
 		{
-			ID:       "stomp/server/escape/undefined-escape-in-name",
-			Title:    "an undefined escape in a header name is fatal",
-			Laws:     []string{"STOMP-ESC-003", "STOMP-SEND-001"},
-			Versions: wire.Since11,
-			Needs:    relayed,
-			Run: wire.Run(func(s *wire.T) {
-				r := newRelay(s)
-				fatal(s, undefinedEscape, r.try(r.lines(`\t in a name`, `x\ty:v`+"\n"), r.lines(`\N in a name`, `x\Ny:v`+"\n")))
-			}),
-		},
-		{
-			ID:       "stomp/server/escape/undefined-escape-in-destination",
-			Title:    "an undefined escape in a header that the protocol defines is fatal",
-			Laws:     []string{"STOMP-ESC-003", "STOMP-SEND-001"},
-			Versions: wire.Since11,
-			Needs:    relayed,
-			Run: wire.Run(func(s *wire.T) {
-				r := newRelay(s)
-				fatal(s, undefinedEscape, r.try(variant{`\q in the destination`, func(token string) string {
-					return strings.Replace(r.raw("SEND", "", token), wire.Escape(r.place, s.Version()), wire.Escape(r.place, s.Version())+`\q`, 1)
-				}}))
-			}),
-		},
-		{
 			ID:       "stomp/server/escape/undefined-escape-in-any-command",
 			Title:    "an undefined escape is fatal whatever the command",
 			Laws:     []string{"STOMP-ESC-003"},
@@ -355,48 +186,6 @@ func escapeUndefinedCases() []conformance.Case {
 				}
 			}),
 		},
-		{
-			ID:       "stomp/server/escape/dangling-backslash",
-			Title:    "a backslash at the end of a name or value is no escape",
-			Laws:     []string{"STOMP-ESC-003", "STOMP-ESC-004", "STOMP-SEND-001"},
-			Versions: wire.Since11,
-			Needs:    relayed,
-			Run: wire.Run(func(s *wire.T) {
-				r := newRelay(s)
-				trials := r.try(r.lines(`x:v\`, `x:v\`+"\n"), r.lines(`x\:v`, `x\:v`+"\n"), r.lines(`x:\`, `x:\`+"\n"))
-				dangling := accepts("a lone backslash at the end of a header name or value").After(undefinedEscape, doesNoEscapes)
-				never(trials, s.Broken, "STOMP-ESC-004", "a name or value ends with no unpaired backslash", dangling)
-				fatal(s, dangling, trials)
-			}),
-		},
-		neverCase("stomp/server/escape/r-in-1.1", `1.1 does not define \r`,
-			wire.Only11, "STOMP-ESC-002", (*wire.T).Broken, `the table of 1.1 has no escape for CR, so that \r is undefined and fatal`,
-			accepts(`the STOMP 1.2 escape \r in a 1.1 session`).After(undefinedEscape, doesNoEscapes),
-			func(r *relay) []variant {
-				return []variant{r.lines(`\r in a value`, `x:a\rb`+"\n"), r.lines(`\r in a name`, `x\ry:a`+"\n")}
-			}),
-		{
-			ID:       "stomp/server/escape/undefined-escape-in-stomp-frame",
-			Title:    "the STOMP frame is not exempt from escaping",
-			Laws:     []string{"STOMP-ESC-009"},
-			Versions: wire.Since11,
-			Run: wire.Run(func(s *wire.T) {
-				p := s.Open("a")
-				f := s.ConnectFrame(s.Version())
-				f.Command = "STOMP"
-				octets := strings.Replace(string(s.Encode(f)), "\n\n", "\nx:a\\tb\n\n", 1)
-				p.RawString(octets)
-				o := p.Await(wire.Is("CONNECTED"), s.Timing().Reply)
-				s.Control("STOMP", func(s *wire.T) {
-					p := s.Open("control")
-					p.RawString(strings.Replace(octets, `x:a\tb`, "x:ab", 1))
-					if o := p.Await(wire.Is("CONNECTED"), s.Timing().Reply); o.Frame == nil {
-						s.Unsupported("a STOMP frame with an unknown header is refused without an escape too")
-					}
-				})
-				s.Means(accepts("an undefined escape sequence in a STOMP frame").After(undefinedEscape)).Check(o.Frame == nil, "STOMP-ESC-009", "only CONNECT and CONNECTED are exempt from escaping, so that an undefined escape in STOMP is fatal", "ERROR or the end of the connection", o.String())
-			}),
-		},
 	}
 }
 
@@ -404,27 +193,6 @@ const anUndefinedEscape = "an undefined escape sequence"
 
 // toldByError is what SEND asks of a server. To end the connection without a word is all that a fatal protocol error asks.
 const toldByError = "a SEND that cannot be processed, for any reason, is answered with ERROR before the connection ends"
-
-// fatal judges trials with an undefined escape: none may be delivered, and the connection is not to go on
-// as if nothing had been wrong.
-func fatal(s *wire.T, delivered conformance.Symptom, trials []trial) {
-	const law = "STOMP-ESC-003"
-	never(trials, s.Broken, law, "a frame with an undefined escape is not delivered", delivered)
-	for _, t := range trials {
-		if t.message == nil && t.answer.Frame != nil {
-			s.Broken(conformance.Break{
-				Law: law, Reason: "an undefined escape is a fatal protocol error", Expected: t.name + ": ERROR or the end of the connection",
-				Seen: t.name + ": " + t.seen(), Symptom: t.showing(wire.NoError(anUndefinedEscape, t.answer).After(undefinedEscape, doesNoEscapes)),
-			})
-		}
-		if t.answer.Ended == conformance.EOF {
-			s.Loose(conformance.Break{
-				Law: "STOMP-SEND-001", Reason: toldByError, Expected: t.name + ": ERROR", Seen: t.name + ": " + t.seen(),
-				Symptom: t.showing(wire.NoError(anUndefinedEscape, t.answer)),
-			})
-		}
-	}
-}
 
 // closesWithoutBackslash is the control of a trial whose octet may be invalid by itself, as a colon, an LF or half a character is.
 func closesWithoutBackslash(r *relay, v variant) bool {

@@ -292,11 +292,13 @@ func TestVariantsThatAreLeftOutLeaveTheLawsUntested(t *testing.T) {
 				}
 				_, f.drop = muted.Load(l)
 			})
-			c := neverCase("stomp/server/header/three", "three", wire.Only12, "STOMP-HDR-003", func(*wire.T, conformance.Break) {}, "", conformance.Symptom{},
-				func(r *relay) []variant {
-					return []variant{r.lines("a", "mute:a\n"), r.lines("b", "mute:b\n"), r.lines("c", "mute:c\n")}
-				})
-			c.Laws = append(c.Laws, "STOMP-SEND-001")
+			c := conformance.Case{
+				ID: "stomp/server/header/three", Versions: wire.Only12, Laws: []string{"STOMP-HDR-003", "STOMP-SEND-001"},
+				Run: wire.Run(func(s *wire.T) {
+					r := newRelay(s)
+					r.try(r.lines("a", "mute:a\n"), r.lines("b", "mute:b\n"), r.lines("c", "mute:c\n"))
+				}),
+			}
 			got := suitetest.One(t, Suite().WithCases(c), cfg, c.ID+"@1.2")
 			if answers && !slices.Equal(got.Laws, c.Laws) || !answers && len(got.Laws) > 0 {
 				t.Errorf("laws %v: %s", got.Laws, suitetest.Told(got))

@@ -1,7 +1,6 @@
 package server
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -46,37 +45,6 @@ func frameCommandCases() []conformance.Case {
 			Run:      wire.Run(func(s *wire.T) { commands(s, "STOMP-FRAME-002", "ACK") }),
 		},
 		{
-			ID:       "stomp/server/frame/nack-is-no-1.0-command",
-			Title:    "NACK is no command of 1.0",
-			Laws:     []string{"STOMP-FRAME-002"},
-			Versions: wire.Only10,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Acks, wire.Nack}},
-			Run: wire.Run(func(s *wire.T) {
-				q := s.Place()
-				p := s.Connect("a")
-				p.Subscribe("s", q, "client")
-				s.Connect("sender").Deliver(q, "m1")
-				m := p.Message("", "a message arrives")
-				o := p.Ask(p.AckFrame("NACK", m))
-				if o.Frame != nil {
-					optional(s, conformance.Break{
-						Law: "STOMP-FRAME-002", Reason: "a 1.0 session has nine client commands and NACK is none of them; no text forbids one more", Symptom: accepts("NACK in a STOMP 1.0 session"),
-						Expected: "ERROR, the end of the connection, or silence", Seen: o.String(),
-					})
-				}
-			}),
-		},
-		foreignCase("stomp/server/frame/unknown-command-is-not-processed", "a frame with an unknown command is not taken for another command",
-			wire.Since11, "STOMP-FRAME-003", (*wire.T).Tolerated, unknownCommand, "BOGUS", "SENDX", "SENX", "SEN", "PUBLISH", "S"),
-		foreignCase("stomp/server/frame/unknown-command-is-not-processed-in-1.0", "a frame with a command that 1.0 does not have is not taken for another command",
-			wire.Only10, "STOMP-FRAME-002", (*wire.T).Tolerated, unknownCommand, "BOGUS", "SENDX", "SENX", "SEN", "PUBLISH", "S"),
-		foreignCase("stomp/server/frame/server-commands-are-not-for-clients", "MESSAGE, RECEIPT, ERROR and CONNECTED from a client are not processed",
-			wire.Since11, "STOMP-FRAME-003", (*wire.T).Tolerated, accepts("a server's command from a client as a SEND").After(unknownCommand), "MESSAGE", "RECEIPT", "ERROR", "CONNECTED"),
-		foreignCase("stomp/server/frame/commands-are-case-sensitive", "a command in another letter case is another, unknown command",
-			wire.AllVersions, "STOMP-FRAME-005", (*wire.T).Broken, accepts("commands in any letter case").After(unknownCommand), "send", "Send", "SENd"),
-		foreignCase("stomp/server/frame/command-line-is-not-trimmed", "octets around a command make it another one",
-			wire.AllVersions, "STOMP-FRAME-013", (*wire.T).Broken, paddedCommand, "SEND ", " SEND", "SEND\t", "\tSEND", "\xef\xbb\xbfSEND", "SEND:"),
-		{
 			ID:       "stomp/server/frame/no-headers",
 			Title:    "a frame may have no headers at all",
 			Laws:     []string{"STOMP-FRAME-015"},
@@ -93,32 +61,7 @@ func frameCommandCases() []conformance.Case {
 				})
 			}),
 		},
-		{
-			ID:       "stomp/server/ambiguity/unknown-command",
-			Title:    "what a server says to an unknown command",
-			Laws:     []string{"STOMP-FRAME-026"},
-			Versions: wire.AllVersions,
-			Run: wire.Run(func(s *wire.T) {
-				p := s.Connect("a")
-				p.RawString("BOGUS\n\n\x00")
-				s.Chose("STOMP-FRAME-026", "a server may answer an unknown command with ERROR, or not at all",
-					p.Await(wire.Is("ERROR"), s.Timing().Quiet).String())
-			}),
-		},
 	}
-}
-
-// foreignCase sends frames like a SEND with other commands and checks that none is delivered. That letter case
-// matters is a sentence of the specification; that a frame beyond the lists is nothing at all is none, so that who
-// takes it for a SEND tolerates it.
-func foreignCase(id, title string, versions []string, law string, judge func(*wire.T, conformance.Break), symptom conformance.Symptom, commands ...string) conformance.Case {
-	return neverCase(id, title, versions, law, judge, "a command that the version does not have is not processed as SEND", symptom, func(r *relay) []variant {
-		var variants []variant
-		for _, c := range commands {
-			variants = append(variants, r.command(fmt.Sprintf("%q", c), c))
-		}
-		return variants
-	})
 }
 
 // commands goes once through the commands of a session, each with a frame behind it that asks for a
@@ -203,20 +146,6 @@ func frameLineCases() []conformance.Case {
 			}),
 		},
 		{
-			ID:       "stomp/server/frame/crlf-between-frames",
-			Title:    "1.2 EOLs between frames may be CR LF",
-			Laws:     []string{"STOMP-FRAME-006"},
-			Versions: wire.Only12,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.ByteStream}},
-			Run: wire.Run(func(s *wire.T) {
-				r := newRelay(s)
-				p := s.Connect("sender")
-				p.RawString("\r\n" + r.raw("SEND", "", "first") + "\r\n\n\r\n" + r.raw("SEND", "", "second"))
-				r.gets("STOMP-FRAME-006", "an EOL between frames may be CR LF", p, "first")
-				r.gets("STOMP-FRAME-006", "an EOL between frames may be CR LF", p, "second")
-			}),
-		},
-		{
 			ID:       "stomp/server/frame/cr-is-data-before-1.2",
 			Title:    "before 1.2 a CR at the end of a line belongs to it",
 			Laws:     []string{"STOMP-FRAME-007"},
@@ -243,68 +172,6 @@ func frameLineCases() []conformance.Case {
 					s.Tolerated(conformance.Break{Law: "STOMP-FRAME-007", Reason: reason, Expected: `"a\r"`, Seen: `"a"`, Symptom: t.showing(crlfBefore12.After(trims))})
 				default:
 					s.CheckHeader(t.message, "STOMP-FRAME-007", reason, "x", "a\r")
-				}
-			}),
-		},
-		neverCase("stomp/server/frame/crlf-command-before-1.2", "before 1.2 a command line that ends with CR LF is no known command",
-			[]string{"1.0", "1.1"}, "STOMP-FRAME-007", (*wire.T).Tolerated, "the CR belongs to the command, and SEND with a CR behind it is not SEND",
-			monitor.Provoked(crlfBefore12, "").After(paddedCommand, unknownCommand),
-			func(r *relay) []variant { return []variant{r.command(`SEND\r`, "SEND\r")} }),
-		neverCase("stomp/server/frame/bare-cr", "a CR inside a 1.2 line is illegal",
-			wire.Only12, "STOMP-FRAME-008", (*wire.T).Tolerated, "no raw CR stands in a line, other than the one before its LF", accepts("a raw CR inside a STOMP 1.2 line"),
-			func(r *relay) []variant {
-				return []variant{
-					r.lines("CR in a value", "x:a\rb\n"),
-					r.lines("CR in a name", "x\ry:a\n"),
-					r.lines("CR CR LF behind a value", "x:a\r\r\n"),
-					r.lines("CR before a name", "\rx:a\n"),
-					r.command("CR before the command", "\rSEND"),
-					r.command("CR CR LF behind the command", "SEND\r\r"),
-				}
-			}),
-		neverCase("stomp/server/frame/nul-in-a-line", "a NUL in a command or header line is refused by the reference",
-			wire.AllVersions, "STOMP-FRAME-009", (*wire.T).Broken, "a NUL ends a frame and is no part of a line", accepts("a NUL in a command or header line"),
-			func(r *relay) []variant {
-				return []variant{
-					r.lines("NUL in a value", "x:a\x00b\n"),
-					r.lines("NUL in a name", "x\x00y:a\n"),
-					r.command("NUL in the command", "SE\x00ND"),
-				}
-			}),
-		{
-			ID:       "stomp/server/frame/blank-line-is-required",
-			Title:    "a frame without the blank line behind its headers is no frame",
-			Laws:     []string{"STOMP-FRAME-001"},
-			Versions: wire.AllVersions,
-			Needs:    relayed,
-			Run: wire.Run(func(s *wire.T) {
-				r := newRelay(s)
-				s.Connect("sender").RawString(strings.TrimSuffix(r.raw("SEND", "", ""), "\n\x00") + "\x00")
-				if m := r.witness.Watch(wire.Is("MESSAGE"), s.Timing().Quiet); m != nil {
-					s.Tolerated(conformance.Break{
-						Law: "STOMP-FRAME-001", Reason: "a blank line stands between the headers and the body of every frame",
-						Expected: "no MESSAGE", Seen: m.String(), Symptom: noBlankLine,
-					})
-				}
-			}),
-		},
-		{
-			ID:       "stomp/server/frame/disconnect-without-blank-line",
-			Title:    "the DISCONNECT printed in the specification lacks the blank line that the grammar asks for",
-			Laws:     []string{"STOMP-FRAME-001"},
-			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
-			Run: wire.Run(func(s *wire.T) {
-				p := s.Connect("a")
-				p.RawString("DISCONNECT\nreceipt:77\n\x00")
-				if !s.Receipts("DISCONNECT") {
-					s.Unsupported("DISCONNECT gets no RECEIPT, so nothing shows whether the frame was taken")
-				}
-				if o := p.Await(wire.Is("RECEIPT"), s.Timing().Quiet); o.Frame != nil {
-					s.Tolerated(conformance.Break{
-						Law: "STOMP-FRAME-001", Reason: "a blank line stands behind the headers of every frame, whatever an example prints", Symptom: monitor.At("DISCONNECT", noBlankLine),
-						Expected: "ERROR, the end of the connection, or silence", Seen: o.String(),
-					})
 				}
 			}),
 		},

@@ -63,11 +63,6 @@ func (r *relay) lines(name, lines string) variant {
 	return variant{name, func(token string) string { return r.raw("SEND", lines, token) }}
 }
 
-// command returns the variant of a SEND with another command line.
-func (r *relay) command(name, command string) variant {
-	return variant{name, func(token string) string { return r.raw(command, "", token) }}
-}
-
 // A trial is what came of a variant.
 type trial struct {
 	variant
@@ -179,16 +174,6 @@ func never(trials []trial, judge func(conformance.Break), law, reason string, sy
 			judge(conformance.Break{Law: law, Reason: reason, Expected: t.name + ": no MESSAGE", Seen: t.name + ": " + t.seen(), Symptom: t.showing(symptom)})
 		}
 	}
-}
-
-// neverCase is a case of never on nothing but what variants returns.
-func neverCase(id, title string, versions []string, law string, judge func(*wire.T, conformance.Break), reason string,
-	symptom conformance.Symptom, variants func(r *relay) []variant,
-) conformance.Case {
-	return conformance.Case{ID: id, Title: title, Versions: versions, Laws: []string{law}, Needs: relayed, Run: wire.Run(func(s *wire.T) {
-		r := newRelay(s)
-		never(r.try(variants(r)...), func(b conformance.Break) { judge(s, b) }, law, reason, symptom)
-	})}
 }
 
 // always judges variants that must be relayed, and returns whether a trial was.

@@ -147,21 +147,6 @@ func frameServerCases() []conformance.Case {
 			Run:      wire.Run(sendsEveryFrame),
 		},
 		{
-			ID:       "stomp/server/frame/server-sends-no-bare-cr",
-			Title:    "a CR that a 1.2 server sends in a line stands before its LF",
-			Laws:     []string{"STOMP-FRAME-008"},
-			Versions: wire.Only12,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
-			Run: wire.Run(func(s *wire.T) {
-				r := newRelay(s)
-				r.requireHeaders()
-				p := s.Connect("sender")
-				p.RawString(r.raw("SEND", `x:a\rb`+"\n", "CR"))
-				r.gets("STOMP-FRAME-008", "a value with a CR can be relayed in 1.2", p, "CR")
-				sendsEveryFrame(s)
-			}),
-		},
-		{
 			ID:       "stomp/server/frame/server-ends-with-a-whole-frame",
 			Title:    "a server that closes has finished its last frame",
 			Laws:     []string{"STOMP-FRAME-001"},

@@ -21,16 +21,6 @@ func headerShapeCases() []conformance.Case {
 	noColon, noName := accepts("a header line without a colon"), accepts("a header line without a name")
 	return []conformance.Case{
 		{
-			ID:       "stomp/server/header/empty-value",
-			Title:    "a header with an empty value is relayed as such",
-			Laws:     []string{"STOMP-HDR-002"},
-			Versions: wire.Since11,
-			Needs:    relayed,
-			Run: wire.Run(func(s *wire.T) {
-				carries(s, "STOMP-HDR-002", "an empty value is legal, and not the same as no header", "x-empty", "")
-			}),
-		},
-		{
 			ID:       "stomp/server/header/missing-colon",
 			Title:    "a header line without a colon is invalid",
 			Laws:     []string{"STOMP-HDR-001"},
@@ -56,9 +46,6 @@ func headerShapeCases() []conformance.Case {
 				unnamed(s, trials, noName)
 			}),
 		},
-		neverCase("stomp/server/header/names-are-case-sensitive", "Destination is not destination",
-			wire.AllVersions, "STOMP-HDR-006", (*wire.T).Broken, "a header name in another letter case does not stand for destination", anyCase,
-			func(r *relay) []variant { return []variant{r.renamed("Destination"), r.renamed("DESTINATION")} }),
 		{
 			ID:       "stomp/server/header/content-length-is-case-sensitive",
 			Title:    "Content-Length is not content-length",
@@ -76,114 +63,6 @@ func headerShapeCases() []conformance.Case {
 				}
 			}),
 		},
-		{
-			ID:       "stomp/server/header/letter-case-is-relayed",
-			Title:    "headers whose names differ in letter case are two headers",
-			Laws:     []string{"STOMP-HDR-006"},
-			Versions: wire.Since11,
-			Needs:    relayed,
-			Run: wire.Run(func(s *wire.T) {
-				carries(s, "STOMP-HDR-006", "x-case and X-Case are two headers", "x-case", "lower", "X-Case", "upper")
-			}),
-		},
-		{
-			ID:       "stomp/server/header/spaces-of-values-are-kept",
-			Title:    "spaces around a value are data",
-			Laws:     []string{"STOMP-HDR-007"},
-			Versions: wire.Since11,
-			Needs:    relayed,
-			Run: wire.Run(func(s *wire.T) {
-				carries(s, "STOMP-HDR-007", "spaces at the ends of a value are kept", "x-both", "  v ", "x-left", " v", "x-right", "v ", "x-only", " ", "x-tab", "\tv\t")
-			}),
-		},
-		{
-			ID:       "stomp/server/header/spaces-of-names-are-kept",
-			Title:    "spaces around a name are data",
-			Laws:     []string{"STOMP-HDR-007"},
-			Versions: wire.Since11,
-			Needs:    relayed,
-			Run: wire.Run(func(s *wire.T) {
-				carries(s, "STOMP-HDR-007", "spaces at the ends of a name are kept", " x-left", "1", "x-right ", "2", "x inside", "3")
-			}),
-		},
-		neverCase("stomp/server/header/padded-name-is-another-name", "a name with a space beside it is another name",
-			wire.Since11, "STOMP-HDR-007", (*wire.T).Broken, "a name is not trimmed: with a space beside it, it is not destination",
-			accepts("a header name with spaces around it as the name without").After(trims),
-			func(r *relay) []variant { return []variant{r.renamed("destination "), r.renamed(" destination")} }),
-		{
-			ID:       "stomp/server/header/padded-destination-is-another-destination",
-			Title:    "a destination with a space before it is another destination, or the MESSAGE names it as it was sent",
-			Laws:     []string{"STOMP-HDR-007", "STOMP-SEND-002"},
-			Versions: wire.Since11,
-			Needs:    relayed,
-			Run: wire.Run(func(s *wire.T) {
-				r := newRelay(s)
-				t := r.try(r.redirected("space before the destination", " "+r.place))[0]
-				if t.message == nil {
-					return
-				}
-				// What a destination means is the server's, and two names may be one place to it.
-				optional(s, conformance.Break{
-					Law: "STOMP-HDR-007", Reason: "a value is not trimmed: with a space before it, it is not the same destination", Expected: t.name + ": no MESSAGE", Seen: t.name + ": " + t.seen(),
-					Symptom: trims,
-				})
-				if got := t.message.Get("destination"); got != " "+r.place {
-					renames(s, " "+r.place, got)
-				}
-			}),
-		},
-		{
-			ID:       "stomp/server/ambiguity/padding-in-1.0",
-			Title:    "spaces around a 1.0 header value",
-			Laws:     []string{"STOMP-HDR-008"},
-			Versions: wire.Only10,
-			Needs:    relayed,
-			Run: wire.Run(func(s *wire.T) {
-				r := newRelay(s)
-				trials := r.try(r.lines("user header", "x:  v \n"), r.redirected("space before the destination", " "+r.place), r.redirected("space behind the destination", r.place+" "))
-				for _, t := range trials {
-					s.Chose("STOMP-HDR-008", "1.0 examples pad values, and no text says whether a receiver trims them", t.name+": "+t.seen())
-				}
-			}),
-		},
-		{
-			ID:       "stomp/server/ambiguity/empty-value-in-1.0",
-			Title:    "an empty value in 1.0, whose grammar has none",
-			Laws:     []string{"STOMP-HDR-003"},
-			Versions: wire.Only10,
-			Needs:    relayed,
-			Run: wire.Run(func(s *wire.T) {
-				r := newRelay(s)
-				s.Chose("STOMP-HDR-003", "a 1.0 value has at least one character; what a receiver does with none is not said", r.try(r.lines("empty value", "x:\n"))[0].seen())
-			}),
-		},
-		{
-			ID:       "stomp/server/header/raw-colons-in-1.0",
-			Title:    "only the first colon of a 1.0 header line separates",
-			Laws:     []string{"STOMP-HDR-004"},
-			Versions: wire.Only10,
-			Needs:    relayed,
-			Run: wire.Run(func(s *wire.T) {
-				const reason = "further colons of a 1.0 header line belong to its value"
-				r := newRelay(s)
-				r.requireHeaders()
-				if t := r.try(r.lines("x:a:b", "x:a:b:\n"))[0]; always(s, t, "STOMP-HDR-004", reason) {
-					got, ok := t.message.Lookup("x")
-					switch {
-					case !ok:
-						s.Unsupported("user headers are not relayed in 1.0, so that the value cannot be looked at")
-					case got == `a\cb\c`:
-						// Split at the first colon as it must be: that it writes escapes into 1.0 is judged by STOMP-ESC-010.
-						s.Note("further colons", "kept, and written as escapes")
-					default:
-						s.CheckHeader(t.message, "STOMP-HDR-004", reason, "x", "a:b:")
-					}
-				}
-			}),
-		},
-		neverCase("stomp/server/header/raw-colon-in-value", "a second raw colon in a header line is refused by the reference",
-			wire.Since11, "STOMP-HDR-005", (*wire.T).Broken, "the grammar of a value has no raw colon", accepts("a raw colon in a header value"),
-			func(r *relay) []variant { return []variant{r.lines("x:a:b", "x:a:b\n")} }),
 	}
 }
 
@@ -214,32 +93,6 @@ func (t trial) headlineOf(line, accepted string) string {
 		return "Sends a header line without a name after it has accepted " + accepted
 	default:
 		return "Sends a header line without a colon after it has accepted " + accepted
-	}
-}
-
-// renamed returns the variant of a SEND whose destination header has another name.
-func (r *relay) renamed(name string) variant {
-	return variant{fmt.Sprintf("%q", name), func(token string) string {
-		return strings.Replace(r.raw("SEND", "", token), "destination", name, 1)
-	}}
-}
-
-// redirected returns the variant of a SEND to another destination.
-func (r *relay) redirected(name, destination string) variant {
-	return variant{name, func(token string) string {
-		return "SEND\n" + r.s.Lines("SEND", destination) + "\n" + token + "\x00"
-	}}
-}
-
-// carries sends a message with user headers and checks that each arrives as it was sent.
-func carries(s *wire.T, law, reason string, kv ...string) {
-	r := newRelay(s)
-	r.requireHeaders()
-	p := s.Connect("sender")
-	p.Send(wire.NewFrame("SEND", append([]string{"destination", r.place}, kv...)...).Carrying("carried"))
-	m := r.gets(law, reason, p, "carried")
-	for i := 0; i < len(kv); i += 2 {
-		header(s, m, law, reason, kv[i], kv[i+1])
 	}
 }
 
@@ -287,23 +140,6 @@ func headerRepeatCases() []conformance.Case {
 			}),
 		},
 		{
-			ID:       "stomp/server/header/first-user-header-wins",
-			Title:    "of a repeated user header the first is relayed as its value",
-			Laws:     []string{"STOMP-HDR-009"},
-			Versions: wire.AllVersions,
-			Needs:    relayed,
-			Run: wire.Run(func(s *wire.T) {
-				const reason = "of a repeated header the first is its value"
-				r := newRelay(s)
-				r.requireHeaders()
-				if t := r.try(r.lines("foo:World, foo:Hello", "foo:World\nfoo:Hello\n"))[0]; always(s, t, "STOMP-HDR-009", reason) {
-					if got, ok := t.message.Lookup("foo"); !ok || got != "World" {
-						repeated(s, reason, `foo "World"`, fmt.Sprintf("foo %q", got), s.WhatIsWrong(t.message, "foo"))
-					}
-				}
-			}),
-		},
-		{
 			ID:       "stomp/server/header/first-content-length-wins",
 			Title:    "of a repeated content-length the first counts",
 			Laws:     []string{"STOMP-HDR-009"},
@@ -326,54 +162,6 @@ func headerRepeatCases() []conformance.Case {
 					}
 					repeated(s, "of a repeated content-length the first counts the body", fmt.Sprintf("%q", want), fmt.Sprintf("%q", got), symptom)
 				}
-			}),
-		},
-		{
-			ID:       "stomp/server/header/later-content-length-is-not-looked-at",
-			Title:    "a later content-length is neither applied nor validated",
-			Laws:     []string{"STOMP-HDR-011"},
-			Versions: wire.AllVersions,
-			Needs:    relayed,
-			Run: wire.Run(func(s *wire.T) {
-				r := newRelay(s)
-				for _, second := range []string{"abc", "1048577", "0"} {
-					t := r.try(r.lines("content-length:4, then "+second, "content-length:4\ncontent-length:"+second+"\n"))[0]
-					always(s, t, "STOMP-HDR-011", "only the first content-length is interpreted")
-				}
-			}),
-		},
-		{
-			ID:       "stomp/server/ambiguity/repeated-header-in-message",
-			Title:    "what becomes of later entries of a repeated user header",
-			Laws:     []string{"STOMP-HDR-009"},
-			Versions: wire.AllVersions,
-			Needs:    relayed,
-			Run: wire.Run(func(s *wire.T) {
-				r := newRelay(s)
-				t := r.try(r.lines("foo three times", "foo:1\nbar:2\nfoo:3\n"))[0]
-				s.Chose("STOMP-HDR-009", "a server may relay later entries of a repeated header or not", t.seen())
-			}),
-		},
-		{
-			ID:       "stomp/server/header/repeats-are-kept-in-order",
-			Title:    "the reference relays repeated headers in order",
-			Laws:     []string{"STOMP-HDR-010"},
-			Versions: wire.AllVersions,
-			Needs:    relayed,
-			Run: wire.Run(func(s *wire.T) {
-				r := newRelay(s)
-				r.requireHeaders()
-				t := r.try(r.lines("x, y, x", "x:1\ny:2\nx:3\n"))[0]
-				if !always(s, t, "STOMP-HDR-010", "every entry of a header is kept in wire order") {
-					return
-				}
-				var got []string
-				for _, h := range t.message.Headers {
-					if h.Name == "x" || h.Name == "y" {
-						got = append(got, h.Name+":"+h.Value)
-					}
-				}
-				s.Means(lastHeaderWins).CheckEqual("STOMP-HDR-010", "every entry of a header is kept in wire order", "x:1 y:2 x:3", strings.Join(got, " "))
 			}),
 		},
 		{

@@ -38,31 +38,6 @@ func heartBeatCases() []conformance.Case {
 			}),
 		},
 		{
-			ID:       "stomp/server/heart-beat/missing-means-none",
-			Title:    "a client that sends no heart-beat header is not timed out",
-			Laws:     []string{"STOMP-HEARTBEAT-002"},
-			Versions: wire.Since11,
-			Run: wire.Run(func(s *wire.T) {
-				p := s.Connect("a")
-				ended := p.Ends(5 * s.Timing().HeartBeat)
-				s.Means(dropsIdle)
-				s.Check(!ended, "STOMP-HEARTBEAT-002", "a missing heart-beat header means 0,0: an idle client is not timed out",
-					"the connection stays open", "connection ended by the target")
-				idleThenUsable(p, ended, "STOMP-HEARTBEAT-002")
-			}),
-		},
-		{
-			ID:       "stomp/server/heart-beat/zero-means-none",
-			Title:    "a client that offers 0,0 is not timed out",
-			Laws:     []string{"STOMP-HEARTBEAT-003"},
-			Versions: wire.Since11,
-			Run: wire.Run(func(s *wire.T) {
-				p := s.Connect("a", "heart-beat", "0,0")
-				ended := p.Ends(5 * s.Timing().HeartBeat)
-				idleThenUsable(p, ended, "STOMP-HEARTBEAT-003")
-			}),
-		},
-		{
 			ID:       "stomp/server/heart-beat/server-keeps-its-promise",
 			Title:    "an idle server sends octets at least every negotiated interval",
 			Laws:     []string{"STOMP-HEARTBEAT-004", "STOMP-HEARTBEAT-003"},
@@ -178,29 +153,6 @@ func heartBeatCases() []conformance.Case {
 				s.Chose("STOMP-HEARTBEAT-016", "heart-beats are not defined in 1.0", fmt.Sprintf("%d EOLs, connection ended: %v", p.EOLs(), ended))
 			}),
 		},
-		{
-			ID:       "stomp/server/ambiguity/heart-beat-malformed",
-			Title:    "heart-beat values outside the two integers",
-			Laws:     []string{"STOMP-HEARTBEAT-009"},
-			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.HeartBeats}},
-			Run: wire.Run(func(s *wire.T) {
-				for _, v := range []string{"", ",", "1", "1,2,3", "abc", "1.5,2", "-1,5", "1, 2", "99999999999,0"} {
-					p := s.Open("offer " + v)
-					p.Send(s.ConnectFrame(s.Version(), "heart-beat", v))
-					o := p.Await(wire.Is("CONNECTED"), s.Timing().Reply)
-					seen := o.Kind()
-					if o.Frame != nil {
-						seen = "accepted, heart-beat " + strconv.Quote(o.Frame.Get("heart-beat"))
-						if s.Target().Reference() {
-							s.Means(accepts("a malformed heart-beat header"))
-							s.Check(false, "STOMP-HEARTBEAT-009", "the reference refuses a malformed heart-beat", "ERROR", seen)
-						}
-					}
-					s.Chose("STOMP-HEARTBEAT-009", "what a server does with heart-beat:"+strconv.Quote(v)+" is not defined", seen)
-				}
-			}),
-		},
 	}
 }
 
@@ -309,15 +261,6 @@ func beating(s *wire.T, send string, want int) (*wire.Conn, time.Duration) {
 		s.Unsupported("the target's interval of %v is longer than this case watches (%v)", n, longestBeat)
 	}
 	return p, n
-}
-
-// idleThenUsable breaks law if an idle connection was ended or no longer works.
-func idleThenUsable(p *wire.Conn, ended bool, law string) {
-	const reason = "an idle session without heart-beats goes on working"
-	if ended {
-		p.T.Stopped(conformance.Break{Law: law, Reason: reason, Expected: "the connection stays open", Seen: "connection ended by the target", Symptom: dropsIdle})
-	}
-	p.Sync()
 }
 
 // survivesPieces reports whether a session without heart-beats goes on after a frame that comes as head, trickled octet by octet,

@@ -10,39 +10,6 @@ import (
 func interopCases() []conformance.Case {
 	return []conformance.Case{
 		{
-			ID:       "stomp/server/interop/artemis-scenarios",
-			Title:    "the eight scenarios recorded for Artemis 2.57.0",
-			Laws:     []string{"STOMP-INTEROP-004"},
-			Versions: wire.Only12,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks, wire.Transactions, wire.Receipts, wire.Loopback, wire.BinaryBodies, wire.HeartBeats}},
-			Run: wire.Run(func(s *wire.T) {
-				const law = "STOMP-INTEROP-004"
-				q := s.Queue()
-				p := s.Connect("a", "heart-beat", "1000,1000")
-				p.Subscribe("s", q, "client")
-				p.Send(wire.NewFrame("SEND", "destination", q, "x", "a:b\nc\\d\r", "x", "second").Carrying("bin\x00\xff"))
-				m := p.Message(law, "a binary message with escaped headers is delivered")
-				s.CheckBody(m, law, "a binary body arrives unchanged", "bin\x00\xff")
-				s.CheckHeader(m, law, "the first value of a repeated header arrives, decoded", "x", "a:b\nc\\d\r")
-				p.Accepted(law, "the ACK is receipted", p.AckFrame("ACK", m))
-				for _, end := range []string{"ABORT", "COMMIT"} {
-					tx := s.Unique("tx")
-					p.Send(wire.NewFrame("BEGIN", "transaction", tx))
-					p.Send(wire.NewFrame("SEND", "destination", q, "transaction", tx).Carrying(end))
-					p.Send(wire.NewFrame(end, "transaction", tx, "receipt", end))
-					p.Receipt(law, end+" is receipted", end)
-				}
-				m = p.Message(law, "the committed message is delivered")
-				s.CheckBody(m, law, "of two transactions the committed one is delivered", "COMMIT")
-				p.Confirmed(p.AckFrame("ACK", m))
-				p.Send(wire.NewFrame("DISCONNECT", "receipt", "bye"))
-				p.Receipt(law, "DISCONNECT is receipted", "bye")
-				bad := s.Connect("b")
-				bad.Send(wire.NewFrame("BOGUS"))
-				bad.Error(law, "an unknown command is answered with ERROR", "an unknown command")
-			}),
-		},
-		{
 			ID:       "stomp/server/interop/classic-scenarios",
 			Title:    "the scenarios recorded for ActiveMQ Classic 6.3.2",
 			Laws:     []string{"STOMP-INTEROP-007"},

@@ -9,41 +9,6 @@ import (
 func nackCases() []conformance.Case {
 	return []conformance.Case{
 		{
-			ID:       "stomp/server/nack/a-valid-nack-is-accepted",
-			Title:    "NACK of a delivered message is no error",
-			Laws:     []string{"STOMP-NACK-002"},
-			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Acks, wire.Nack}},
-			Run: wire.Run(func(s *wire.T) {
-				s.Control("NACK", nackActs("client"))
-				q := s.Place()
-				p := s.Connect("a")
-				p.Subscribe("s", q, "client")
-				s.Connect("producer").Deliver(q, "m")
-				p.Accepted("STOMP-NACK-002", "a NACK that names an unsettled message is valid", p.AckFrame("NACK", p.MessageOf("", "the message arrives", "m")))
-			}),
-		},
-		{
-			ID:       "stomp/server/nack/client-individual-is-not-cumulative",
-			Title:    "NACK in client-individual mode leaves other messages unsettled",
-			Laws:     []string{"STOMP-NACK-002"},
-			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks, wire.ClientIndividual, wire.Nack, wire.Prefetch}},
-			Run: wire.Run(func(s *wire.T) {
-				s.Control("NACK", nackActs("client-individual"))
-				q, p, got := unacked(s, "client-individual", 3)
-				p.Confirmed(p.AckFrame("NACK", got[1]))
-				for _, i := range []int{0, 2} {
-					p.Accepted("STOMP-NACK-002", "a NACK applies to the message that it names: the others can still be acknowledged", p.AckFrame("ACK", got[i]))
-				}
-				p.Abandon()
-				back := comeBack(s, q)
-				for _, i := range []int{0, 2} {
-					s.Means(monitor.NackCoversMore.For(inMode("client-individual")).After(monitor.AckIgnored)).Check(!back[string(got[i].Body)], "STOMP-NACK-002", settled, "not redelivered", string(got[i].Body)+" redelivered")
-				}
-			}),
-		},
-		{
 			ID:       "stomp/server/nack/cumulative-in-client-mode",
 			Title:    "NACK in client mode covers earlier messages and no later one",
 			Laws:     []string{"STOMP-NACK-002"},
@@ -113,34 +78,6 @@ func nackCases() []conformance.Case {
 				s.Chose("STOMP-NACK-003", "redelivery, discard and dead-lettering are all legal", seen)
 				s.Chose("STOMP-INTEROP-005", "Artemis 2.57.0 is recorded to discard on NACK; elsewhere a redelivery is informational", seen)
 				s.Chose("STOMP-INTEROP-008", "NACK redelivery on ActiveMQ Classic 6.3.2 has no recorded result", seen)
-			}),
-		},
-		{
-			ID:       "stomp/server/ambiguity/nack-across-subscriptions",
-			Title:    "whether a cumulative NACK covers another subscription's messages",
-			Laws:     []string{"STOMP-NACK-002"},
-			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks, wire.Nack, wire.Prefetch}},
-			Run: wire.Run(func(s *wire.T) {
-				nackActs("client")(s)
-				_, p, earlier := unacked(s, "client", 1)
-				q := s.Queue()
-				p.Subscribe("second", q, "client")
-				s.Connect("sender").Deliver(q, "named")
-				p.Ask(p.AckFrame("NACK", p.MessageOf("", "the message arrives", "named")))
-				s.Chose("STOMP-NACK-002", "STOMP limits a cumulative ACK to its subscription, and does not say so of NACK",
-					"the other subscription's message is "+redelivery(p.Watch(wire.HasBody(string(earlier[0].Body)), s.Timing().Quiet)))
-			}),
-		},
-		{
-			ID:       "stomp/server/ambiguity/nack-in-1.0",
-			Title:    "NACK in a 1.0 session, which does not have it",
-			Laws:     []string{"STOMP-NACK-001"},
-			Versions: wire.Only10,
-			Needs:    conformance.Needs{Options: []string{wire.Nack}},
-			Run: wire.Run(func(s *wire.T) {
-				p := s.Connect("a")
-				s.RecordAnswer("STOMP-NACK-001", "NACK is no 1.0 command; a server may answer ERROR", p.Ask(wire.NewFrame("NACK", "message-id", "1")))
 			}),
 		},
 	}

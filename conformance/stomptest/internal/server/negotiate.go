@@ -133,23 +133,6 @@ func negotiateCases() []conformance.Case {
 				s.CheckHeader(m, "STOMP-NEGOTIATE-006", "octets behind the handshake are read by the rules of the session's version", "x", want)
 			}),
 		},
-		{
-			ID:    "stomp/server/ambiguity/accept-version-list",
-			Title: "accept-version with spaces, out of order or with repeats",
-			Laws:  []string{"STOMP-NEGOTIATE-001"},
-			Run: wire.Run(func(s *wire.T) {
-				for _, offer := range []string{"1.0, 1.1, 1.2", "1.2,1.1,1.0", "1.1,1.1", "1.2,1.0,1.1"} {
-					p := s.Open("a")
-					p.Send(s.ConnectFrame(offer))
-					o := p.Await(wire.Is("CONNECTED"), s.Timing().Reply)
-					seen := o.Kind()
-					if o.Frame != nil {
-						seen = fmt.Sprintf("version %q", o.Frame.Get("version"))
-					}
-					s.Chose("STOMP-NEGOTIATE-001", "the form of the list is only recommended: "+offer, seen)
-				}
-			}),
-		},
 	}
 }
 

@@ -13,83 +13,6 @@ const answersReceipt = "a frame that asks for a receipt is answered with one REC
 func receiptCases() []conformance.Case {
 	cases := []conformance.Case{
 		{
-			ID:       "stomp/server/receipt/send",
-			Title:    "SEND with receipt is answered with one RECEIPT",
-			Laws:     []string{"STOMP-RECEIPT-001"},
-			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
-			Run: wire.Run(func(s *wire.T) {
-				p := s.Connect("a")
-				receipted(p, wire.NewFrame("SEND", "destination", s.Topic()).Carrying("x"))
-			}),
-		},
-		{
-			ID:       "stomp/server/receipt/subscribe-and-unsubscribe",
-			Title:    "SUBSCRIBE and UNSUBSCRIBE with receipt are answered",
-			Laws:     []string{"STOMP-RECEIPT-001"},
-			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
-			Run: wire.Run(func(s *wire.T) {
-				p := s.Connect("a")
-				receipted(p, wire.NewFrame("SUBSCRIBE", "id", "1", "destination", s.Place()))
-				receipted(p, wire.NewFrame("UNSUBSCRIBE", "id", "1"))
-			}),
-		},
-		{
-			ID:       "stomp/server/receipt/transaction-frames",
-			Title:    "BEGIN, COMMIT and ABORT with receipt are answered",
-			Laws:     []string{"STOMP-RECEIPT-001"},
-			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Transactions, wire.Receipts}},
-			Run: wire.Run(func(s *wire.T) {
-				p := s.Connect("a")
-				for _, end := range []string{"COMMIT", "ABORT"} {
-					tx := s.Unique("tx")
-					receipted(p, wire.NewFrame("BEGIN", "transaction", tx))
-					receipted(p, wire.NewFrame(end, "transaction", tx))
-				}
-			}),
-		},
-		{
-			ID:       "stomp/server/receipt/ack",
-			Title:    "ACK with receipt is answered",
-			Laws:     []string{"STOMP-RECEIPT-001"},
-			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Acks, wire.Receipts}},
-			Run: wire.Run(func(s *wire.T) {
-				q := s.Place()
-				p := s.Connect("a")
-				p.Subscribe("1", q, "client")
-				s.Connect("b").Deliver(q, "m")
-				receipted(p, p.AckFrame("ACK", p.Message("", "the message arrives")))
-			}),
-		},
-		{
-			ID:       "stomp/server/receipt/nack",
-			Title:    "NACK with receipt is answered",
-			Laws:     []string{"STOMP-RECEIPT-001"},
-			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Acks, wire.Nack, wire.Receipts}},
-			Run: wire.Run(func(s *wire.T) {
-				q := s.Place()
-				p := s.Connect("a")
-				p.Subscribe("1", q, "client")
-				s.Connect("b").Deliver(q, "m")
-				receipted(p, p.AckFrame("NACK", p.Message("", "the message arrives")))
-			}),
-		},
-		{
-			ID:       "stomp/server/receipt/disconnect",
-			Title:    "DISCONNECT with receipt is answered",
-			Laws:     []string{"STOMP-RECEIPT-001"},
-			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
-			Run: wire.Run(func(s *wire.T) {
-				p := s.Connect("a")
-				receipted(p, wire.NewFrame("DISCONNECT"))
-			}),
-		},
-		{
 			ID:       "stomp/server/receipt/id-is-kept-octet-for-octet",
 			Title:    "receipt-id equals receipt whatever characters it has",
 			Laws:     []string{"STOMP-RECEIPT-001"},
@@ -183,27 +106,6 @@ func receiptCases() []conformance.Case {
 		},
 	}
 	return cases
-}
-
-// refusedElsewhere names the case that judges a target which refuses a legal frame of a command.
-var refusedElsewhere = map[string]string{
-	"ACK":  "stomp/server/ack/settles-in-client-mode",
-	"NACK": "stomp/server/nack/a-valid-nack-is-accepted",
-}
-
-// receipted sends a frame with a receipt, expects exactly one RECEIPT for it and no second one.
-func receipted(p *wire.Conn, f *wire.Frame) {
-	id := p.T.Unique("r")
-	p.Send(f.With("receipt", id))
-	p.T.Step()
-	o := p.Await(wire.Is("RECEIPT", "receipt-id", id), p.T.Timing().Reply)
-	if prerequisite, ok := refusedElsewhere[f.Command]; ok && o.Error != nil {
-		p.T.Blocked(prerequisite, "a legal %s is answered with %s, and a frame that fails has no RECEIPT", f.Command, o.Kind())
-	}
-	if o.Frame == nil {
-		p.Miss("STOMP-RECEIPT-001", answersReceipt, f.Command+" answered with RECEIPT receipt-id:"+id, o)
-	}
-	p.Quiet("STOMP-RECEIPT-001", "a receipt is answered once", wire.Is("RECEIPT", "receipt-id", id))
 }
 
 // askReceipt asks a new session for a receipt, by a command that the target gives one for.

@@ -127,18 +127,6 @@ func robustForeignCases() []conformance.Case {
 			}),
 		},
 		{
-			ID:    "stomp/server/robustness/http-request",
-			Title: "an HTTP request on a STOMP port",
-			Laws:  []string{served},
-			Needs: conformance.Needs{Transports: []string{"tcp", "tls"}},
-			Alone: true,
-			Run: wire.Run(func(s *wire.T) {
-				s.Open("http").RawString("GET / HTTP/1.1\r\nHost: " + s.Host() + "\r\nUser-Agent: x\r\n\r\n")
-				s.Open("http").RawString("POST /q HTTP/1.1\r\nHost: " + s.Host() + "\r\nContent-Length: 3\r\n\r\nabc")
-				serves(s, "an HTTP request")
-			}),
-		},
-		{
 			ID:    "stomp/server/robustness/every-client-frame-bare",
 			Title: "every client command without any header, and with every header empty",
 			Laws:  []string{served},
@@ -153,24 +141,6 @@ func robustForeignCases() []conformance.Case {
 					}
 				}
 				serves(s, "frames without headers and with empty ones")
-			}),
-		},
-		{
-			ID:    "stomp/server/robustness/error-of-one-is-no-matter-of-others",
-			Title: "an ERROR to one client leaves the sessions of others alone",
-			Laws:  []string{served},
-			Needs: conformance.Needs{Options: []string{wire.Delivery}},
-			Alone: true,
-			Run: wire.Run(func(s *wire.T) {
-				r := newRelay(s)
-				sender := s.Connect("sender")
-				for _, octets := range []string{"BOGUS\n\n\x00", "BEGIN\n\n\x00", "SUBSCRIBE\nid:w\n\n\x00", "UNSUBSCRIBE\nid:w\n\n\x00", "COMMIT\ntransaction:none\n\n\x00"} {
-					p := stillConnects(s, "wrong", "an ERROR")
-					p.RawString(octets)
-					p.Await(wire.Is("ERROR"), s.Timing().Quiet)
-				}
-				sender.Deliver(r.place, "undisturbed")
-				r.gets(served, "a session that was open before goes on when others err", sender, "undisturbed")
 			}),
 		},
 	}
@@ -286,17 +256,6 @@ func robustLoadCases() []conformance.Case {
 					}
 				}
 				serves(s, "a flood of EOLs")
-			}),
-		},
-		{
-			ID:    "stomp/server/robustness/flood-of-nuls",
-			Title: "a mebibyte of NULs",
-			Laws:  []string{served},
-			Alone: true,
-			Run: wire.Run(func(s *wire.T) {
-				s.Open("before").RawString(strings.Repeat("\x00", mib))
-				s.Connect("inside").RawString(strings.Repeat("\x00", mib))
-				serves(s, "a flood of NULs")
 			}),
 		},
 		{

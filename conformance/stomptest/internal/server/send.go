@@ -13,42 +13,6 @@ import (
 func sendCases() []conformance.Case {
 	return []conformance.Case{
 		{
-			ID:       "stomp/server/send/is-delivered",
-			Title:    "what is sent to a destination reaches its subscriber unchanged",
-			Laws:     []string{"STOMP-SEND-004"},
-			Versions: wire.AllVersions,
-			Run: wire.Run(func(s *wire.T) {
-				s.AsWritten()
-				place := s.Place()
-				c := s.Connect("consumer")
-				c.Subscribe("1", place, "auto")
-				s.Connect("producer").Deliver(place, "hello")
-				c.MessageOf("STOMP-SEND-004", "a MESSAGE carries the body of the SEND", "hello")
-				c.Quiet("STOMP-SEND-004", "one SEND makes one MESSAGE", wire.HasBody("hello"))
-				if s.Known.Undelivered != "" {
-					s.Inconclusive("%s", s.Known.Undelivered)
-				}
-			}),
-		},
-		{
-			ID:       "stomp/server/send/destination-is-required",
-			Title:    "SEND without destination is refused",
-			Laws:     []string{"STOMP-SEND-001"},
-			Versions: wire.AllVersions,
-			Run: wire.Run(func(s *wire.T) {
-				s.Control("delivery", delivers)
-				p := s.Connect("a")
-				p.Send(wire.NewFrame("SEND").Carrying("nowhere"))
-				const reason = "a SEND without its required destination is answered with ERROR"
-				if s.Version() == "1.0" {
-					mayRefuse(p)
-					return
-				}
-				p.Error("STOMP-SEND-001", reason, "a SEND without destination")
-				p.End("STOMP-SEND-001", "the connection is closed after a SEND that cannot be processed")
-			}),
-		},
-		{
 			ID:       "stomp/server/send/bodies-of-every-size",
 			Title:    "bodies of 0, 1, 4095 to 4097 and 65536 octets arrive unchanged",
 			Laws:     []string{"STOMP-SEND-004"},
@@ -96,17 +60,6 @@ func sendCases() []conformance.Case {
 			}),
 		},
 		{
-			ID:       "stomp/server/send/content-type-is-kept",
-			Title:    "content-type of a SEND is in its MESSAGE",
-			Laws:     []string{"STOMP-SEND-004"},
-			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
-			Run: wire.Run(func(s *wire.T) {
-				m := relayedMessage(s, wire.NewFrame("SEND", "content-type", "text/x-assay;charset=utf-8").Carrying("typed"))
-				keepsType(s, "text/x-assay;charset=utf-8", m)
-			}),
-		},
-		{
 			ID:       "stomp/server/send/user-headers-pass-through",
 			Title:    "headers that the user invents are in the MESSAGE unchanged",
 			Laws:     []string{"STOMP-SEND-003"},
@@ -121,26 +74,6 @@ func sendCases() []conformance.Case {
 						v = "(absent)"
 					}
 					s.CheckFrame(m, headers[i], v == headers[i+1], "STOMP-SEND-003", "user header "+headers[i]+" passes through unchanged", wire.Quoted(headers[i+1], 200), wire.Quoted(v, 200))
-				}
-			}),
-		},
-		{
-			ID:       "stomp/server/send/destination-is-kept",
-			Title:    "MESSAGE carries the destination of the SEND",
-			Laws:     []string{"STOMP-SEND-002"},
-			Versions: wire.Only12,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
-			Run: wire.Run(func(s *wire.T) {
-				place := s.Place()
-				c := s.Connect("consumer")
-				c.Subscribe("1", place, "auto")
-				s.Connect("producer").Deliver(place, "x")
-				m := c.Message("", "the message arrives")
-				if got := m.Get("destination"); got != place {
-					s.Loose(conformance.Break{
-						Law: "STOMP-SEND-002", Reason: "a MESSAGE should carry the destination that its SEND named",
-						Expected: place, Seen: got, Symptom: monitor.RenamesDestination,
-					})
 				}
 			}),
 		},
@@ -209,18 +142,6 @@ func sendCases() []conformance.Case {
 			}),
 		},
 		{
-			ID:       "stomp/server/ambiguity/send-to-unknown-transaction",
-			Title:    "SEND in a transaction that was never begun",
-			Laws:     []string{"STOMP-TX-007"},
-			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Transactions}},
-			Run: wire.Run(func(s *wire.T) {
-				p := s.Connect("a")
-				o := p.Ask(wire.NewFrame("SEND", "destination", s.Topic(), "transaction", s.Unique("tx")).Carrying("x"))
-				s.RecordAnswer("STOMP-TX-007", "what a server does with a SEND in an unknown transaction is not defined", o)
-			}),
-		},
-		{
 			ID:       "stomp/server/ambiguity/headers-of-message",
 			Title:    "which headers a server adds to a MESSAGE",
 			Laws:     []string{"STOMP-HDR-012"},
@@ -268,28 +189,6 @@ func renames(s *wire.T, sent, got string) {
 		s.Broken(b)
 	default:
 		s.Loose(b)
-	}
-}
-
-// mayRefuse records a 1.0 server that sends no ERROR for a SEND without destination: there it may, and need not.
-func mayRefuse(p *wire.Conn) {
-	p.T.Step()
-	if p.Await(wire.Is("ERROR"), p.T.Patience()).Frame == nil {
-		p.T.Chose("STOMP-SEND-001", "1.0 leaves it to the server whether an invalid SEND gets an ERROR", "no ERROR")
-	}
-}
-
-// keepsType judges the content-type of a MESSAGE. No text demands that it be passed on, and 1.0 does not know it.
-func keepsType(s *wire.T, sent string, m *wire.Frame) {
-	got := m.Get("content-type")
-	const law, reason = "STOMP-SEND-004", "a content-type is kept as sent"
-	s.Step()
-	switch {
-	case got == sent:
-	case s.Version() == "1.0":
-		s.Chose(law, "1.0 does not define content-type", wire.Quoted(got, 80))
-	default:
-		s.Tolerated(conformance.Break{Law: law, Reason: reason, Expected: wire.Quoted(sent, 80), Seen: wire.Quoted(got, 80), Symptom: s.WhatIsWrong(m, "content-type")})
 	}
 }
 

@@ -14,7 +14,8 @@ import (
 
 // Suite returns the suite that judges a STOMP server: laws of the roles codec and server.
 func Suite() *conformance.Suite {
-	written := slices.Concat(
+	written := inListedOrder(slices.Concat(
+		library.Cases(casePrefix, ownScenarios(), false),
 		connectCases(),
 		negotiateCases(),
 		heartBeatCases(),
@@ -38,7 +39,7 @@ func Suite() *conformance.Suite {
 		deliveryCases(),
 		crossedCases(),
 		webSocketCases(),
-	)
+	))
 	varied := vary.Cases{
 		Group: "stomp/server/varied", Law: "STOMP-SEND-004", All: written, Dimensions: wire.Dimensions(), Versions: wire.AllVersions, Sampled: 30, AtOnce: 20,
 	}

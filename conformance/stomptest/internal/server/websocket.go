@@ -19,12 +19,6 @@ func webSocketCases() []conformance.Case {
 		over("fragmented-message", "a frame in a fragmented WebSocket message is processed", "STOMP-WS-001", func(s *wire.T) {
 			fragmented(s, "STOMP-WS-001", "the fragments of a WebSocket message are joined", false)
 		}),
-		over("text-is-utf-8", "a body that is not UTF-8 is not relayed in a text message", "STOMP-WS-002", func(s *wire.T) {
-			r, p := newRelay(s), s.Connect("sender")
-			p.Deliver(r.place, "\xff\xfe")
-			// The monitor looks at the kind of message.
-			r.witness.Message("", "the message arrives")
-		}, wire.BinaryBodies),
 		over("ping-between-fragments", "a ping inside a fragmented message is answered and harms nothing", "STOMP-WS-003", func(s *wire.T) {
 			fragmented(s, "", "a fragmented message without a ping is processed", false)
 			fragmented(s, "STOMP-WS-003", "a ping between two fragments gets its pong, and the message is processed", true)

@@ -16,6 +16,9 @@ import (
 // OtherClients is the subject of the symptom that a target fails new sessions after what a case has done to it.
 const OtherClients = "other clients"
 
+// OfUser is the subject of the symptom that a user's own expectation does not hold. No law of STOMP explains that.
+const OfUser = "scenario"
+
 // offerExplanation has the runner come back to a case with findings, once they are confirmed.
 func (s *T) offerExplanation() {
 	ledger := sync.OnceValue(s.ledger)
@@ -54,6 +57,9 @@ func (s *T) offerExplanation() {
 		return x.explain(NewT(t), f.Law)
 	}
 	s.Explain(func(t *conformance.T, f conformance.Finding) conformance.Explanation {
+		if f.Subject == OfUser || s.shared && f.Kind != conformance.SymptomCrash {
+			return conformance.Explanation{Symptom: f.Symptom}
+		}
 		e := explain(t, f)
 		if (s.Generated || s.varying != nil) && (f.When != "" || f.Cause != "" && f.Headline == e.Symptom.Headline && !e.Symptom.Always) {
 			// The generator has shrunk it already, in ways that no experiment here has.

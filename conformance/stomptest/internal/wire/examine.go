@@ -172,12 +172,17 @@ func (s *T) CheckFrame(f *Frame, header string, ok bool, law, reason, expected, 
 func (s *T) CheckHeader(f *Frame, law, reason, name, want string) bool {
 	b := conformance.Break{Law: law, Reason: reason, Expected: Quoted(want, 200), Seen: Quoted(f.Get(name), 200)}
 	if f.Get(name) != want {
-		b.Symptom = s.WhatIsWrong(f, name)
-		if !slices.Contains(serverHeaders, name) {
-			b.Symptom = cmp.Or(b.Symptom, monitor.CompareHeader(Header{Name: name, Value: want}, f, s.Version()))
-		}
+		b.Symptom = s.WrongHeader(f, name, want)
 	}
 	return s.Expect(f.Get(name) == want, b)
+}
+
+// WrongHeader returns the symptom of a received header that does not have that value.
+func (s *T) WrongHeader(f *Frame, name, want string) conformance.Symptom {
+	if slices.Contains(serverHeaders, name) {
+		return s.WhatIsWrong(f, name)
+	}
+	return cmp.Or(s.WhatIsWrong(f, name), monitor.CompareHeader(Header{Name: name, Value: want}, f, s.Version()))
 }
 
 // CheckBody is CheckHeader of the body.

@@ -22,6 +22,12 @@ func generatedKind(destination string) string {
 	return ""
 }
 
+// madeUp reports whether a destination is just as the suite has made it up, and no list or pattern that has such a one in it.
+func (s *T) madeUp(destination string) bool {
+	name := generatedName.FindString(destination)
+	return name != "" && (destination == s.Section().QueueName(name) || destination == s.Section().TopicName(name))
+}
+
 // Unique returns a name that no other case, run or attempt uses. For a target that wants plain names, an x stands for each hyphen.
 func (s *T) Unique(prefix string) string {
 	if s.Known.plain {

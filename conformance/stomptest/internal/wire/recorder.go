@@ -56,7 +56,7 @@ type traffic struct {
 func newRecorder(s *T) *recorder {
 	r := &recorder{s: s, undrawn: map[string]int{}, arrived: map[messageKey]bool{}, senders: map[string]*Conn{}}
 	// A destination that the profile lists may hold other messages.
-	cfg := monitor.Config{Timing: s.Timing(), Complete: s.Section().Destinations == nil, Cases: true, Found: r.found}
+	cfg := monitor.Config{Timing: s.Timing(), Complete: s.Section().Destinations == nil && !s.shared, Cases: !s.shared, Found: r.found}
 	for _, h := range s.Section().Headers.of("SEND") {
 		cfg.Extensions = append(cfg.Extensions, h.Name)
 	}
@@ -98,7 +98,9 @@ func (t *traffic) sent(octets []byte) {
 		case f.Command == "SUBSCRIBE":
 			t.acking = t.acking || strings.HasPrefix(f.Get("ack"), "client")
 		case f.Command == "SEND" && named && !t.garbled:
-			t.undrawn[destination]++
+			if !t.s.shared || t.s.madeUp(destination) {
+				t.undrawn[destination]++
+			}
 			t.senders[destination] = t.conn
 			t.s.lease.saw(f, false)
 		}

@@ -30,6 +30,7 @@ type T struct {
 	controls   []control
 	sink       string
 	asWritten  bool
+	shared     bool      // see RunShared
 	heldUp     bool      // flow control has ended the case
 	unanswered bool      // a connection has not answered a frame that was written aside
 	busyUntil  time.Time // by when a slow target can have worked off what was sent
@@ -39,9 +40,16 @@ type T struct {
 }
 
 // Run makes a case of what is written against T.
-func Run(run func(*T)) func(context.Context, *conformance.T) {
+func Run(run func(*T)) func(context.Context, *conformance.T) { return asCase(run, false) }
+
+// RunShared is Run for a case that uses destinations or extensions whose meaning Assay does not know. It is monitored as a watch
+// is, no experiment repeats it, and no message is taken from a destination that the suite has not made up.
+func RunShared(run func(*T)) func(context.Context, *conformance.T) { return asCase(run, true) }
+
+func asCase(run func(*T), shared bool) func(context.Context, *conformance.T) {
 	return func(_ context.Context, t *conformance.T) {
 		s := NewT(t)
+		s.shared = shared
 		s.recorder, s.varying = newRecorder(s), newVariation(s)
 		defer s.offerExplanation()
 		defer s.doubtSilence()

@@ -92,9 +92,9 @@ func (s *T) openMarkers() bool {
 	return s.markers != nil
 }
 
-// barrier waits until the target has dealt with what p sent. A marker may overtake earlier frames in a target that works on several
+// Barrier waits until the target has dealt with what p sent. A marker may overtake earlier frames in a target that works on several
 // at once, so those get a moment more, and then a second marker.
-func (p *Conn) barrier() Reply {
+func (p *Conn) Barrier() Reply {
 	o := p.Behind("")
 	if o.Frame == nil || p.T.Receipts("SEND") {
 		return o
@@ -109,7 +109,7 @@ func (p *Conn) Sync() { p.SyncUnder("", "the target deals with the frames sent s
 // SyncUnder is Sync where a refusal of what was sent breaks law.
 func (p *Conn) SyncUnder(law, reason string) {
 	p.T.Step()
-	if o := p.barrier(); o.Frame == nil {
+	if o := p.Barrier(); o.Frame == nil {
 		p.Miss(law, reason, "the session goes on", o)
 	}
 }
@@ -118,7 +118,7 @@ func (p *Conn) SyncUnder(law, reason string) {
 func (p *Conn) Ask(f *Frame) Reply {
 	if !p.T.Receipts(f.Command) {
 		p.Send(f)
-		return p.barrier()
+		return p.Barrier()
 	}
 	id := p.T.Unique("r")
 	p.Send(f.With("receipt", id))

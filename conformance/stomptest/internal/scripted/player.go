@@ -1,0 +1,165 @@
+package scripted
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/mask"
+	"github.com/assay/assay/conformance/internal/scenario"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+)
+
+// A player plays one scenario once.
+type player struct {
+	*wire.T
+	lib      Library
+	scenario *scenario.Scenario
+	title    string
+	ofUser   bool
+
+	at         int // the index of the present step
+	ended      bool
+	conns      []*conn
+	sender     *conn // the last to have sent a SEND or raw bytes
+	unanswered int   // raw writes
+	names      map[string]string
+	captures   map[string]*capture
+}
+
+type conn struct {
+	*wire.Conn
+	unsynced  *wire.Frame   // the last frame, if the broker may not have dealt with it yet
+	answer    *wire.Reply   // to the last write, if that has been asked for
+	raw       string        // the last write, if it was raw and ordered
+	unordered bool          // the last write, which may then be invalid on purpose
+	dismissed bool          // by an ERROR or a close that the scenario expects
+	relayed   bool          // a finding says that raw was delivered
+	taken     []*wire.Frame // by expectations
+}
+
+type capture struct {
+	*wire.Frame
+	on    *conn
+	wrong []string // the headers that a finding has named
+}
+
+func (x *player) step() *scenario.Step { return &x.scenario.Steps[x.at] }
+
+func (x *player) play() {
+	if x.scenario.AsWritten || x.ofUser {
+		x.AsWritten()
+	}
+	if x.ofUser {
+		x.learnSecrets()
+	}
+	for i := 0; i < len(x.scenario.Steps) && !x.ended; i++ {
+		x.at = i
+		x.Means(x.symptom(wire.Reply{}))
+		x.do(x.step())
+	}
+	if x.ofUser && !x.ended {
+		x.syncAllBut(nil)
+	}
+}
+
+func (x *player) do(st *scenario.Step) {
+	p := x.conn(st.Of)
+	switch st.Do {
+	case scenario.Send:
+		x.syncAllBut(p)
+		x.send(p, st)
+	case scenario.Expect:
+		x.expect(p, st)
+	case scenario.Inspect:
+		x.inspect(x.captures[st.Of], st)
+	case scenario.Open:
+		x.open(st.Of)
+	case scenario.Sync:
+		p.Sync()
+		p.unsynced = nil
+	case scenario.Close, scenario.Reset, scenario.Drop:
+		x.syncAllBut(nil)
+		map[scenario.Action]func(){scenario.Close: p.Close, scenario.Reset: p.Reset, scenario.Drop: p.Abandon}[st.Do]()
+	case scenario.Wait:
+		x.syncAllBut(nil)
+		select {
+		case <-time.After(x.duration(st.Time)):
+		case <-x.Context().Done():
+		}
+	case scenario.Require:
+		x.lib.Checks[st.Of](x.T, st.Argument)
+	case scenario.Control:
+		x.Control(st.Source, func(s *wire.T) { x.lib.Checks[st.Of](s, st.Argument) })
+	}
+}
+
+// conn returns nil for one that is not open yet.
+func (x *player) conn(name string) *conn {
+	if i := slices.IndexFunc(x.conns, func(p *conn) bool { return p.Name == name }); i >= 0 {
+		return x.conns[i]
+	}
+	return nil
+}
+
+func (x *player) add(c *wire.Conn) *conn {
+	x.conns = append(x.conns, &conn{Conn: c})
+	return x.conns[len(x.conns)-1]
+}
+
+func (x *player) open(name string) *conn {
+	p := x.add(x.Open(name))
+	p.Version = x.version()
+	return p
+}
+
+func (x *player) version() string { return cmp.Or(x.Version(), x.Best()) }
+
+func (x *player) duration(d scenario.Duration) time.Duration {
+	t := x.Timing()
+	deadlines := map[string]time.Duration{"quiet": t.Quiet, "reply": t.Reply, "close": t.Close, "heartbeat": t.HeartBeat}
+	return d.Fixed + time.Duration(d.Times)*deadlines[d.Deadline]
+}
+
+func (x *player) text(t scenario.Text) string { return t.Expand(x.value) }
+
+func (x *player) value(name string) string {
+	if frame, header, ok := strings.Cut(name, "."); ok {
+		if header == "body" {
+			return string(x.captures[frame].Body)
+		}
+		value, present := x.captures[frame].Lookup(header)
+		x.Check(present, "", x.place()+" uses {"+name+"}", "the header "+header, x.captures[frame].String())
+		return value
+	}
+	if x.names[name] == "" {
+		x.names[name] = map[string]func() string{
+			"queue": x.Queue, "topic": x.Topic, "place": x.Place, "host": x.Host, "version": x.version,
+			"tx":     func() string { return x.Unique("tx") },
+			"unique": func() string { return x.Unique("r") },
+		}[scenario.KindOf(name)]()
+	}
+	return x.names[name]
+}
+
+// learnSecrets has reports mask the logins that a scenario spells out, as they mask those of a profile.
+func (x *player) learnSecrets() {
+	var secrets []string
+	for _, st := range x.scenario.Steps {
+		if st.Frame.Command == "" {
+			secrets = append(secrets, mask.Find(st.Frame.Body.String())...)
+		}
+		for _, h := range st.Frame.Headers {
+			name := h.Name.String()
+			ofLogin := opensSession(st.Frame.Command) && !slices.Contains([]string{"accept-version", "host", "heart-beat", "login", "client-id"}, name)
+			if len(h.Value) == 1 && (ofLogin || mask.Find(name+"=x") != nil) {
+				secrets = append(secrets, mask.InHeaders(map[string]string{name: h.Value.String()})...)
+			}
+		}
+	}
+	if secrets != nil {
+		casecontext.From(x.Context()).Masker.Learn(secrets...)
+	}
+}

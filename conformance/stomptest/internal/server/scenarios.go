@@ -1,0 +1,93 @@
+package server
+
+import (
+	"cmp"
+	_ "embed"
+	"io/fs"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/scenario"
+	"github.com/assay/assay/conformance/stomptest/internal/scripted"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/corpus"
+)
+
+const casePrefix = "stomp/server/"
+
+// UserPrefix begins the id of a user's scenario.
+const UserPrefix = "stomp/scenario/"
+
+// WithScenarios returns the suite, and behind its cases the scenarios of a file or a folder.
+func WithScenarios(path string) (*conformance.Suite, error) {
+	scenarios, err := scenario.Load(path, library.Vocabulary())
+	if err != nil {
+		return nil, err
+	}
+	suite := Suite()
+	suite.Cases = append(suite.Cases, library.Cases(UserPrefix, scenarios, true)...)
+	suite.Laws = append(slices.Clip(suite.Laws), scripted.UserLaw)
+	return suite, nil
+}
+
+// ownScenarios panics at a mistake in an embedded file, which every test of the suite meets.
+var ownScenarios = sync.OnceValue(func() (all []*scenario.Scenario) {
+	files, _ := fs.Glob(corpus.FS, "stomp/scenarios/*"+scenario.Extension) // the pattern is valid
+	known := library.Vocabulary()
+	for _, file := range files {
+		data, _ := corpus.FS.ReadFile(file) // it was just listed
+		scenarios, err := scenario.Parse("corpus/"+file, data, known)
+		if err != nil {
+			panic(err)
+		}
+		all = append(all, scenarios...)
+	}
+	return all
+})
+
+// order lists the cases, the basic ones of each group first. The varied sample and saved fuzz inputs choose a case by its place, so
+// that must not depend on whether it is written in Go. A case that is not listed comes last.
+//
+//go:embed order.txt
+var order string
+
+func inListedOrder(cases []conformance.Case) []conformance.Case {
+	places := map[string]int{}
+	for i, name := range strings.Fields(order) {
+		places[casePrefix+name] = i + 1
+	}
+	place := func(c conformance.Case) int { return cmp.Or(places[c.ID], len(places)+1) }
+	slices.SortStableFunc(cases, func(a, b conformance.Case) int { return place(a) - place(b) })
+	return cases
+}
+
+var library = scripted.Library{
+	Symptoms: namedSymptoms,
+	Checks: map[string]func(*wire.T, string){
+		"delivery":     func(s *wire.T, _ string) { delivers(s) },
+		"headers":      func(s *wire.T, _ string) { relaysHeaders(s) },
+		"transactions": func(s *wire.T, _ string) { transacts(s) },
+		"redelivery":   func(s *wire.T, mode string) { redelivers(cmp.Or(mode, "client"))(s) },
+		"nack":         func(s *wire.T, mode string) { nackActs(cmp.Or(mode, "client"))(s) },
+		"every-frame":  func(s *wire.T, _ string) { sendsEveryFrame(s) },
+		"serves-after": serves,
+		"receipt": func(s *wire.T, command string) {
+			if !s.Receipts(command) {
+				s.Unsupported("%s gets no RECEIPT, so nothing shows whether the frame was taken", command)
+			}
+		},
+		"probe-delivered": func(s *wire.T, _ string) {
+			if s.Known.Undelivered != "" {
+				s.Inconclusive("%s", s.Known.Undelivered)
+			}
+		},
+	},
+	CheckLaws: map[string]string{"serves-after": served},
+	Unrelayed: func(s *wire.T, raw string) {
+		if hasUserHeader(raw, "SEND\n"+s.Lines("SEND", "")) {
+			s.Control("unknown headers", takesUnknownHeaders)
+		}
+	},
+}
