@@ -101,7 +101,7 @@ func withoutChunkSizes(records []conformance.Record) (out []conformance.Record) 
 var (
 	escapeOrText = regexp.MustCompile(`\\.|[^\\]+|\\`)
 	nextFrame    = regexp.MustCompile(`^[A-Z]{3,11}(\\r)?\\n`)
-	synchronises = regexp.MustCompile(`^RECEIPT\\nreceipt-id:sync[-x]|^(SEND|MESSAGE)\\n.*\\n\\n(sync|subscribed\?)[^\\]*\\0(\\n)?$`)
+	synchronises = regexp.MustCompile(`^RECEIPT\\nreceipt-id:(sync|aside)[-x]|^(SEND|MESSAGE)\\n.*\\n\\n(sync|aside[-x]|subscribed\?)[^\\]*\\0(\\n)?$`)
 	sessionOf    = regexp.MustCompile(`^CONNECTED\\.*?(nversion:[0-9.]+|$)`)
 )
 

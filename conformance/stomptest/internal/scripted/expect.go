@@ -122,14 +122,15 @@ func (x *player) took(p *conn, f *wire.Frame) {
 
 // follow records an outcome, and ends the scenario if that says so.
 func (x *player) follow(st *scenario.Step, o *scenario.Outcome, r wire.Reply) {
-	switch law, reason := x.law(), x.reason(); {
+	switch {
 	case o.Name != "":
-		x.Chose(law, reason, o.Name)
+		x.record(o.Name)
 	case st.Rule.Level != scenario.Choice || o.Then == scenario.Blocked || o.Then == scenario.Unsupported:
 	case r.Frame != nil && r.Frame.Command == "MESSAGE":
-		x.Chose(law, reason, "delivered as "+r.Frame.String())
+		x.record("MESSAGE " + wire.Quoted(string(r.Frame.Body), shownValue))
 	default:
-		x.RecordAnswer(law, reason, r)
+		x.record(r.Kind())
+		x.Note("answer", "%s", r)
 	}
 	if r.Timed && o.Then != "" && o.Then != scenario.End && x.ofUser {
 		casecontext.From(x.Context()).Unanswered()
@@ -142,6 +143,14 @@ func (x *player) follow(st *scenario.Step, o *scenario.Outcome, r wire.Reply) {
 	case scenario.Blocked:
 		x.Blocked(o.Why, "expected %s, seen %s", x.expected(), r)
 	}
+}
+
+// record names a user's line, since diff would take equal outcomes of two steps for one.
+func (x *player) record(outcome string) {
+	if x.ofUser {
+		outcome = fmt.Sprintf("line %d: %s", x.step().Line, outcome)
+	}
+	x.Chose(x.law(), x.reason(), outcome)
 }
 
 func (x *player) inspect(c *capture, st *scenario.Step) {
