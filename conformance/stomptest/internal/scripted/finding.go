@@ -150,7 +150,7 @@ func (x *player) missed(p *conn, st *scenario.Step, r wire.Reply) {
 		b.Symptom = p.WhyMissed()
 	}
 	x.report(p, b)
-	if !asksAnswer(st) || !st.Rule.Certain {
+	if !asksAnswer(st) || !st.Rule.Certain || st.Capture != "" {
 		x.Stop()
 	}
 }

@@ -138,6 +138,9 @@ func (x *player) sendRaw(p *conn, st *scenario.Step) {
 	case x.unanswered >= maxUnanswered && !asks:
 		p.RawString(raw)
 		p.raw, p.answer = raw, &wire.Reply{Timed: true}
+	case x.ofUser && strings.Contains(raw, "\nreceipt:"):
+		p.RawString(raw) // apart from the marker, so that its RECEIPT is left to the scenario
+		p.raw, p.answer = raw, new(p.Barrier())
 	default:
 		x.Step()
 		p.raw, p.answer = raw, new(p.Behind(raw))

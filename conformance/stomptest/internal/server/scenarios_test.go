@@ -44,6 +44,7 @@ func TestEachExpectationHoldsAndFails(t *testing.T) {
 			two + `a < MESSAGE x:a:b !y ack:* contains 'a\cb' "one"; a < MESSAGE "two" as m; a > ACK id:{m.ack}; a < nothing; a < at most 2 MESSAGE`,
 			two + `a < some MESSAGE "two"; a drop; wait 1m; c > SUBSCRIBE id:1 destination:{queue}; c < at least 2 MESSAGE`,
 			`a > raw "BOGUS\n\n\0"; a < refused; a < close; b > SEND; b < close; c > CONNECT accept-version:9; c < ERROR`,
+			`a > raw "BEGIN\ntransaction:t\nreceipt:r\n\n\0"; b > CONNECT; a < RECEIPT receipt-id:r; a < nothing`,
 			`a >> raw "DISCONN"; a >> raw "ECT\nreceipt:r\n\n\0"; a < RECEIPT receipt-id:r`,
 		},
 		conformance.Fail: {
