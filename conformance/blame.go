@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 	"time"
@@ -106,6 +107,11 @@ func (r *run) blameForDeath(res *CaseResult, why string, report *crash.Report) {
 	name, _, _ := strings.Cut(campaign.WithoutRound(res.ID), "@")
 	death := r.deathFinding(crash.Unkeyed("").For("("+res.Title+")"),
 		fmt.Sprintf("the target no longer answers a new connection, at last within %s: %s", r.timing.Scaled(liveness.Patience).Reply, why))
+	// The title of a generator says how Assay works, and nothing about the input. Earlier baselines list the death by it.
+	if c := originOf(*res).Case; c != nil && (c.Explores || c.Last) {
+		generator := path.Join(path.Base(path.Dir(name)), path.Base(name))
+		death.Symptom = death.After(Symptom{Headline: death.Headline}).For("on random input (" + generator + ")")
+	}
 	// Without an explanation nothing says that two cases bring the target down in the same way.
 	death.Cause = "crash in " + name
 	death.Monitored = originOf(*res).Case != nil && originOf(*res).Case.Monitored

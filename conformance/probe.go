@@ -153,7 +153,7 @@ func (r *run) probeAfterDeath(ctx context.Context, in Instance, held int) (CaseR
 		return died, nil
 	}
 	finished := res.Verdict == Pass
-	res.Title, res.Laws = "the probe of what it can do", []string{r.suite.Death}
+	res.Title, res.Laws = "the first, ordinary exchanges of a run", []string{r.suite.Death}
 	r.blameForDeath(&res, "it died twice while it was probed", report)
 	if finished && !r.refuses(ctx) {
 		res = r.explained(ctx, res)

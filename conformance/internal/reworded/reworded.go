@@ -14,7 +14,12 @@ type Change struct {
 }
 
 // Changes are all of them.
-var Changes = slices.Concat(removed, substrate, databus)
+var Changes = slices.Concat(removed, conditions, substrate, databus)
+
+// The reason of a generator ends with the conditions of its headline.
+var conditions = []Change{
+	{Released: "one event has several things", Now: "one event has a whole tool call, or text beside the role or the ending"},
+}
 
 var removed = []Change{
 	{Released: "the experiment cannot be made over "},

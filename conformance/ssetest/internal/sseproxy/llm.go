@@ -36,7 +36,7 @@ var answerCases = []struct {
 		{Calls: []string{weather}, Style: llmmodel.Style{Piece: 1}}, {Calls: []string{oslo, "{}", oslo}, Packed: true},
 	}},
 	{"interleaved-calls", "keeps parallel tool calls apart that take turns", []plan{{Calls: []string{weather, oslo}, Style: llmmodel.Style{Piece: 5, Interleaved: true}}}},
-	{"compact", "arrives whole if one event has several things", []plan{
+	{"compact", "arrives whole in as few events as the format allows", []plan{
 		{Text: beginning, Usage: true, Style: llmmodel.Style{Compact: true}},
 		{Text: beginning, Ending: llmmodel.Length, Style: llmmodel.Style{Piece: 5, Compact: true}},
 		{Calls: []string{weather, oslo}, Style: llmmodel.Style{Compact: true}},

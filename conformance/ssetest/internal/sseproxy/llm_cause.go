@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/reworded"
 	"github.com/assay/assay/conformance/internal/triage"
 )
 
@@ -23,7 +24,7 @@ var planFeatures = []planFeature{
 	{"the upstream ignores include_usage", false, func(p *plan) { p.Uncounted = false }},
 	{"there are several choices", false, func(p *plan) { p.Others = 0 }},
 	{"tool calls take turns", false, func(p *plan) { p.Interleaved = false }},
-	{"one event has several things", false, func(p *plan) { p.Compact = false }},
+	{"one event has a whole tool call, or text beside the role or the ending", false, func(p *plan) { p.Compact = false }},
 	{"several events share a chunk", false, func(p *plan) { p.Packed = false }},
 	{"the first chunk has no choices", false, func(p *plan) { p.Habits.PromptFilter = false }},
 	{"a content filter's chunk has no delta", false, func(p *plan) { p.Habits.Annotations = false }},
@@ -100,7 +101,7 @@ func (d deviation) under(needed []planFeature, least deviation) conformance.Symp
 		}
 	}
 	if ofWriting != nil {
-		s.Cause = strings.Join(ofWriting, " and ")
+		s.Cause = reworded.Original(strings.Join(ofWriting, " and ")) // baselines list it
 	} else if least.Symptom.Base() != s.Base() {
 		s.Cause = cmp.Or(least.Symptom.Cause, least.Symptom.Base())
 	}
