@@ -89,6 +89,17 @@ func explanation(d Deviation, causes []*cause) *cause {
 // maxWhens is how many ways to show one fault a headline lists.
 const maxWhens = 3
 
+// withExample adds the values of a symptom to the headline of its defect.
+func withExample(headline string, s conformance.Symptom) string {
+	if s.Example == "" {
+		return headline
+	}
+	if s.OnlyExample {
+		headline = s.Base()
+	}
+	return headline + ": " + s.Example
+}
+
 // headline returns that of best, with the other ways in which the same was seen.
 func (c *cause) headline(best conformance.Symptom) string {
 	whens := []string{best.When}

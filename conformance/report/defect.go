@@ -46,6 +46,7 @@ type Defect struct {
 	Scenario string `json:"scenario,omitempty"`
 
 	shown            Deviation // the finding that stands for the defect
+	name             string    // the headline without its example, which may differ between runs
 	script, scenario string
 }
 
@@ -101,7 +102,7 @@ func (m *Matrix) defect(t *Target, c *cause) Defect {
 		return cmp.Or(cmp.Compare(f.Verdict, g.Verdict), excused(a)-excused(b),
 			falseFirst(f.Crash != "" && f.When == "", g.Crash != "" && g.When == ""), // a crash is best shown with its trigger
 			falseFirst(f.InvalidInput, g.InvalidInput), falseFirst(!f.Always, !g.Always),
-			severity(f.Consequence)-severity(g.Consequence),
+			severity(f.Consequence)-severity(g.Consequence), falseFirst(f.Example == "", g.Example == ""),
 			falseFirst(f.Checked != "", g.Checked != ""), falseFirst(a.Case.Minimal[f.Headline] == nil, b.Case.Minimal[g.Headline] == nil),
 			len(a.Case.Transcript)-len(b.Case.Transcript), cmp.Compare(b.Case.Version, a.Case.Version))
 	}
@@ -120,11 +121,12 @@ func (m *Matrix) defect(t *Target, c *cause) Defect {
 	f := best.Finding
 	steps, abbreviated := exchange(best)
 	d := Defect{
-		Headline: c.headline(s), Verdict: f.Verdict, Consequence: string(s.Consequence), Symptom: s.Kind, InvalidInput: s.InvalidInput,
+		name: c.headline(s), Verdict: f.Verdict, Consequence: string(s.Consequence), Symptom: s.Kind, InvalidInput: s.InvalidInput,
 		Law: f.Law, Basis: best.Law.Basis, Rule: f.Reason, Expected: abbreviated.text(f.Expected), Seen: abbreviated.text(f.Seen),
 		Source: best.Law.Source, Link: specLink(best.Law.Source, best.Case.Version), Exchange: steps,
 		Command: cmp.Or(m.published(best.Case)), Known: !slices.ContainsFunc(group, func(d Deviation) bool { return d.Case.Excuse == nil }),
 	}
+	d.Headline = withExample(d.name, s)
 	// A generator's reason ends with the headline, to tell its findings apart.
 	if f.Checked != "" || f.Always || f.Conditional || strings.HasSuffix(f.Reason, ": "+f.Headline) {
 		d.Rule = cmp.Or(best.Law.Title, d.Rule) // the check was about more than the failure needs

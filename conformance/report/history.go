@@ -59,5 +59,5 @@ func (m *Matrix) historyLines(t *Target) []string {
 func (d Defect) sameAs(other Defect) bool {
 	shareACase := slices.ContainsFunc(d.Cases, func(id string) bool { return slices.Contains(other.Cases, id) })
 	key := d.shown.Finding.Key()
-	return d.Headline == other.Headline || shareACase && key != "" && key == other.shown.Finding.Key()
+	return d.name == other.name || shareACase && key != "" && key == other.shown.Finding.Key()
 }

@@ -45,7 +45,11 @@ func (d Deviation) markExpected(steps []Step) int {
 	dir, evidence := "<", f.Evidence
 	switch lost := expect.Wanted && f.Kind == conformance.SymptomMissing; {
 	case lost && kind == "RECEIPT":
-		dir, evidence, part = ">", "receipt:", "\nreceipt"+part
+		dir, part = ">", "\nreceipt"+part
+		// Other evidence may name an earlier frame, at which the target has stopped answering.
+		if evidence == "" || strings.HasPrefix(evidence, "receipt:") {
+			evidence = "receipt:"
+		}
 	case lost && f.Subject == "" && program.Protocol == repro.STOMP:
 		dir, evidence = ">", "SEND"
 	case expect.Wanted:

@@ -69,7 +69,7 @@ func (m *Matrix) addScripts(t *Target, defects []Defect) {
 	uses := map[string]int{}
 	for i := range defects {
 		d := &defects[i]
-		name := slug(d.Headline)
+		name := slug(d.name)
 		uses[name]++
 		if uses[name] > 1 {
 			name = fmt.Sprintf("%s_%d", name, uses[name])

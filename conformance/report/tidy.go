@@ -129,7 +129,7 @@ func tidyRecords(list []conformance.Record) []conformance.Record {
 const maxHeadline = 300
 
 func tidySymptom(s conformance.Symptom) conformance.Symptom {
-	for _, text := range []*string{(*string)(&s.Kind), &s.Subject, (*string)(&s.Consequence), &s.Headline, &s.Cause, &s.When, &s.Effect, &s.Occurred, &s.Crash} {
+	for _, text := range []*string{(*string)(&s.Kind), &s.Subject, (*string)(&s.Consequence), &s.Headline, &s.Example, &s.Cause, &s.When, &s.Effect, &s.Occurred, &s.Crash} {
 		*text = oneline.Clean(*text, maxHeadline)
 	}
 	s.Evidence, s.ExplainedBy = oneline.Clean(s.Evidence, maxRecord), strings.Join(cleanAll(strings.Split(s.ExplainedBy, "\n"), maxHeadline), "\n")

@@ -18,6 +18,11 @@ type Symptom struct {
 	Consequence Consequence `json:"consequence,omitempty"`
 	// Headline could be the title of a bug report: "Trims spaces from header values". It has no raw bytes, generated names or case names.
 	Headline string `json:"headline,omitempty"`
+	// Example shows values of Assay's own making: `"a\tb" arrives as "a b"`. Reports add it to the headline of a defect. It has no part
+	// in grouping or in baselines, since another run may find other values.
+	Example string `json:"example,omitempty"`
+	// OnlyExample means that When says no more than Example, so that reports leave it out.
+	OnlyExample bool `json:"only_example,omitempty"`
 	// Cause groups findings that have different headlines but are known to come from one bug.
 	Cause string `json:"cause,omitempty"`
 	// When is the suffix of Headline that gives the condition, for a bug that shows in several ways: "in client mode". A defect lists the

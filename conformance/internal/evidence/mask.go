@@ -31,6 +31,7 @@ func Masked(c result.CaseResult, m *mask.Masker) result.CaseResult {
 	for i := range c.Findings {
 		f := &c.Findings[i]
 		f.Expected, f.Seen, f.Evidence, f.Doubt = x.Text(f.Expected), x.Text(f.Seen), x.Text(f.Evidence), x.Text(f.Doubt)
+		f.Example = x.Text(f.Example)
 		// Baselines know a finding by its wording, so that loses only known secrets.
 		f.Reason, f.Check, f.Crash = m.Text(f.Reason), m.Text(f.Check), m.Text(f.Crash)
 		f.Subject, f.Headline, f.Cause = m.Text(f.Subject), m.Text(f.Headline), m.Text(f.Cause)

@@ -114,6 +114,7 @@ func (l *Log) Masker() *mask.Masker {
 
 // Found takes a finding.
 func (l *Log) Found(s watch.Sighting) {
+	s.Symptom.Example = "" // the values are the user's
 	key := sightingKey{s.Side, s.Law, s.Symptom.Headline, s.Loose}
 	if known := l.byKey[key]; known != nil {
 		known.Times++

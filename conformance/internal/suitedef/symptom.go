@@ -1,6 +1,10 @@
 package suitedef
 
-import "github.com/assay/assay/conformance"
+import (
+	"fmt"
+
+	"github.com/assay/assay/conformance"
+)
 
 // Loses returns the symptom of a fault that loses, repeats or corrupts data.
 func Loses(kind conformance.SymptomKind, subject, headline string) conformance.Symptom {
@@ -17,6 +21,16 @@ func Misbehaves(kind conformance.SymptomKind, subject, headline string) conforma
 		consequence = conformance.ToleratesInvalid
 	}
 	return conformance.Symptom{Kind: kind, Subject: subject, Consequence: consequence, Headline: headline}
+}
+
+// Example returns the [conformance.Symptom.Example] of a text that a target has changed. Long texts give none, since a secret that is
+// cut short could not be masked.
+func Example(sent, got string) string {
+	const longest = 40
+	if sent == got || len(sent) > longest || len(got) > longest {
+		return ""
+	}
+	return fmt.Sprintf("%+q arrives as %+q", sent, got)
 }
 
 // Detail is [conformance.T.Expect] for behaviour that the original's code has and its description leaves out. A port that was written

@@ -61,6 +61,8 @@ type Result[F any] struct {
 	Shows Frequency
 	// Shrunk is false if the input is still the first one.
 	Shrunk bool
+	// Unfinished says that shrinking ran out of time. What is left may then be far from enough, or needed only by chance.
+	Unfinished bool
 	// Suspects are the features that shrinking could not remove. Needs are those of them whose control has passed, which says something
 	// only of a failure that always shows.
 	Suspects, Needs []F
@@ -76,13 +78,13 @@ func (f *Failure[I, F, E]) Triage() (r Result[F]) {
 		return r
 	}
 	input, evidence := f.Input, f.Evidence
-	least, suspects := f.shrink(r.Shows)
-	again := f.frequency(least, RacyPlays)
+	shrinker, suspects := f.shrink(r.Shows)
+	again := f.frequency(shrinker.Least, RacyPlays)
 	if again == Never {
 		f.Input, f.Evidence = input, evidence // haste or luck has misled the shrinker
 		return Result[F]{Shows: Sometimes}
 	}
-	r = Result[F]{Shows: min(r.Shows, again), Shrunk: true, Suspects: suspects}
+	r = Result[F]{Shows: min(r.Shows, again), Shrunk: true, Unfinished: shrinker.unfinished, Suspects: suspects}
 	if r.Shows == Always {
 		r.Needs = f.earned(suspects)
 	}
@@ -118,8 +120,8 @@ func (f *Failure[I, F, E]) Count(n int, input I, hasty bool) (failed int) {
 	return failed
 }
 
-func (f *Failure[I, F, E]) shrink(shows Frequency) (least I, suspects []F) {
-	s := &Shrinker[I]{Least: f.Input, Key: f.Key, Deadline: time.Now().Add(f.Budget)}
+func (f *Failure[I, F, E]) shrink(shows Frequency) (s *Shrinker[I], suspects []F) {
+	s = &Shrinker[I]{Least: f.Input, Key: f.Key, Deadline: time.Now().Add(f.Budget)}
 	s.Play = func(input I) Outcome {
 		outcome, _ := f.Play(input, true)
 		return outcome
@@ -133,7 +135,7 @@ func (f *Failure[I, F, E]) shrink(shows Frequency) (least I, suspects []F) {
 	} else {
 		suspects = f.Shrink(s)
 	}
-	return s.Least, suspects
+	return s, suspects
 }
 
 // earned returns the suspects without which the least input passes. What was needed early in the shrinking may no longer be, and a race

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/assay/assay/conformance"
 )
 
 type letter string
@@ -54,5 +56,22 @@ func TestWhatFailsOnlyInHasteIsNotKept(t *testing.T) {
 	f := failureOf(func(input string, hasty bool) bool { return hasty || input == "abcd" })
 	if r := f.Triage(); r.Shrunk || r.Needs != nil || f.Input != "abcd" {
 		t.Errorf("%+v with %q", r, f.Input)
+	}
+}
+
+func TestAShrinkThatRunsOutOfTimeSaysSo(t *testing.T) {
+	for _, budget := range []time.Duration{-time.Second, time.Hour} {
+		f := Failure[int, Feature[int], bool]{Input: 1, Budget: budget, Play: func(int, bool) (Outcome, bool) { return Fails, true }}
+		f.Shrink = func(s *Shrinker[int]) []Feature[int] {
+			s.Keep(0)
+			return nil
+		}
+		if got := f.Triage().Unfinished; got != (budget < 0) {
+			t.Errorf("with %v: unfinished is %v", budget, got)
+		}
+	}
+	lost := conformance.Finding{Symptom: conformance.Symptom{Headline: "Loses a message"}}
+	if got := Conditioned(lost, Unnamed([]Need{{When: "it is large"}})).Headline; got != "Loses a message in some sessions" {
+		t.Error(got)
 	}
 }

@@ -11,7 +11,7 @@ import (
 
 // A Need is something about an input without which a failure was seen not to show.
 type Need struct {
-	When string `json:"when"` // as a clause of the headline: "a header name contains an underscore"
+	When string `json:"when"` // as a clause of the headline: "a header name contains an underscore"; empty: see [Unnamed]
 	// Family is what the needs of one fault share. It has no number that another run may find otherwise.
 	Family string `json:"family"`
 	// Of is the part of the input whose text it is about, if it is: "a header name".
@@ -22,11 +22,24 @@ type Need struct {
 	Laws []string `json:"-"`
 }
 
+// Unnamed returns needs that group a finding, and are too uncertain for its headline.
+func Unnamed(needs []Need) []Need {
+	needs = slices.Clone(needs)
+	for i := range needs {
+		needs[i].When = ""
+	}
+	return needs
+}
+
+// UnknownCondition ends the headline of a failure that needs something, where no experiment has told what.
+const UnknownCondition = "in some sessions"
+
 // maxClauses is how many needs a headline names. The exchange shows the others.
 const maxClauses = 2
 
 // Sentence joins the first conditions of a failure for its headline.
 func Sentence(clauses []string) string {
+	clauses = slices.Compact(slices.Clone(clauses))
 	return strings.Join(clauses[:min(len(clauses), maxClauses)], " and ")
 }
 
@@ -70,6 +83,9 @@ func conditioned(s conformance.Symptom, needs []Need) conformance.Symptom {
 	}
 	if clauses == nil {
 		return s.After(own)
+	}
+	if slices.Contains(clauses, "") {
+		return s.After(own).For(strings.TrimSpace(s.When + " " + UnknownCondition))
 	}
 	if s.Kind == conformance.SymptomRecoded && !s.Conditional {
 		s.When = "" // it completes the sentence, as in "Rewrites bodies that look like JSON"

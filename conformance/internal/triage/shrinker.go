@@ -15,7 +15,8 @@ type Shrinker[I any] struct {
 	// Key is the same for inputs that play alike; nil: their JSON form.
 	Key func(I) string
 
-	tried map[string]Outcome
+	tried      map[string]Outcome
+	unfinished bool // the deadline has kept it from playing an input
 }
 
 // Late reports whether the deadline has passed.
@@ -27,7 +28,11 @@ func (s *Shrinker[I]) Test(input I) Outcome {
 		s.tried = map[string]Outcome{}
 	}
 	key := s.key(input)
-	if _, known := s.tried[key]; !known && !s.Late() {
+	switch _, known := s.tried[key]; {
+	case known:
+	case s.Late():
+		s.unfinished = true
+	default:
 		s.tried[key] = s.Play(input)
 	}
 	return s.tried[key]

@@ -71,6 +71,9 @@ func (s *search) pursue(o outcome) (reported bool) {
 	for _, c := range slices.Backward(found.Needs) {
 		least.Needs = slices.Concat(c.needs, least.Needs)
 	}
+	if found.Unfinished {
+		least.Needs = triage.Unnamed(least.Needs)
+	}
 	finding := least.found[slices.IndexFunc(least.found, sameAs(first))]
 	named := triage.Conditioned(finding, least.Needs)
 	if s.t.Reported(named.Law, named.Reason) || s.sample && triage.FoundEarlier(s.t, finding, least.Needs) {

@@ -12,6 +12,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
 // Value classifies how the value of a field has changed. It returns the zero Symptom if it has not.
@@ -27,7 +28,9 @@ func Value(field, sent, got string) conformance.Symptom {
 			return symptom(kind, field, strings.Replace(headline, "FIELD", "the "+field, 1))
 		}
 	}
-	return symptom(conformance.SymptomChanged, field, "Changes the "+field)
+	s := symptom(conformance.SymptomChanged, field, "Changes the "+field)
+	s.Example = suitedef.Example(sent, got)
+	return s
 }
 
 // literals are the spellings of one value in several languages.

@@ -2,16 +2,13 @@ package grammar
 
 import (
 	"cmp"
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/assay/assay/conformance/internal/shrink"
 	"github.com/assay/assay/conformance/internal/triage"
-	"github.com/assay/assay/conformance/internal/vary"
 )
 
 // A Feature is a kind of character that a header or body may have.
@@ -20,6 +17,8 @@ type Feature struct {
 	// Laws are the beginnings of the ids of the laws about it, without STOMP-. The first is a whole one.
 	Laws   []string
 	Remove func(string) string
+	// Members are texts that have little else in common. A headline names the feature only if they all fail.
+	Members []string
 }
 
 // In reports whether a text has the feature.
@@ -54,32 +53,32 @@ var (
 
 	// HeaderFeatures and BodyFeatures have the more specific of two first.
 	HeaderFeatures = []Feature{
-		{"is empty", "empty header", []string{"HDR-002"}, func(s string) string { return cmp.Or(s, "a") }},
-		{"begins or ends with a space", "padding", []string{"HDR-007"}, func(s string) string { return cmp.Or(strings.Trim(s, " \t"), strings.Repeat("a", len(s))) }},
-		{"contains a space", "padding", []string{"SEND-003", "HDR-007"}, anyOf(" \t")},
-		{"contains non-ASCII characters", "non-ASCII header", []string{"FRAME-014"}, nonASCII},
-		{"contains an escaped CR", "escape", escapeLaws, anyOf("\r")},
-		{"contains an escaped LF", "escape", escapeLaws, anyOf("\n")},
-		{"contains a backslash", "escape", escapeLaws, anyOf(`\`)},
-		{"contains a colon", "escape", append(slices.Clip(escapeLaws), "HDR-004"), anyOf(":")},
-		{"contains a control character", "control character", []string{"SEND-003"}, replacing(isControl)},
-		{"contains a capital letter", "capital", []string{"SEND-003", "HDR-006"}, replacing(unicode.IsUpper)},
-		{"contains a hyphen", "hyphen", []string{"SEND-003"}, anyOf("-")},
-		{"contains an underscore", "underscore", []string{"SEND-003"}, anyOf("_")},
-		{"contains a dot", "dot", []string{"SEND-003"}, anyOf(".")},
-		{"contains punctuation", "punctuation", []string{"SEND-003"}, anyOf("!\"#$%&'()*+,/;<=>?@[]^`{|}~")},
-		{"contains a digit", "digit", []string{"SEND-003"}, anyOf("0123456789")},
+		{"is empty", "empty header", []string{"HDR-002"}, func(s string) string { return cmp.Or(s, "a") }, []string{""}},
+		{"begins or ends with a space", "padding", []string{"HDR-007"}, func(s string) string { return cmp.Or(strings.Trim(s, " \t"), strings.Repeat("a", len(s))) }, []string{" a", "a "}},
+		{"contains a space", "padding", []string{"SEND-003", "HDR-007"}, anyOf(" \t"), []string{"a b", "cd e f"}},
+		{"contains non-ASCII characters", "non-ASCII header", []string{"FRAME-014"}, nonASCII, []string{"aéb", "世"}},
+		{"contains an escaped CR", "escape", escapeLaws, anyOf("\r"), []string{"a\rb", "cd\r"}},
+		{"contains an escaped LF", "escape", escapeLaws, anyOf("\n"), []string{"a\nb", "cd\n"}},
+		{"contains a backslash", "escape", escapeLaws, anyOf(`\`), []string{`a\b`, `c\n`}},
+		{"contains a colon", "escape", append(slices.Clip(escapeLaws), "HDR-004"), anyOf(":"), []string{"a:b", "c:d:e"}},
+		{"contains a control character", "control character", []string{"SEND-003"}, replacing(isControl), []string{"a\x01b", "c\x1bd"}},
+		{"contains a capital letter", "capital", []string{"SEND-003", "HDR-006"}, replacing(unicode.IsUpper), []string{"aBc", "Q"}},
+		{"contains a hyphen", "hyphen", []string{"SEND-003"}, anyOf("-"), []string{"x-name", "ab-c"}},
+		{"contains an underscore", "underscore", []string{"SEND-003"}, anyOf("_"), []string{"a_b", "cd_e"}},
+		{"contains a dot", "dot", []string{"SEND-003"}, anyOf("."), []string{"a.b", "cd.e"}},
+		{"contains punctuation", "punctuation", []string{"SEND-003"}, anyOf("!\"#$%&'()*+,/;<=>?@[]^`{|}~"), []string{"a!b", "c,d", "e(f"}},
+		{"contains a digit", "digit", []string{"SEND-003"}, anyOf("0123456789"), []string{"a1b", "c7"}},
 	}
 	bodyLaws     = []string{"SEND-004", "BODY-014", "BODY-003", "BODY-005", "BODY-008"}
 	BodyFeatures = []Feature{
-		{"is empty", "empty body", []string{"SEND-004"}, func(s string) string { return cmp.Or(s, "a") }},
-		{"is not valid UTF-8", "non-ASCII body", bodyLaws, func(s string) string { return strings.ToValidUTF8(s, "a") }},
-		{"contains non-ASCII characters", "non-ASCII body", bodyLaws, nonASCII},
-		{"contains a NUL", "NUL", append(slices.Clip(bodyLaws), "BODY-006", "HDR-009"), anyOf("\x00")},
-		{"begins or ends with whitespace", "whitespace in a body", bodyLaws, func(s string) string { return cmp.Or(strings.TrimSpace(s), strings.Repeat("a", len(s))) }},
-		{"contains a line break", "whitespace in a body", bodyLaws, anyOf("\r\n")},
-		{"contains a backslash or a colon", "escape in a body", bodyLaws, anyOf(`\:`)},
-		{"contains a control character", "control character in a body", bodyLaws, replacing(isControl)},
+		{"is empty", "empty body", []string{"SEND-004"}, func(s string) string { return cmp.Or(s, "a") }, []string{""}},
+		{"is not valid UTF-8", "non-ASCII body", bodyLaws, func(s string) string { return strings.ToValidUTF8(s, "a") }, []string{"a\xffb", "c\xc3"}},
+		{"contains non-ASCII characters", "non-ASCII body", bodyLaws, nonASCII, []string{"aéb", "世"}},
+		{"contains a NUL", "NUL", append(slices.Clip(bodyLaws), "BODY-006", "HDR-009"), anyOf("\x00"), []string{"a\x00b", "cd\x00e"}},
+		{"begins or ends with whitespace", "whitespace in a body", bodyLaws, func(s string) string { return cmp.Or(strings.TrimSpace(s), strings.Repeat("a", len(s))) }, []string{" a", "a\n"}},
+		{"contains a line break", "whitespace in a body", bodyLaws, anyOf("\r\n"), []string{"a\nb", "c\rd"}},
+		{"contains a backslash or a colon", "escape in a body", bodyLaws, anyOf(`\:`), []string{`a\b`, "c:d"}},
+		{"contains a control character", "control character in a body", bodyLaws, replacing(isControl), []string{"a\x01b", "c\x1bd"}},
 	}
 )
 
@@ -110,6 +109,10 @@ var (
 type Trait struct {
 	triage.Need
 	In func(text string) bool
+	// Remove returns a text without it.
+	Remove func(text string) string
+	// Literal says that When quotes the text, since others of its kind do not fail.
+	Literal bool
 }
 
 const wordFamily = "text"
@@ -119,6 +122,12 @@ func (t Trait) IsWord() bool { return t.Family == wordFamily }
 
 func (p Part) trait(what, family string, laws []string, in func(string) bool) Trait {
 	t := Trait{Need: triage.Need{When: p.Name + " " + what, Family: family, Of: p.Name}, In: in}
+	t.Remove = func(text string) string {
+		if in(text) {
+			return plain
+		}
+		return text
+	}
 	for _, law := range laws {
 		t.Laws = append(t.Laws, "STOMP-"+law)
 	}
@@ -127,7 +136,7 @@ func (p Part) trait(what, family string, laws []string, in func(string) bool) Tr
 
 func (p Part) featureTrait(f Feature) Trait {
 	t := p.trait(f.What, f.Family, f.Laws, f.In)
-	t.Character = true
+	t.Character, t.Remove = true, f.Remove
 	return t
 }
 
@@ -149,93 +158,4 @@ func (p Part) numberTrait(text string) Trait {
 		return p.trait("is a number with a leading zero", "number", nil, zeroLeft.MatchString)
 	}
 	return p.trait("looks like a number", "number", nil, numeric.MatchString)
-}
-
-// Reduce returns the simplest text for which shows holds, and the traits without which it was seen not to. It has none if plain
-// letters will do.
-func (p Part) Reduce(text string, shows func(string) bool) (least string, needs []Trait) {
-	const plain, short = "b", 8
-	try := func(other string) bool {
-		if other != text && !shows(other) {
-			return false
-		}
-		text = other
-		return true
-	}
-	if try(plain) {
-		return text, nil
-	}
-	if len(text) > 1 && try(strings.Repeat(plain, len(text))) {
-		text = text[:vary.Least(1, len(text), func(n int) bool { return shows(strings.Repeat(plain, n)) })]
-		return text, []Trait{p.lengthTrait(len(text))}
-	}
-	text = shorten(text, shows)
-	if numeric.MatchString(text) && !try(plain+text) {
-		return text, []Trait{p.numberTrait(text)}
-	}
-	if !try(letters.ReplaceAllStringFunc(text, meaningless)) {
-		word := text
-		return text, []Trait{p.trait(fmt.Sprintf("contains %+q", word), wordFamily, nil, func(other string) bool { return strings.Contains(other, word) })}
-	}
-	for _, f := range p.Features {
-		// One character may have two features, as a capital that is not ASCII does. Removing it then says nothing of the second.
-		less := f.Remove(text)
-		if !try(less) && !slices.ContainsFunc(needs, func(t Trait) bool { return t.Family == f.Family || !t.In(less) }) {
-			needs = append(needs, p.featureTrait(f))
-		}
-	}
-	if len(text) > short {
-		needs = append(needs, p.lengthTrait(len(text)))
-	}
-	if needs == nil {
-		exact := text
-		needs = []Trait{p.trait(fmt.Sprintf("is %+q", exact), wordFamily, nil, func(other string) bool { return other == exact })}
-	}
-	return text, needs
-}
-
-// meaningless keeps the length and the case of some letters. A failure that then stays away needs the word, and no kind of character.
-func meaningless(word string) string {
-	return strings.Map(func(r rune) rune {
-		if unicode.IsUpper(r) {
-			return 'B'
-		}
-		return 'b'
-	}, word)
-}
-
-func (p Part) lengthTrait(n int) Trait {
-	return p.trait(fmt.Sprintf("has %d bytes or more", n), "size of "+p.Name, []string{"LIMIT"}, func(text string) bool { return len(text) >= n })
-}
-
-// shorten removes whole characters, and never the last: an empty text is a feature of its own.
-func shorten(text string, shows func(string) bool) string {
-	// A long text that is not all padding has been drawn as a few characters and then one letter many times.
-	const tries = 24
-	chars, tried := strings.Split(text, ""), 0
-	shrink.Runs(len(chars), func(from, end int) bool {
-		if tried++; tried > tries {
-			return false
-		}
-		rest := slices.Delete(slices.Clone(chars), from, end)
-		shorter := strings.Join(rest, "")
-		if strings.TrimSpace(shorter) == "" && strings.TrimSpace(text) != "" || shorter == "" || !shows(shorter) {
-			return false
-		}
-		chars = rest
-		return true
-	})
-	return strings.Join(chars, "")
-}
-
-// Needs is [Part.Reduce] for a [vary.Dimension].
-func (p Part) Needs(text string, shows func(string) bool) (least string, needs []triage.Need) {
-	least, traits := p.Reduce(text, shows)
-	for _, t := range traits {
-		needs = append(needs, t.Need)
-	}
-	if needs == nil {
-		needs = []triage.Need{{When: fmt.Sprintf("%s is %+q", p.Name, least), Family: p.Name}}
-	}
-	return least, needs
 }

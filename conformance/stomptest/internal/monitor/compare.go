@@ -104,6 +104,13 @@ func compareBytes(subject, sent, got string) conformance.Symptom {
 	beforeNUL, _, hasNUL := strings.Cut(sent, "\x00")
 	beforeColon, _, hasColon := strings.Cut(sent, ":")
 	switch {
+	case LostFinalNULs(sent, got):
+		s := difference(conformance.SymptomTruncated, subject, "Removes NULs from the end of "+subject)
+		if got == beforeNUL {
+			s.Kind = conformance.SymptomCutAtNUL
+		}
+		s.Cause = NeedsNUL
+		return s
 	case hasNUL && got == beforeNUL:
 		s := difference(conformance.SymptomCutAtNUL, subject, "Cuts "+subject+" at the first NUL, whatever content-length says")
 		s.Cause = NeedsNUL
@@ -147,6 +154,25 @@ func compareBytes(subject, sent, got string) conformance.Symptom {
 		return difference(conformance.SymptomChanged, subject, "Appends bytes to "+subject)
 	}
 	return difference(conformance.SymptomChanged, subject, "Changes "+subject)
+}
+
+// LostFinalNULs reports whether a text lacks only NULs at its end, which does not show what would become of one in the middle.
+func LostFinalNULs(sent, got string) bool {
+	lost, isStart := strings.CutPrefix(sent, got)
+	return isStart && lost != "" && strings.Trim(lost, "\x00") == ""
+}
+
+// usualChanges has texts of the classes that differences name, each with what a target that mishandles the whole class makes of it.
+var usualChanges = [][2]string{{"007", "7"}, {"aéb", "a?b"}, {"a\xffb", "a?b"}, {"a\x00b", "a"}, {"a\x00b", "ab"}}
+
+// UsualMember returns a text of the class that a difference names; empty if it names none.
+func UsualMember(subject string, s conformance.Symptom) string {
+	for _, change := range usualChanges {
+		if CompareText(subject, change[0], change[1]).Headline == s.Headline {
+			return change[0]
+		}
+	}
+	return ""
 }
 
 // CutsAtColon is the headline of a difference that says by itself which input it needs.

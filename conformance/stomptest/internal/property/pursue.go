@@ -27,6 +27,15 @@ func kindOf(f conformance.Finding) triage.Kind {
 	return triage.KindOf(f)
 }
 
+// sameFailure overlooks the law of what is lost or comes again. That follows from the frames around it, so that a transaction or an ack
+// mode would seem needed only because the same failure has another law without it.
+func sameFailure(a, b conformance.Finding) bool {
+	if a.Kind == conformance.SymptomMissing || a.Kind == conformance.SymptomDuplicate {
+		b.Law = a.Law
+	}
+	return kindOf(a) == kindOf(b)
+}
+
 func (x *search) isKnown(f conformance.Finding, moves []move) bool {
 	switch earlier := x.shared.Earlier; {
 	case x.sample:
@@ -69,7 +78,7 @@ func (x *search) failureOf(o outcome) *failure {
 			return triage.Undecided, outcome{}
 		}
 		again := x.playOn(moves, hasty, false, func() bool { return x.shared.TooLateFor(first) })
-		again.found = slices.DeleteFunc(again.found, func(other conformance.Finding) bool { return kindOf(other) != kindOf(first) })
+		again.found = slices.DeleteFunc(again.found, func(other conformance.Finding) bool { return !sameFailure(first, other) })
 		if (!again.connected || again.abandoned) && len(again.found) == 0 {
 			return triage.Undecided, again
 		}
@@ -117,6 +126,9 @@ func (x *search) pursue(o outcome) (reported bool) {
 		found.Needs = worthNaming(needs, finding)
 	} else if learnt.Shows == triage.Sometimes {
 		found.Suspect = x.suspectedCharacter(f)
+	}
+	if learnt.Unfinished {
+		found.Needs = triage.Unnamed(found.Needs)
 	}
 	var all []triage.Need
 	for _, need := range needs {
@@ -242,7 +254,7 @@ func textTraitsIn(moves []move) (features []feature) {
 
 func (c counterexample) name(f conformance.Finding) conformance.Finding {
 	if c.Racy && f.Headline != "" {
-		f.Symptom = f.For(strings.TrimSpace(f.When + " in some sessions"))
+		f.Symptom = f.For(strings.TrimSpace(f.When + " " + triage.UnknownCondition))
 	}
 	if c.Racy && f.Kind == conformance.SymptomRefused {
 		// Which frame was the last before a refusal is chance, and another run may have found conditions for the same ERROR.

@@ -66,7 +66,7 @@ func (s shrinker) reduce() []feature {
 	}
 	for _, q := range quantities {
 		if n := q.in(s.Least); n > 1 {
-			needs = append(needs, q.atLeast(n))
+			needs = append(needs, s.amount(q, n))
 		}
 	}
 	needs = slices.DeleteFunc(needs, func(f feature) bool { return !f.in(s.Least) })
@@ -75,6 +75,21 @@ func (s shrinker) reduce() []feature {
 		needs = append(textTraitsIn(s.Least), needs...) // there was no time to reduce the texts
 	}
 	return needs
+}
+
+// amount returns the need for n of a quantity. A size may fail where a larger one does not.
+func (s shrinker) amount(q quantity, n int) feature {
+	f := q.atLeast(n)
+	if q.counts == nil {
+		f.When = grammar.BodyText.Length(n, func(larger int) bool {
+			return s.Test(changed(s.Least, func(m *move) {
+				if m.Size == n {
+					m.Size = larger
+				}
+			})) == triage.Fails
+		}).When
+	}
+	return f
 }
 
 // A session of more than longSession moves takes seconds, which leaves time for few tries.

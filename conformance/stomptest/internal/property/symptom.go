@@ -11,7 +11,7 @@ import (
 // absences are the symptoms of something owed that does not come, by the law that says why it was owed.
 var absences = map[string]conformance.Symptom{
 	"STOMP-RECEIPT-001":   monitor.Fault(conformance.SymptomMissing, "RECEIPT", conformance.Misbehaves, "Sends no RECEIPT"),
-	"STOMP-TX-003":        monitor.Lost.For("when it is in a transaction"),
+	"STOMP-TX-003":        monitor.Lost,
 	"STOMP-TX-004":        monitor.AckOutsideTx,
 	"STOMP-SUBSCRIBE-006": monitor.Fault(conformance.SymptomMissing, "ACK", conformance.LosesData, "A cumulative ACK also acknowledges messages that it does not cover, which are lost").After(monitor.AckCrosses, monitor.AckCoversMore),
 	"STOMP-SUBSCRIBE-007": monitor.Fault(conformance.SymptomMissing, "ACK", conformance.LosesData, "An individual ACK also acknowledges other messages, which are lost").After(monitor.IndividualIsCumulative, monitor.AckCoversMore),

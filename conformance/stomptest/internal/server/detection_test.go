@@ -6,7 +6,6 @@ import (
 	"flag"
 	"fmt"
 	"os"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -15,7 +14,6 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/virtual"
-	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/spec/testtier"
 )
 
@@ -102,7 +100,7 @@ func detect(t *testing.T, faults []fault) detection {
 	t.Log("test:", headlines(defects))
 	got := detection{faults: faults, test: len(defects)}
 	for _, f := range faults {
-		if slices.ContainsFunc(defects, func(d report.Defect) bool { return regexp.MustCompile(f.headline).MatchString(d.Headline) }) {
+		if slices.ContainsFunc(defects, f.isNamedBy) {
 			got.named++
 		}
 	}

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/json"
 	"net/url"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -32,16 +31,16 @@ func everydayFaults() []fault {
 				}
 			})
 		})},
-		{"drops-correlation-id", `^Drops a user header when a header name contains "correlation-id"$`, on("MESSAGE", func(_ *link, f *passing) { f.Without("correlation-id") })},
-		{"loses-urgent", `^Does not deliver a message when a header name contains "priority"`, on("MESSAGE", func(_ *link, f *passing) { f.drop = f.Get("priority") > "4" })},
-		{"strips-by-prefix", `^Drops a user header when a header name contains "receipt`, on("SEND", func(_ *link, f *passing) {
+		{"drops-correlation-id", `^Drops a user header when a header name is "correlation-id"$`, on("MESSAGE", func(_ *link, f *passing) { f.Without("correlation-id") })},
+		{"loses-urgent", `^Does not deliver a message when a header name is "priority"`, on("MESSAGE", func(_ *link, f *passing) { f.drop = f.Get("priority") > "4" })},
+		{"strips-by-prefix", `^Drops a user header when a header name begins with "receipt`, on("SEND", func(_ *link, f *passing) {
 			f.user(func(h *wire.Header) {
 				if strings.HasPrefix(h.Name, "receipt") {
 					h.Name = ""
 				}
 			})
 		})},
-		{"unsubscribes-by-prefix", "^Does not deliver a message when a subscription id is a prefix of another", perLink(unsubscribesByPrefix)},
+		{"unsubscribes-by-prefix", "^Does not deliver a message when a subscription id is a prefix of another( and a subscription is ended)?$", perLink(unsubscribesByPrefix)},
 		{"seventeenth-subscription", "^Does not deliver a message when .*17 subscriptions", perLink(func(open *int, _ *link, f *passing) {
 			if f.is("UNSUBSCRIBE") {
 				*open--
@@ -110,7 +109,7 @@ func TestEverydayFaultsAreNamed(t *testing.T) {
 		virtual.Run(t, name, func(t *testing.T) {
 			f := faultNamed(name)
 			_, defects := night(t, fuzzing(generator, 200), f)
-			if len(defects) != 1 || !regexp.MustCompile(f.headline).MatchString(defects[0].Headline) {
+			if len(defects) != 1 || !f.isNamedBy(defects[0]) {
 				t.Errorf("want one defect like %q:%s", f.headline, headlines(defects))
 			}
 		})

@@ -6,7 +6,6 @@ import (
 	"flag"
 	"fmt"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -208,7 +207,7 @@ var faults = []fault{
 			_, _ = l.client.Write(wire.NewFrame("RECEIPT", "receipt-id", l.staged[0]).Encode(l.version))
 		}
 	}},
-	{"refuses-one-name", `when a header is named "X-Case"$`, refusingIf(func(_ *link, f *passing) bool {
+	{"refuses-one-name", `when a header name is "X-Case"$`, refusingIf(func(_ *link, f *passing) bool {
 		return f.is("SEND") && f.Get("X-Case") != ""
 	})},
 	{"refuses-abort", "^Answers a valid ABORT with ERROR$", refusingIf(func(_ *link, f *passing) bool { return f.is("ABORT") })},
@@ -224,7 +223,7 @@ func latin1(s string) string {
 }
 
 func allFaults() []fault {
-	return slices.Concat(faults, unwrittenFaults(), everydayFaults(), countFaults(), []fault{losesTheNinthReceipt(), givesLargeBodiesToOne()})
+	return slices.Concat(faults, unwrittenFaults(), everydayFaults(), countFaults(), narrowFaults(), []fault{losesTheNinthReceipt(), givesLargeBodiesToOne()})
 }
 
 func faultNamed(name string) fault {
@@ -275,7 +274,7 @@ func TestTheCauseIsFoundByExperiment(t *testing.T) {
 		virtual.Run(t, c.fault, func(t *testing.T) {
 			f := faultNamed(c.fault)
 			defects := defectsOf(t, c.cases, f)
-			if len(defects) != 1 || !regexp.MustCompile(f.headline).MatchString(defects[0].Headline) || !slices.Equal(defects[0].Laws, []string{c.law}) {
+			if len(defects) != 1 || !f.isNamedBy(defects[0]) || !slices.Equal(defects[0].Laws, []string{c.law}) {
 				t.Fatalf("want one defect like %q under %s:%s", f.headline, c.law, headlines(defects))
 			}
 			if d := defects[0]; len(d.Cases) != len(c.cases) || !slices.ContainsFunc(d.Exchange, func(s report.Step) bool { return s.Text == c.exchange }) {
@@ -295,7 +294,7 @@ func TestTheMonitorFindsWhatCrossedCasesProvoke(t *testing.T) {
 	} {
 		virtual.Run(t, name, func(t *testing.T) {
 			f := faultNamed(name)
-			if defects := defectsOf(t, []string{only}, f); len(defects) != 1 || !regexp.MustCompile(f.headline).MatchString(defects[0].Headline) {
+			if defects := defectsOf(t, []string{only}, f); len(defects) != 1 || !f.isNamedBy(defects[0]) {
 				t.Errorf("want one defect like %q:%s", f.headline, headlines(defects))
 			}
 		})
@@ -341,7 +340,7 @@ func TestTwoFaultsAreTwoDefects(t *testing.T) {
 			a, b := faultNamed(c.a), faultNamed(c.b)
 			defects := defectsOf(t, []string{c.cases}, a, b)
 			for _, f := range []fault{a, b} {
-				if len(defects) != 2 || !slices.ContainsFunc(defects, func(d report.Defect) bool { return regexp.MustCompile(f.headline).MatchString(d.Headline) }) {
+				if len(defects) != 2 || !slices.ContainsFunc(defects, f.isNamedBy) {
 					t.Errorf("want two defects, one like %q:%s", f.headline, headlines(defects))
 				}
 			}

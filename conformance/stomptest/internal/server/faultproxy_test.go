@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -16,6 +17,7 @@ import (
 	"github.com/assay/assay/conformance/internal/longlock"
 	"github.com/assay/assay/conformance/internal/neterr"
 	"github.com/assay/assay/conformance/internal/network"
+	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/impl/stomp/broker"
 )
@@ -25,6 +27,14 @@ type fault struct {
 	name     string
 	headline string // a regular expression
 	apply    func(l *link, f *passing)
+}
+
+var example = regexp.MustCompile(`: ".*" arrives as ".*"$`)
+
+// isNamedBy reports whether a defect has the fault's headline, which need not say what the example is.
+func (f fault) isNamedBy(d report.Defect) bool {
+	want := regexp.MustCompile(f.headline)
+	return want.MatchString(d.Headline) || want.MatchString(example.ReplaceAllString(d.Headline, ""))
 }
 
 // A link is one connection through the proxy.

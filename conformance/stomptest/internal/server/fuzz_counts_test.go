@@ -1,7 +1,6 @@
 package server
 
 import (
-	"regexp"
 	"sync"
 	"testing"
 
@@ -58,7 +57,7 @@ func TestFaultsOfCountsAreNamed(t *testing.T) {
 	for _, f := range append(countFaults(), senders) {
 		virtual.Run(t, f.name, func(t *testing.T) {
 			_, defects := night(t, fuzzing("counts", 4), f)
-			if len(defects) != 1 || !regexp.MustCompile(f.headline).MatchString(defects[0].Headline) {
+			if len(defects) != 1 || !f.isNamedBy(defects[0]) {
 				t.Errorf("want one defect like %q:%s", f.headline, headlines(defects))
 			}
 		})

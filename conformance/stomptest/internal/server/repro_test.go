@@ -1,7 +1,6 @@
 package server
 
 import (
-	"regexp"
 	"testing"
 
 	"github.com/assay/assay/conformance"
@@ -54,7 +53,7 @@ func TestAFaultInTheSetUpIsAFinding(t *testing.T) {
 				t.Fatal(err)
 			}
 			defects := report.Join(nil, res).Summary().Targets[0].Defects
-			if len(defects) != 1 || !regexp.MustCompile(f.headline).MatchString(defects[0].Headline) {
+			if len(defects) != 1 || !f.isNamedBy(defects[0]) {
 				t.Errorf("want one defect like %q:%s", f.headline, headlines(defects))
 			}
 			if counts := res.Footer.Counts; counts[conformance.Fail] != 1 || counts[conformance.Pass] != 2 {
@@ -68,7 +67,7 @@ func TestAConditionIsNamedOnlyIfItSuffices(t *testing.T) {
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		f := faultNamed("refuses-one-name")
-		if defects := defectsOf(t, []string{"header/letter-case-is-relayed@1.2"}, f); len(defects) != 1 || !regexp.MustCompile(f.headline).MatchString(defects[0].Headline) {
+		if defects := defectsOf(t, []string{"header/letter-case-is-relayed@1.2"}, f); len(defects) != 1 || !f.isNamedBy(defects[0]) {
 			t.Errorf("want one defect like %q:%s", f.headline, headlines(defects))
 		}
 	})

@@ -102,7 +102,7 @@ func TestSessionsFindWhatNoCaseHas(t *testing.T) {
 	for _, f := range testtier.Sample(unwrittenFaults(), 3) {
 		virtual.Run(t, f.name, func(t *testing.T) {
 			defects := fuzzUntilFound(t, conformance.Config{Target: faulty(t, f), Seed: testtier.Seed()}, "fuzz/sessions@1.2")
-			if len(defects) != 1 || !regexp.MustCompile(f.headline).MatchString(defects[0].Headline) {
+			if len(defects) != 1 || !f.isNamedBy(defects[0]) {
 				t.Errorf("want one defect like %q:%s", f.headline, headlines(defects))
 			}
 		})

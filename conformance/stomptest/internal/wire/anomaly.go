@@ -20,9 +20,13 @@ type anomaly struct {
 	step   *sent  // that it concerns
 	peer   *peer  // that shows it
 	header string
+	change change
 	named  bool // the symptom says what it needs, as "Trims whitespace" does
 	basic  bool // it breaks its law and no other, even where no experiment confirms that
 }
+
+// A change is a body or a header value that has arrived as another.
+type change struct{ subject, sent, got string }
 
 // A class is what must stay the same while an exchange is minimised.
 type class int
@@ -42,6 +46,15 @@ const (
 // absent reports whether the anomaly is that something has not come, which takes a wait to establish.
 func (a *anomaly) absent() bool {
 	return a.class == unanswered || a.class == undelivered || a.class == malformed && a.peer.conn.Reader.Partial()
+}
+
+// unconfirmedBefore returns the frame before one that lacks its RECEIPT, unless the target has answered that; else nil.
+func (a *anomaly) unconfirmedBefore() *sent {
+	at := slices.Index(a.peer.sent, a.step)
+	if a.class != unanswered || at < 2 || len(a.peer.sent[at-1].arrivals) > 0 {
+		return nil
+	}
+	return a.peer.sent[at-1]
 }
 
 // missed says why nothing that matches has come on p; nil if nothing was owed.
@@ -113,7 +126,8 @@ func wrongID(s *sent, r *arrival) *anomaly {
 
 // names reports whether a difference says by itself which input it needs.
 func names(s conformance.Symptom) bool {
-	return s.Kind != conformance.SymptomChanged && s.Kind != conformance.SymptomMissing && s.Kind != conformance.SymptomTruncated || s.Headline == monitor.CutsAtColon
+	return s.Kind != conformance.SymptomChanged && s.Kind != conformance.SymptomMissing && s.Kind != conformance.SymptomTruncated ||
+		s.Headline == monitor.CutsAtColon || s.Cause == monitor.NeedsNUL
 }
 
 // delivery judges what p got of a SEND: its body, or the header of that name.
@@ -349,6 +363,8 @@ func (l *ledger) judge(a *arrival, header string) *anomaly {
 		// A line break that was not escaped turns the rest of the headers into the body.
 		if slices.ContainsFunc(s.Headers, func(h Header) bool { return strings.Contains(h.Name+h.Value, "\n") }) && bytes.HasSuffix(a.Body, s.Body) {
 			found.Symptom, found.named = monitor.Unescaped("LF"), true
+		} else {
+			found.change = change{monitor.Bodies, string(s.Body), string(a.Body)}
 		}
 		return found
 	default:
@@ -404,10 +420,30 @@ func (l *ledger) judgeHeader(a *arrival, name string) *anomaly {
 	}
 	found.class, found.header, found.named, found.law = wrongHeader, name, names(found.Symptom), "STOMP-SEND-003"
 	found.Evidence = cmp.Or(found.Evidence, monitor.Line(name, a.of.version))
+	// A header of the profile may hold a secret, which nothing could mask once the target has changed it.
+	ofProfile := slices.Contains(l.s.Section().Headers.of("SEND"), Header{Name: name, Value: value})
+	if got, has := a.Lookup(name); has && !ofProfile && monitor.CompareText(monitor.HeaderValues, value, got).Kind == found.Kind {
+		found.change = change{monitor.HeaderValues, value, got}
+	}
 	if name == "content-type" {
 		found.law = "STOMP-SEND-004"
 	}
 	return found
+}
+
+// changeLike returns the first change of a body or a header value that has a symptom, under whichever conditions; nil if none has.
+func (l *ledger) changeLike(s conformance.Symptom) *anomaly {
+	for _, a := range l.arrivals {
+		if a.of == nil {
+			continue
+		}
+		for _, h := range slices.Concat([]Header{{}}, a.of.Headers) { // no name stands for the body
+			if found := l.judge(a, h.Name); found != nil && found.change.subject != "" && found.Base() == s.Base() {
+				return found
+			}
+		}
+	}
+	return nil
 }
 
 // bodyLine returns the start of a body as evidence.

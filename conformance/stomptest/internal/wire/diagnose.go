@@ -9,6 +9,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/longlock"
+	"github.com/assay/assay/conformance/internal/suitedef"
 	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 )
@@ -22,6 +23,7 @@ const OfUser = "scenario"
 // offerExplanation has the runner come back to a case with findings, once they are confirmed.
 func (s *T) offerExplanation() {
 	ledger := sync.OnceValue(s.ledger)
+	generated := s.Generated || s.varying != nil
 	explain := func(t *conformance.T, f conformance.Finding) explanation {
 		l, x := ledger(), s.suspicions[f.Symptom]
 		if f.Symptom == LosesInBurst {
@@ -39,6 +41,11 @@ func (s *T) offerExplanation() {
 		for i := 0; i < len(l.arrivals) && f.Headline == "" && x.anomaly == nil; i++ {
 			if a := l.judge(l.arrivals[i], ""); a != nil {
 				x = l.suspicion(a) // the check saw a sound frame, and one before it was not
+			}
+		}
+		if generated && x.anomaly == nil {
+			if a := l.changeLike(f.Symptom); a != nil {
+				x = l.suspicion(a) // for an example, which a generator does not give
 			}
 		}
 		if f.Kind == conformance.SymptomMissing && f.Subject == "ERROR" && s.Known.neverErrs() {
@@ -61,12 +68,20 @@ func (s *T) offerExplanation() {
 			return conformance.Explanation{Symptom: f.Symptom}
 		}
 		e := explain(t, f)
-		if (s.Generated || s.varying != nil) && (f.When != "" || f.Cause != "" && f.Headline == e.Symptom.Headline && !e.Symptom.Always) {
+		exemplified := generated && e.Symptom.Example != "" && ledger().changeLike(f.Symptom) != nil
+		alike := exemplified || f.Headline == e.Symptom.Headline
+		if generated && (f.When != "" || f.Cause != "" && alike && !e.Symptom.Always) {
 			// The generator has shrunk it already, in ways that no experiment here has.
 			basic := e.Symptom
 			e.Symptom = f.Symptom
 			if basic.Key() != f.Key() && basic.Headline != "" {
 				e.Symptom = f.After(basic)
+			}
+			if exemplified {
+				e.Symptom.Example = basic.Example
+			}
+			if exemplified && (basic.OnlyExample || !f.Conditional) {
+				e.Symptom = reworded(e.Symptom, basic)
 			}
 		}
 		e.Symptom = monitor.InVersion(e.Symptom, cmp.Or(s.Version(), s.Best()))
@@ -157,7 +172,10 @@ func (x suspicion) explain(s *T, law string) explanation {
 	}
 	if d == nil {
 		if fallback.Symptom == x.Symptom && x.class == refusal {
-			fallback.Symptom = x.For("in some sessions")
+			fallback.Symptom = x.For(triage.UnknownCondition)
+		}
+		if x.unconfirmedBefore() != nil && synchronises(&x.step.Frame) {
+			fallback.Symptom = stopsAnswering(x.Symptom, x.unconfirmedBefore()).For(triage.UnknownCondition)
 		}
 		// How bytes fall into packets is chance, so that a fault of that kind may not come again.
 		for _, n := range append([]need{splitNeed}, spellingNeeds...) {
@@ -173,7 +191,7 @@ func (x suspicion) explain(s *T, law string) explanation {
 	e := explanation{conformance.Explanation{Symptom: d.symptom(), Exchange: d.exchange}, source{d.peer.conn.traffic.recorder, d.peer.conn}, x.on, d.needs}
 	if !d.breaks(law) {
 		e.Law = d.home(s.Version())
-	} else if x.own.Kind == e.Symptom.Kind && x.own.Subject == e.Symptom.Subject && len(d.needs) > 0 && !slices.ContainsFunc(d.needs, func(n need) bool { return !n.session }) {
+	} else if d.stopsAt == nil && x.own.Kind == e.Symptom.Kind && x.own.Subject == e.Symptom.Subject && len(d.needs) > 0 && !slices.ContainsFunc(d.needs, func(n need) bool { return !n.session }) {
 		e.Symptom.Headline, e.Symptom.When, e.Symptom.Conditional = x.own.Headline, "", false // the case has better words for a sequence of frames
 	}
 	return e
@@ -184,9 +202,54 @@ type diagnosis struct {
 	*anomaly
 	needs    []need
 	exchange []conformance.Record
+	stopsAt  *sent // an earlier frame, from which on the target answers nothing
+	narrow   bool  // its symptom names a class of texts, of which only some fail
+}
+
+// reworded returns a symptom under the headline of another. Groups and baselines still know it by its former name.
+func reworded(s, as conformance.Symptom) conformance.Symptom {
+	s.Cause = cmp.Or(s.Cause, s.Base())
+	s.Headline, s.When, s.Conditional, s.OnlyExample = as.Headline, as.When, as.Conditional, as.OnlyExample
+	return s
+}
+
+// stopsAnswering puts a missing RECEIPT down to an earlier frame.
+func stopsAnswering(s conformance.Symptom, at *sent) conformance.Symptom {
+	s = reworded(s.After(monitor.NoReceipt(at.Command)), conformance.Symptom{Headline: "Stops answering at " + withArticle(at.Command)})
+	s.Evidence = at.Command
+	if len(at.Body) > 0 {
+		s.Evidence = bodyLine(at.Body) // the frame behind it is a SEND too
+	}
+	return s
 }
 
 func (d *diagnosis) symptom() conformance.Symptom {
+	s := d.conditioned()
+	s.Example = suitedef.Example(d.change.sent, d.change.got)
+	onlyExample := s.Example != "" && !slices.ContainsFunc(d.needs, func(n need) bool { return n.quotes != d.change.subject })
+	needs := slices.Clone(d.needs)
+	switch {
+	case d.stopsAt != nil:
+		s = stopsAnswering(s, d.stopsAt)
+		needs = slices.DeleteFunc(needs, func(n need) bool { return n.family == d.stopsAt.Command || n.family == severalMessages })
+	case d.narrow && s.Example != "":
+		s = reworded(s, conformance.Symptom{Headline: "Changes " + d.change.subject, OnlyExample: onlyExample})
+	default:
+		s.OnlyExample = onlyExample && s.Conditional
+		return s
+	}
+	var clauses []string
+	for _, n := range needs {
+		clauses = append(clauses, n.when)
+	}
+	if clauses == nil {
+		return s
+	}
+	return s.If(triage.Sentence(clauses))
+}
+
+// conditioned returns the anomaly's symptom with the cause and the conditions that its needs give it.
+func (d *diagnosis) conditioned() conformance.Symptom {
 	s := d.Symptom
 	var clauses, families []string
 	spelling := false

@@ -7,7 +7,6 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/shrink"
 	"github.com/assay/assay/conformance/internal/triage"
-	"github.com/assay/assay/conformance/internal/vary"
 )
 
 // A minimiser removes from a script what its anomaly does not need, and notes what it could not remove.
@@ -106,6 +105,8 @@ func (m *minimiser) minimise() *diagnosis {
 		if d := failure.Evidence; learnt.Shrunk {
 			m.needs = learnt.Needs
 			d.needs = m.conclude(d.anomaly)
+			m.blameEarlierFrame(d)
+			d.narrow = m.sparesItsClass(d)
 			return d
 		}
 	}
@@ -136,11 +137,18 @@ func (m *minimiser) dropSteps() bool {
 	return true
 }
 
-// shorten finds the least length at which the anomaly stays. cut makes the edit for a length.
-func (m *minimiser) shorten(longest int, cut func(n int) func(*step)) (least int) {
-	const short = 16
-	if longest <= short || m.simplify(cut(short)) {
-		return 0
+// blameEarlierFrame finds out whether a RECEIPT is missing because the target has stopped at the frame before. A plain SEND in its place
+// then gets none either.
+func (m *minimiser) blameEarlierFrame(d *diagnosis) {
+	if d.unconfirmedBefore() == nil || !m.Receipts("SEND") {
+		return
 	}
-	return vary.Least(short, longest, func(n int) bool { return m.simplify(cut(n)) })
+	sc := m.Least.clone()
+	st := sc.target()
+	plain := NewFrame("SEND", "destination", m.syncSink(), "receipt", "later").Carrying("later")
+	*st = step{Frame: *plain, id: st.id, conn: st.conn, version: st.version, target: true}
+	if outcome, other := m.play(sc, true); outcome == triage.Fails {
+		other.Symptom, other.needs, other.stopsAt = d.Symptom, d.needs, other.unconfirmedBefore()
+		*d = *other
+	}
 }

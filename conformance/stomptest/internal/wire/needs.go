@@ -1,15 +1,12 @@
 package wire
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/assay/assay/conformance/internal/shrink"
-	"github.com/assay/assay/conformance/internal/triage"
-	"github.com/assay/assay/conformance/stomptest/internal/grammar"
 )
 
 // A need is a feature of an exchange without which an anomaly does not show.
@@ -20,6 +17,7 @@ type need struct {
 	remove  func(*step) // takes it out of a step; an id of 0 drops the step
 	refines string      // the family that it says more exactly
 	follows string      // the family of a more basic fault that would need it too
+	quotes  string      // the name of the part whose text it quotes, for want of a class
 
 	since11      bool // its first law does not hold for 1.0
 	spelling     bool // it is in how frames are written, not in what they say
@@ -157,47 +155,6 @@ func (m *minimiser) size(part string) string {
 	return "size of " + part
 }
 
-func (m *minimiser) dropBodies() {
-	each := func(change func(*step, string) string) func(*step) {
-		return func(st *step) {
-			if st.Command == "SEND" {
-				setBody(&st.Frame, change(st, string(st.Body)))
-			}
-		}
-	}
-	numbers := map[int]int{}
-	longest := 0
-	for _, st := range m.Least {
-		longest = max(longest, len(st.Body))
-		if st.Command == "SEND" {
-			numbers[st.id] = len(numbers) + 1
-		}
-	}
-	if m.simplify(each(func(st *step, _ string) string { return fmt.Sprint("hello", strings.Repeat("o", numbers[st.id]-1)) })) {
-		return
-	}
-	// A long body of many kinds of bytes is first made plain, so that its length is not taken for one of them.
-	if longest > 16 && m.simplify(each(func(_ *step, body string) string { return strings.Repeat("a", len(body)) })) {
-		cut := func(n int) func(*step) {
-			return each(func(_ *step, body string) string { return body[:min(n, len(body))] })
-		}
-		if n := m.shorten(longest, cut); n > 0 {
-			m.needs = append(m.needs, need{when: fmt.Sprintf("the body has %d bytes or more", n), family: m.size("body"), laws: []string{"SEND-004", "LIMIT"}, remove: cut(n - 1)})
-		}
-		return
-	}
-	for halved := true; halved && longest > 16; longest -= longest / 2 {
-		halved = m.simplify(each(func(_ *step, body string) string { return body[:len(body)-len(body)/2] })) ||
-			m.simplify(each(func(_ *step, body string) string { return body[len(body)/2:] }))
-	}
-	for _, f := range grammar.BodyFeatures {
-		m.try(need{when: "the body " + f.What, family: f.Family, laws: f.Laws, remove: each(func(_ *step, body string) string { return f.Remove(body) })})
-		if n := len(m.needs); n > 1 && m.needs[n-2].family == m.needs[n-1].family {
-			m.needs = m.needs[:n-1] // the earlier one implies it
-		}
-	}
-}
-
 // optional reports whether a frame is valid without a header.
 func (m *minimiser) optional(st *step, h Header) bool {
 	switch {
@@ -276,107 +233,13 @@ func (m *minimiser) dropHeaders() {
 			m.needs = append(m.needs, n)
 		}
 	}
-	m.dropText("name", func(h *Header) *string {
-		if slices.Contains(ownHeaders, h.Name) {
-			return nil
-		}
-		return &h.Name
-	})
-	m.dropText("value", func(h *Header) *string {
-		if h.Name != "receipt" && slices.Contains(ownHeaders, h.Name) {
-			return nil
-		}
-		return &h.Value
-	})
+	m.reduceTexts(m.headerNames())
+	m.reduceTexts(m.headerValues())
 }
 
 var ownHeaderLaws = map[string][]string{
 	"content-length": {"SEND-004", "BODY", "HDR-011"}, "content-type": {"SEND-004", "HDR-014"}, "receipt": {"RECEIPT-001", "RECEIPT", "DISCONNECT-003"},
 	"heart-beat": {"CONNECT-007", "HEARTBEAT", "WS-004"}, "subscription": {"SUBSCRIBE-010", "SUBSCRIBE-002"}, "message-id": {"SUBSCRIBE-010"},
-}
-
-// dropText simplifies the names, or the values, of the headers that are left. part is nil for one that must stay.
-func (m *minimiser) dropText(what string, part func(*Header) *string) {
-	longest := 0
-	each := func(change func(string) string) func(*step) {
-		return m.eachHeader(func(h Header) Header {
-			if text := part(&h); text != nil {
-				*text = change(*text)
-			}
-			return h
-		})
-	}
-	m.Least.edited(each(func(s string) string { longest = max(longest, len(s)); return s }))
-	// What differed must still differ: two receipts, say.
-	plain := map[string]string{}
-	if m.simplify(each(func(s string) string {
-		plain[s] = cmp.Or(plain[s], what+strings.Repeat("s", len(plain)))
-		return plain[s]
-	})) {
-		return
-	}
-	cut := func(n int) func(*step) {
-		return each(func(s string) string { return strings.ToValidUTF8(s[:min(n, len(s))], "") })
-	}
-	if longest > 16 && m.simplify(each(func(s string) string { return strings.Repeat("a", len(s)) })) {
-		if n := m.shorten(longest, cut); n > 0 {
-			m.needs = append(m.needs, need{when: fmt.Sprintf("a header %s has %d bytes or more", what, n), family: m.size("header"), laws: []string{"SEND-003", "LIMIT"}, since11: true, remove: cut(n - 1)})
-		}
-		return
-	}
-	if what == "name" && m.needsItsName(each) {
-		return
-	}
-	for _, f := range grammar.HeaderFeatures {
-		n := need{when: "a header " + what + " " + f.What, family: f.Family, laws: f.Laws, since11: true, remove: each(f.Remove)}
-		if target := m.Least.target(); f.Family == "escape" && target != nil && target.version == "1.0" {
-			n.family, n.when = "raw character in 1.0", "a STOMP 1.0 header "+what+" "+strings.Replace(f.What, "an escaped", "a", 1)
-			n.laws, n.since11 = []string{"ESC-010", "HDR-003", "FRAME-007"}, false
-			if strings.HasSuffix(f.What, "colon") {
-				n.family, n.laws = "raw colon in 1.0", []string{"HDR-004"}
-			}
-		}
-		if !m.try(n) && slices.ContainsFunc(m.needs[:len(m.needs)-1], func(o need) bool { return o.family == n.family }) {
-			m.needs = m.needs[:len(m.needs)-1]
-		}
-	}
-}
-
-// needsItsName reports whether other letters in a name of the same shape lose the anomaly. Its capitals and hyphens are then no cause,
-// although it goes without them too.
-func (m *minimiser) needsItsName(each func(func(string) string) func(*step)) bool {
-	var names []string
-	m.Least.edited(each(func(name string) string {
-		if name != "" && !slices.Contains(names, name) {
-			names = append(names, name)
-		}
-		return name
-	}))
-	otherLetters := each(func(name string) string {
-		return strings.Map(func(r rune) rune {
-			switch {
-			case 'a' <= r && r <= 'z':
-				return 'a' + (r-'a'+1)%26
-			case 'A' <= r && r <= 'Z':
-				return 'A' + (r-'A'+1)%26
-			}
-			return r
-		}, name)
-	})
-	// A name that needs escaping has more in it than its letters.
-	sc := m.Least.edited(otherLetters)
-	if sc == nil || len(names) != 1 || strings.ContainsAny(names[0], " \\:\r\n") || m.Test(sc) != triage.Passes {
-		return false
-	}
-	n := need{
-		when: "a header is named " + Quoted(names[0], 40), family: "name " + strings.ToLower(names[0]), laws: []string{"SEND-003", "HDR-006"},
-		since11: true, remove: otherLetters,
-	}
-	if names[0] != strings.ToLower(names[0]) {
-		n.follows = "capital" // a target that folds names meets one of its own
-	}
-	m.needs = append(m.needs, n)
-	return true
 }
 
 // conclude returns the needs worth naming, and adds the frames that the least script has beyond the obvious ones.

@@ -2,7 +2,6 @@ package wire
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"math/rand/v2"
 	"path"
@@ -80,8 +79,9 @@ func drawBodySize(t *conformance.T, _ string, r *rand.Rand) string {
 
 func reduceBodySize(value string, shows func(string) bool) (string, []triage.Need) {
 	size, _ := strconv.Atoi(value)
-	size = vary.Least(0, size, func(n int) bool { return shows(strconv.Itoa(n)) })
-	return strconv.Itoa(size), []triage.Need{{When: fmt.Sprintf("the body has %d bytes or more", size), Family: "size of body", Laws: []string{"STOMP-LIMIT"}}}
+	ofSize := func(n int) bool { return shows(strconv.Itoa(n)) }
+	size = vary.Least(0, size, ofSize)
+	return strconv.Itoa(size), []triage.Need{{When: grammar.BodyText.Length(size, ofSize).When, Family: "size of body", Laws: []string{"STOMP-LIMIT"}}}
 }
 
 // A bystander is another subscriber of a topic. Its value says when it comes, and how it goes before the first message is sent.

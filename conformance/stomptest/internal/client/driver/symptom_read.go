@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/suitedef"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
@@ -125,12 +126,22 @@ func (c *T) ShownBody(want string, e Event) Symptom {
 		return c.Unread(e)
 	case another && !strings.HasPrefix(want, e.Body) && strings.TrimSpace(want) != strings.TrimSpace(e.Body):
 		return c.Unread(Event{Kind: "none"})
+	case monitor.LostFinalNULs(want, e.Body):
+		return c.framed(monitor.Directed("received", s).After(CutsAtNUL))
 	case s.Kind == conformance.SymptomCutAtNUL && !slices.Contains(c.Fed.Latest, RepeatedHeader):
 		return CutsAtNUL
 	case len(want) > LongestShown || c.misreadBy(Split, CasedName, RepeatedHeader, paddedLength):
 		return c.Unread(Event{Kind: "message"})
 	}
-	return c.framed(monitor.Directed("received", s))
+	return c.framed(withValues(monitor.Directed("received", s), want, e.Body))
+}
+
+// withValues gives an example to a difference that has no name of its own.
+func withValues(s Symptom, want, got string) Symptom {
+	if s.Kind == conformance.SymptomChanged {
+		s.Example = suitedef.Example(want, got)
+	}
+	return s
 }
 
 // misreadBy reports whether the latest frames have one of these features, any of which is a better account of a wrong value than the
@@ -179,7 +190,7 @@ func (c *T) ShownHeader(name, want string, e Event) Symptom {
 	case s.Kind == conformance.SymptomMissing || s.Kind == conformance.SymptomChanged && c.misreadBy(CrlfLines, MixedLines) || c.misreadBy(CasedName, RepeatedHeader):
 		s = c.Unread(Event{Kind: "message"})
 	default:
-		s = monitor.Directed("received", s)
+		s = withValues(monitor.Directed("received", s), want, e.Headers[name])
 	}
 	s.Evidence = conformance.Escape([]byte(Spelled(name, version) + ":"))
 	return c.framed(s)

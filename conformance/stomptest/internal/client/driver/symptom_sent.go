@@ -14,10 +14,11 @@ import (
 // The symptoms of what a client sends.
 
 var (
-	escapesIn10  = LosesData(conformance.SymptomEscapedTwice, "headers", "Sends escaped headers in a STOMP 1.0 session")
-	dropsBody    = LosesData(conformance.SymptomMissing, monitor.Bodies, "Leaves the body out of SEND")
-	dropsHeaders = LosesData(conformance.SymptomMissing, monitor.UserHeaders, "Leaves the user's headers out of SEND")
-	Reorders     = Misbehaves(conformance.SymptomReordered, "", "Sends frames in another order than the user gave them")
+	escapesIn10   = LosesData(conformance.SymptomEscapedTwice, "headers", "Sends escaped headers in a STOMP 1.0 session")
+	dropsBody     = LosesData(conformance.SymptomMissing, monitor.Bodies, "Leaves the body out of SEND")
+	dropsHeaders  = LosesData(conformance.SymptomMissing, monitor.UserHeaders, "Leaves the user's headers out of SEND")
+	cutsSentAtNUL = LosesData(conformance.SymptomCutAtNUL, monitor.Bodies, "Cuts sent bodies at the first NUL")
+	Reorders      = Misbehaves(conformance.SymptomReordered, "", "Sends frames in another order than the user gave them")
 )
 
 // narrowed returns s for the kind of order that the case gives.
@@ -96,12 +97,14 @@ func (c *T) SentBody(f *wire.Frame, want string) Symptom {
 	switch {
 	case s.Kind == conformance.SymptomCutAtNUL && !HeaderNamed(f, "content-length"):
 		return monitor.UncountedSend
+	case monitor.LostFinalNULs(want, string(f.Body)):
+		return monitor.Directed("sent", s).After(cutsSentAtNUL).After(c.Suspects...)
 	case s.Kind == conformance.SymptomCutAtNUL:
-		return LosesData(s.Kind, s.Subject, "Cuts sent bodies at the first NUL")
+		return cutsSentAtNUL
 	case len(f.Body) == 0:
 		return c.narrowed(dropsBody)
 	}
-	return monitor.Directed("sent", s).After(c.Suspects...)
+	return withValues(monitor.Directed("sent", s), want, string(f.Body)).After(c.Suspects...)
 }
 
 // SentBodies is the symptom of a run of SEND frames that is not the user's.

@@ -214,7 +214,11 @@ func (s *search) shrink(in edits) edits {
 			}
 		}
 	}
-	return s.reduceValues(shrinker.Least, shrinker.Keep)
+	least := s.reduceValues(shrinker.Least, shrinker.Keep)
+	if shrinker.Late() {
+		return shrinker.Least // without conditions, since what was not played would seem needed
+	}
+	return least
 }
 
 // alone plays an input in a new process, with the full deadlines.

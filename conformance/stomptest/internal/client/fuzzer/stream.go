@@ -293,7 +293,9 @@ func (r *streamCheck) compare(want []stompmodel.Frame, got []driver.Event, passe
 	if body := string(f.Body); e.Body != driver.Shown(body) {
 		b.Expected, b.Seen = "body "+driver.DescribeBody(body), "body "+driver.DescribeBody(e.Body)
 		s = monitor.Directed("received", monitor.CompareBody(driver.Shown(body), e.Body))
-		if s.Kind == conformance.SymptomCutAtNUL {
+		if monitor.LostFinalNULs(body, e.Body) {
+			s = s.After(driver.CutsAtNUL)
+		} else if s.Kind == conformance.SymptomCutAtNUL {
 			s = driver.CutsAtNUL
 		} else if len(body) > driver.LongestShown {
 			b.Expected, b.Seen, s = "body of "+driver.Shown(body), "body of "+conformance.EscapeMax([]byte(e.Body), 200), b.Symptom

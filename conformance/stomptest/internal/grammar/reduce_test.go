@@ -1,0 +1,25 @@
+package grammar
+
+import (
+	"regexp"
+	"testing"
+)
+
+func TestAClassIsNamedOnlyIfItsMembersFail(t *testing.T) {
+	for _, c := range []struct{ failing, text, want string }{
+		{`\d`, "k 12", "contains a digit"},
+		{`9`, "k 19", `contains "9"`},
+		{`^\d{4}$`, "2027", `is "2027"`},
+		{`^\d+$`, "2027", "looks like a number"},
+		{`\t`, "k l\tm", `contains "\t"`},
+		{`\\$`, `k\l\`, `ends with "\\"`},
+		{`^_`, "_k_l", `begins with "_"`},
+		{`^.{5,}$`, "k l m n", "has 5 bytes or more"},
+		{`^.{7}$`, "k l m n", "has 7 bytes"},
+		{`^(.|.1.*)$`, "k", "is a prefix of another"},
+	} {
+		if _, needs := SubscriptionID.Needs(c.text, regexp.MustCompile(c.failing).MatchString); needs[0].When != "a subscription id "+c.want {
+			t.Errorf("%s: %q, want %q", c.failing, needs[0].When, c.want)
+		}
+	}
+}
