@@ -472,18 +472,18 @@ func (l *ledger) disruption() *anomaly {
 		if a.of.valid && !bytes.Equal(a.of.Body, a.Body) && plainBody.Match(a.of.Body) {
 			return l.judge(a, "")
 		}
-		if !acks || !strings.HasPrefix(a.listener.mode, "client") {
+		if !acks || !strings.HasPrefix(a.subscription.mode, "client") {
 			continue
 		}
 		for _, name := range map[string][]string{"1.0": {"message-id"}, "1.1": {"message-id", "subscription"}, "1.2": {"ack"}}[a.peer.conn.Version] {
 			if found := l.judgeHeader(a, name); found != nil {
 				return found
 			}
-			if name == "subscription" && a.Get(name) != a.listener.id {
+			if name == "subscription" && a.Get(name) != a.subscription.id {
 				return &anomaly{Symptom: monitor.WrongSubscription, law: "STOMP-SUBSCRIBE-010", peer: a.peer}
 			}
 			twin := func(o *arrival) bool {
-				return o.peer == a.peer && o.of != a.of && o.listener == a.listener && o.Get(name) == a.Get(name)
+				return o.peer == a.peer && o.of != a.of && o.subscription == a.subscription && o.Get(name) == a.Get(name)
 			}
 			if name != "subscription" && slices.ContainsFunc(l.arrivals[:i], twin) {
 				return &anomaly{Symptom: map[string]conformance.Symptom{"message-id": monitor.SameMessageID, "ack": monitor.SameAck}[name], law: "STOMP-SUBSCRIBE-010", peer: a.peer}

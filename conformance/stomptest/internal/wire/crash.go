@@ -9,7 +9,6 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/crash"
-	"github.com/assay/assay/conformance/internal/shrink"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 )
 
@@ -77,14 +76,7 @@ func (l *ledger) explainCrash(s *T, f conformance.Finding) explanation {
 	if len(sc) == 0 || !kills(sc.clone()) {
 		return explanation{Explanation: conformance.Explanation{Symptom: cmp.Or(l.onlySuspect(f.Symptom), f.Symptom)}}
 	}
-	shrink.List(slices.DeleteFunc(sc.clone(), func(st step) bool { return st.Command == "CONNECT" }), func(dropped []step) bool {
-		less := slices.DeleteFunc(sc.clone(), func(st step) bool { return slices.ContainsFunc(dropped, func(o step) bool { return o.id == st.id }) })
-		if !kills(less.clone()) {
-			return false
-		}
-		sc = less
-		return true
-	})
+	sc = sc.shrunk(func(st step) bool { return st.Command != "CONNECT" }, kills)
 	if f.Crash != "" && !s.CanRevive() {
 		return explanation{Explanation: conformance.Explanation{Symptom: f.Symptom}}
 	}

@@ -21,30 +21,22 @@ type ledger struct {
 
 // A peer is one connection of a ledger.
 type peer struct {
-	conn      *Conn
+	clientState
 	index     int
 	splitter  splitter
 	sent      []*sent
 	got       []*arrival
-	listeners []*listener
-	open      map[string]bool // transactions
+	listeners []*subscription // also those that have ended
 	erred     *Frame
 	ending    conformance.Ending // when the journal was read: the socket may be further on
 	connected bool
 	invalid   bool // it wrote something that the target may refuse
-	gone      bool // it left, or sent DISCONNECT
 	rejects   bool // it sent NACK or ABORT, after which a message may come again
-}
-
-// A listener is a subscription.
-type listener struct {
-	subscription
-	since   int // the id of its SUBSCRIBE
-	removed bool
 }
 
 // What has become of a SEND in a transaction.
 const (
+	committed = ""
 	staged    = "staged"
 	aborted   = "aborted"
 	abandoned = "abandoned"
@@ -57,18 +49,22 @@ type sent struct {
 	entry    int    // the index in the journal of the write that ends it
 	valid    bool   // and so was everything before it on its connection
 	withheld string // staged, aborted or abandoned; empty: visible
+	opens    *subscription
 	arrivals []*arrival
 }
 
 // An arrival is a frame of the target.
 type arrival struct {
 	*Frame
-	peer      *peer
-	listener  *listener
-	of        *sent    // the SEND of a MESSAGE, or the frame that a RECEIPT answers
-	repeats   *arrival // the first copy
-	settledBy *sent
-	late      bool // it was read after the UNSUBSCRIBE
+	peer         *peer
+	subscription *subscription
+	of           *sent    // the SEND of a MESSAGE, or the frame that a RECEIPT answers
+	repeats      *arrival // the first copy
+	late         bool     // it was read after the UNSUBSCRIBE
+
+	ack         *Frame // that settles it
+	transaction string // in which it is being settled
+	rolledBack  bool   // it was settled in a transaction that was aborted
 }
 
 // ledger parses the journal, after taking in what has arrived. It is empty if the case is not monitored.
@@ -89,7 +85,7 @@ func (s *T) ledgerSoFar() *ledger {
 	for i, e := range s.recorder.journal.entries {
 		p := l.peers[e.conn]
 		if p == nil {
-			p = &peer{conn: e.conn, index: len(l.peers), open: map[string]bool{}, invalid: e.conn.traffic.unseen, ending: e.conn.traffic.ending}
+			p = &peer{clientState: newClientState(e.conn), index: len(l.peers), invalid: e.conn.traffic.unseen, ending: e.conn.traffic.ending}
 			l.peers[e.conn] = p
 		}
 		switch {
@@ -113,19 +109,27 @@ func (s *T) ledgerSoFar() *ledger {
 func (l *ledger) wrote(p *peer, st step, entry int) {
 	st.id, st.conn = len(l.steps)+1, p.index
 	s := &sent{step: st, peer: p, entry: entry}
-	if !st.leaves {
+	if st.leaves {
+		p.leave()
+	} else {
 		legal := l.legal(s)
-		p.invalid = !p.apply(s) || !legal || p.invalid
+		_, allowed := p.follow(s)
+		p.invalid = p.invalid || !legal || !allowed
 	}
 	s.valid = !p.invalid
 	l.steps, p.sent = append(l.steps, s), append(p.sent, s)
-	if st.Command == "SEND" {
+	p.rejects = p.rejects || st.Command == "NACK" || st.Command == "ABORT"
+	switch {
+	case s.opens != nil:
+		p.listeners = append(p.listeners, s.opens)
+	case st.Command == "SEND":
 		l.sends[st.Get("destination")] = append(l.sends[st.Get("destination")], s)
-	}
-	if st.leaves || st.Command == "DISCONNECT" {
-		p.gone = true
-		for tx := range p.open {
-			p.finish(tx, abandoned)
+	case st.Command == "ACK" || st.Command == "NACK":
+		for _, a := range slices.Backward(p.got) {
+			if a.of != nil && a.namedBy(&s.Frame) {
+				s.settles = a.of.id
+				break
+			}
 		}
 	}
 }
@@ -139,80 +143,8 @@ func (l *ledger) legal(s *sent) bool {
 			!slices.ContainsFunc(plain.Headers, func(h Header) bool { return s.Get(h.Name) != h.Value })
 	}
 	_, known := commandHeaders[s.Command]
-	return known && !s.peer.gone && s.invalid == nil && (s.version == "1.2" || !strings.Contains(s.eols, "\r")) &&
+	return known && !s.peer.leaving && s.invalid == nil && (s.version == "1.2" || !strings.Contains(s.eols, "\r")) &&
 		(len(s.Body) == 0 || s.Command == "SEND" || s.version == "1.0") && strings.Trim(s.Get("content-length"), "0123456789") == ""
-}
-
-// apply follows a frame in the state of its session, and reports whether that state allows it.
-func (p *peer) apply(s *sent) bool {
-	tx, inTx := s.Lookup("transaction")
-	if inTx && p.open[tx] == (s.Command == "BEGIN") {
-		return false
-	}
-	id, destination := s.Get("id"), s.Get("destination")
-	named := slices.IndexFunc(p.listeners, func(o *listener) bool {
-		return !o.removed && (id != "" && o.id == id || id == "" && o.destination == destination)
-	})
-	switch s.Command {
-	case "SEND":
-		if inTx {
-			s.withheld = staged
-		}
-		return destination != ""
-	case "SUBSCRIBE":
-		p.listeners = append(p.listeners, &listener{subscription: subscription{id, destination, s.Get("ack")}, since: s.id})
-		return destination != "" && named < 0 && (id != "" || s.version == "1.0") && slices.Contains([]string{"", "auto", "client", "client-individual"}, s.Get("ack"))
-	case "UNSUBSCRIBE":
-		if named >= 0 {
-			p.listeners[named].removed = true
-		}
-		return named >= 0
-	case "ACK", "NACK":
-		p.rejects = p.rejects || s.Command == "NACK"
-		return p.settle(s)
-	case "BEGIN":
-		p.open[tx] = true
-	case "COMMIT":
-		p.finish(tx, "")
-	case "ABORT":
-		p.rejects = true
-		for _, a := range p.got {
-			if a.settledBy != nil && a.settledBy.Get("transaction") == tx {
-				a.settledBy = nil
-			}
-		}
-		p.finish(tx, aborted)
-	default:
-		return true
-	}
-	return inTx
-}
-
-// settle reports whether an ACK or NACK names a message that is still unsettled.
-func (p *peer) settle(s *sent) bool {
-	for i, a := range slices.Backward(p.got) {
-		if ack := (delivery{ack: p.conn.AckFrame("ACK", a.Frame)}); a.Command != "MESSAGE" || a.of == nil || !ack.namedBy(&s.Frame) {
-			continue
-		}
-		unsettled := a.settledBy == nil
-		s.settles, a.settledBy = a.of.id, s
-		for _, earlier := range p.got[:i] {
-			if earlier.listener == a.listener && a.listener.mode == "client" {
-				earlier.settledBy = cmp.Or(earlier.settledBy, s)
-			}
-		}
-		return unsettled
-	}
-	return false
-}
-
-func (p *peer) finish(tx, outcome string) {
-	delete(p.open, tx)
-	for _, s := range p.sent {
-		if s.withheld == staged && s.Get("transaction") == tx {
-			s.withheld = outcome
-		}
-	}
 }
 
 func (l *ledger) received(p *peer, f *Frame) {
@@ -242,24 +174,25 @@ func (l *ledger) received(p *peer, f *Frame) {
 
 // match finds the subscription and the SEND of a MESSAGE, any part of which may be wrong.
 func (l *ledger) match(a *arrival) {
-	for _, fits := range []func(*listener) bool{
-		func(*listener) bool { return len(a.peer.listeners) == 1 },
-		func(o *listener) bool { return o.destination == a.Get("destination") },
-		func(o *listener) bool { return o.id == a.Get("subscription") && o.id != "" },
+	for _, fits := range []func(*subscription) bool{
+		func(*subscription) bool { return len(a.peer.listeners) == 1 },
+		func(o *subscription) bool { return o.destination == a.Get("destination") },
+		func(o *subscription) bool { return o.id == a.Get("subscription") && o.id != "" },
 	} {
 		for _, o := range a.peer.listeners {
 			if fits(o) {
-				a.listener = o
+				a.subscription = o
 			}
 		}
 	}
-	if a.listener == nil {
+	if a.subscription == nil {
 		return
 	}
-	a.late = a.listener.removed
+	a.late = !slices.Contains(a.peer.subscriptions, a.subscription)
+	a.peer.delivered(a)
 	best := 0
-	for _, s := range l.sends[a.listener.destination] {
-		first := s.arrivalAt(func(o *arrival) bool { return o.listener == a.listener })
+	for _, s := range l.sends[a.subscription.destination] {
+		first := s.arrivalAt(func(o *arrival) bool { return o.subscription == a.subscription })
 		score := 0
 		switch same := string(s.Body) == string(a.Body); {
 		case same && first == nil:
@@ -273,7 +206,7 @@ func (l *ledger) match(a *arrival) {
 			}
 			// A body that was changed may look like an earlier one. It is no second copy unless more came than was sent.
 			mayBeFirst := s.withheld == "" && a.Get("redelivered") != "true"
-			if score == 2 && mayBeFirst && l.s.recorder.undrawn[a.listener.destination] >= 0 && !plainBody.Match(s.Body[:min(len(s.Body), 31)]) && (a.repeats == nil || !a.repeats.sameID(a)) {
+			if score == 2 && mayBeFirst && l.s.recorder.undrawn[a.subscription.destination] >= 0 && !plainBody.Match(s.Body[:min(len(s.Body), 31)]) && (a.repeats == nil || !a.repeats.sameID(a)) {
 				score = 4
 			}
 		}
@@ -329,11 +262,11 @@ func (s *sent) arrivalAt(match func(*arrival) bool) *arrival {
 func (l *ledger) owed(s *sent, p *peer) bool {
 	destination := s.Get("destination")
 	queue := l.s.isQueue(destination)
-	if s.Command != "SEND" || !s.valid || s.withheld != "" || p.gone || p.invalid || queue && s.arrivalAt(func(a *arrival) bool { return a.peer != p && !a.peer.gone }) != nil {
+	if s.Command != "SEND" || !s.valid || s.withheld != "" || p.leaving || p.invalid || queue && s.arrivalAt(func(a *arrival) bool { return a.peer != p && !a.peer.leaving }) != nil {
 		return false
 	}
-	return slices.ContainsFunc(p.listeners, func(o *listener) bool {
-		return !o.removed && o.destination == destination && (o.since < s.id || queue && l.s.Has(Queues))
+	return slices.ContainsFunc(p.subscriptions, func(o *subscription) bool {
+		return o.destination == destination && (o.since < s.id || queue && l.s.Has(Queues))
 	})
 }
 

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/shrink"
 	"github.com/assay/assay/conformance/internal/triage"
 )
 
@@ -115,25 +114,16 @@ func (m *minimiser) minimise() *diagnosis {
 
 // dropSteps reports whether the anomaly came at all.
 func (m *minimiser) dropSteps() bool {
-	without := func(drop func(step) bool) script { return slices.DeleteFunc(m.Least.clone(), drop).tidy() }
 	optional := func(st step) bool { return st.Command != "CONNECT" && (!st.target || m.class == refusal) }
 	target := m.Least.target()
 	// Most anomalies need one frame and a subscriber.
-	least := without(func(st step) bool {
+	least := m.Least.without(func(st step) bool {
 		return optional(st) && !st.target && (target == nil || st.Command != "SUBSCRIBE" || st.conn != 0 || st.Get("destination") != target.Get("destination"))
 	})
-	if !m.Keep(least) && !m.Keep(m.Least) {
+	if !m.Keep(least.tidy()) && !m.Keep(m.Least) {
 		return false
 	}
-	var ids []int
-	for _, st := range m.Least {
-		if optional(st) {
-			ids = append(ids, st.id)
-		}
-	}
-	shrink.List(ids, func(dropped []int) bool {
-		return m.Keep(without(func(st step) bool { return slices.Contains(dropped, st.id) }))
-	})
+	m.Least = m.Least.shrunk(optional, m.Keep)
 	return true
 }
 

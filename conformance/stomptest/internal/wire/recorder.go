@@ -67,7 +67,7 @@ func newRecorder(s *T) *recorder {
 func (r *recorder) watch(p *Conn) *traffic {
 	r.conns = append(r.conns, p)
 	t := &traffic{recorder: r, conn: p, monitored: r.monitor.Open(p.Name)}
-	t.refusals.client = clientState{conn: p, transactions: map[string]bool{}}
+	t.refusals.client = newClientState(p)
 	return t
 }
 

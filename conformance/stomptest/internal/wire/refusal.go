@@ -86,8 +86,8 @@ func (t *traffic) watchReceived(f *Frame) {
 	case f.Command == "MESSAGE":
 		if sub := w.client.subscriptionOf(f); sub != nil {
 			w.pending = slices.DeleteFunc(w.pending, func(r request) bool { return r.Command == "SUBSCRIBE" && r.Get("destination") == sub.destination })
+			w.client.delivered(&arrival{Frame: f, subscription: sub})
 		}
-		w.client.delivered(f)
 	}
 	w.active = f.At
 }

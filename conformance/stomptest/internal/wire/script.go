@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/shrink"
 	"github.com/assay/assay/conformance/stomptest/internal/codec"
 )
 
@@ -51,6 +52,21 @@ func (sc script) target() *step {
 	}
 	return nil
 }
+
+// shrunk drops as many of the optional steps as shows allows.
+func (sc script) shrunk(optional func(step) bool, shows func(script) bool) script {
+	shrink.List(sc.without(func(st step) bool { return !optional(st) }), func(dropped []step) bool {
+		less := sc.without(func(st step) bool { return slices.ContainsFunc(dropped, func(o step) bool { return o.id == st.id }) }).tidy()
+		if !shows(less) {
+			return false
+		}
+		sc = less
+		return true
+	})
+	return sc
+}
+
+func (sc script) without(drop func(step) bool) script { return slices.DeleteFunc(sc.clone(), drop) }
 
 // size returns how many bytes the script writes.
 func (sc script) size() (n int) {
