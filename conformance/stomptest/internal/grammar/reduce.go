@@ -27,8 +27,15 @@ func (p Part) Reduce(text string, shows func(string) bool) (least string, needs 
 		n := vary.Least(1, len(text), ofLength)
 		return strings.Repeat(plain, n), []Trait{p.Length(n, ofLength)}
 	}
+	var spared []string
 	allShow := func(members ...string) bool {
-		return !slices.ContainsFunc(members, func(member string) bool { return member != text && !shows(member) })
+		for _, member := range members {
+			if member != text && !shows(member) {
+				spared = append(spared, member)
+				return false
+			}
+		}
+		return true
 	}
 	for _, f := range slices.Backward(p.Features) {
 		if f.In(text) && allShow(f.Members...) {
@@ -47,7 +54,7 @@ func (p Part) Reduce(text string, shows func(string) bool) (least string, needs 
 	} else {
 		least, needs = p.needed(least, shows)
 	}
-	clause, among := quote(least, coreOf(least, needs), shows)
+	clause, among := quote(least, coreOf(least, needs), spared, shows)
 	if among != least && needs[0].Character {
 		least, needs = p.needed(among, shows) // letters around it show what becomes of the rest
 	}
@@ -96,12 +103,16 @@ func coreOf(text string, needs []Trait) string {
 }
 
 // quote says where a text has to have its core. It also returns the text with the most letters around the core that has failed.
-func quote(text, core string, shows func(string) bool) (clause, among string) {
+// spared are texts that were seen to pass.
+func quote(text, core string, spared []string, shows func(string) bool) (clause, among string) {
 	const longest = 40
 	switch {
 	case len(text) > longest:
 		return fmt.Sprintf("is %+q… (%d bytes)", text[:longest/2], len(text)), text
 	case shows("x" + core + "y"):
+		if slices.ContainsFunc(spared, func(other string) bool { return strings.Contains(other, core) }) {
+			return fmt.Sprintf("is %+q", "x"+core+"y"), "x" + core + "y"
+		}
 		return fmt.Sprintf("contains %+q", core), "x" + core + "y"
 	case strings.HasPrefix(text, core) && shows(core+"y"):
 		return fmt.Sprintf("begins with %+q", core), core + "y"

@@ -13,6 +13,7 @@ func TestAClassIsNamedOnlyIfItsMembersFail(t *testing.T) {
 		{`^\d+$`, "2027", "looks like a number"},
 		{`\t`, "k l\tm", `contains "\t"`},
 		{`\\$`, `k\l\`, `ends with "\\"`},
+		{`\\([^n]|$)`, `k\l`, `is "x\\y"`},
 		{`^_`, "_k_l", `begins with "_"`},
 		{`^.{5,}$`, "k l m n", "has 5 bytes or more"},
 		{`^.{7}$`, "k l m n", "has 7 bytes"},
