@@ -34,7 +34,7 @@ func (r *run) recordDeaths() {
 		r.recordOwn(d.Name, CaseResult{Findings: []Finding{r.deathFinding(d.Symptom, d.Seen)}, Output: output})
 	}
 	for _, c := range r.unreportedCrashes() {
-		f := r.deathFinding(c.Symptom(), fmt.Sprintf("the process crashed %s (%s)", english.Plural(c.Times, "time", ""), c.Status))
+		f := r.deathFinding(c.Symptom(), fmt.Sprintf("the process crashed %s (%s)", english.Plural(len(c.At), "time", ""), c.Status))
 		doubt := "Its trigger is not known"
 		if c.Suspects != nil {
 			doubt += "; suspects, latest first: " + liveness.List(c.Suspects)

@@ -10,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/crash"
 	"github.com/assay/assay/conformance/internal/dial"
 	"github.com/assay/assay/conformance/internal/launch"
 	"github.com/assay/assay/conformance/internal/neterr"
@@ -184,13 +185,14 @@ func (r *watching) conclude(ctx context.Context, commandErr error) (*Result, err
 	r.caps.Behaviour = append([]Note{{Key: "traffic", Value: traffic}}, r.log.Notes()...)
 	r.connections, r.unread = accepted, r.log.Unread
 	r.header(ctx, false)
+	if r.cfg.launched != nil && r.refuses(ctx) {
+		r.died()
+	}
+	r.health.Crashes.Collect(nil)
 	judged := len(r.log.Sightings) > 0
 	for _, in := range r.instances {
 		judged = judged || r.monitor.Checked(in.Case.side, in.Case.Laws[0]) > 0
 		r.record(r.watchedCase(ctx, in))
-	}
-	if r.cfg.launched != nil && r.refuses(ctx) {
-		r.died()
 	}
 	r.recordDeaths()
 	switch {
@@ -234,6 +236,9 @@ func (r *watching) watchedCase(ctx context.Context, in Instance) CaseResult {
 		t.Note("checked", "%s", english.Plural(max(checked, len(sightings)), "time", ""))
 		for _, s := range sightings {
 			s.Monitored = false // a law has one case here, and a defect of one side must not excuse the other
+			if report := r.crashBehind(s); report != nil {
+				s.Symptom, t.output = report.Symptom(), strings.Join(report.Output, "\n")
+			}
 			s.Symptom.Occurred = s.Occurred()
 			t.add(s.Break, s.Verdict)
 			t.Exhibit(s.Symptom.Headline, s.Exchange)
@@ -243,4 +248,12 @@ func (r *watching) watchedCase(ctx context.Context, in Instance) CaseResult {
 	res, fault := r.perform(ctx, Instance{Case: &c}, r.timing, 1)
 	r.noteFault(fault)
 	return res
+}
+
+// crashBehind returns the crash of which a finding is only the effect; nil if there is none.
+func (r *watching) crashBehind(s *relay.Counted) *crash.Report {
+	if s.Side != ServerSide || !crash.MayCause(s.Symptom) || r.health.Crashes.Around(s.Last) == nil {
+		return nil
+	}
+	return r.health.Crashes.Around(s.First)
 }

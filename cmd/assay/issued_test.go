@@ -150,7 +150,8 @@ func TestGeneratedSecretsOfAWatchedStream(t *testing.T) {
 	target, listen := serveHTTP(t, func(w http.ResponseWriter, _ *http.Request) {
 		secrets.setHeaders(w.Header())
 		w.Header().Set("Content-Type", "text/event-stream")
-		fmt.Fprintf(w, "%s\n%s\n\n", w.Header()["x-auth-token"], strings.TrimPrefix(secrets.greeting(), "data: "))
+		asWritten := map[string][]string(w.Header())
+		fmt.Fprintf(w, "%s\n%s\n\n", asWritten["x-auth-token"], strings.TrimPrefix(secrets.greeting(), "data: "))
 		io.WriteString(w, strings.TrimSpace(secrets.greeting()))
 	}), freeAddress(t)
 	output, _ := secrets.run(t, "watch", "sse", "http://"+target, "--bodies", "--listen", listen, "--",

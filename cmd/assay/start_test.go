@@ -114,6 +114,18 @@ func TestABrokerThatDiesOfTheProbeIsJudgedWithFramesThatItSurvives(t *testing.T)
 	}
 }
 
+func TestWhatAWatchSeesOfACrashIsThatCrash(t *testing.T) {
+	testtier.Slow(t)
+	t.Parallel()
+	address, listen := freeAddress(t), freeAddress(t)
+	client := `exec 3<>/dev/tcp/` + strings.Replace(listen, ":", "/", 1) + `
+printf 'CONNECT\naccept-version:1.2\nhost:h\nlogin:me\npasscode:secret\n\n\0' >&3; read -r -d '' <&3; printf 'SEND\n\nfatal\0' >&3; cat <&3; sleep 0.5`
+	status, text := command(t, "watch", "stomp", address, "--listen", listen, "--start", "fragile-broker "+address+" fatal", "-o", t.TempDir(), "--", "bash", "-c", client)
+	if status != conformance.ExitBroken || !strings.Contains(text, "\nFAIL Crashes with panic") || strings.Contains(text, "\nFAIL Server: Closes") {
+		t.Errorf("exit %d: %s", status, text)
+	}
+}
+
 func TestStartInOtherCommands(t *testing.T) {
 	testtier.Slow(t)
 	t.Parallel()

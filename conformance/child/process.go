@@ -40,6 +40,8 @@ type ExitError struct {
 	Status string
 	// After is how long the process ran.
 	After time.Duration
+	// At is when it ended.
+	At time.Time
 	// Code is the exit status, or -1 if Signal has ended the process.
 	Code   int
 	Signal syscall.Signal
@@ -194,7 +196,7 @@ func (p *Process) Exit() *ExitError {
 	if p.Alive() {
 		return nil
 	}
-	exit := &ExitError{Name: p.name, Status: p.state.String(), After: p.ended.Sub(p.began), Code: p.state.ExitCode(), Output: p.output}
+	exit := &ExitError{Name: p.name, Status: p.state.String(), After: p.ended.Sub(p.began), At: p.ended, Code: p.state.ExitCode(), Output: p.output}
 	if status, ok := p.state.Sys().(syscall.WaitStatus); ok && status.Signaled() {
 		exit.Signal = status.Signal()
 	}

@@ -3,6 +3,7 @@ package crash
 import (
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/assay/assay/conformance/child"
 )
@@ -19,7 +20,7 @@ type Log struct {
 // Seen is the crashes with one key.
 type Seen struct {
 	*Report  // of the first
-	Times    int
+	At       []time.Time
 	Suspects []string // of the first
 }
 
@@ -47,9 +48,9 @@ func (l *Log) Collect(suspects []string) (latest *child.ExitError, report *Repor
 			continue
 		}
 		if i := slices.IndexFunc(l.seen, func(s Seen) bool { return s.Key == report.Key }); i >= 0 {
-			l.seen[i].Times++
+			l.seen[i].At = append(l.seen[i].At, exit.At)
 		} else {
-			l.seen = append(l.seen, Seen{report, 1, suspects})
+			l.seen = append(l.seen, Seen{report, []time.Time{exit.At}, suspects})
 		}
 	}
 	l.unread = nil
@@ -61,4 +62,14 @@ func (l *Log) All() []Seen {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return slices.Clone(l.seen)
+}
+
+// Around returns the crash that came within a second of some time; nil if none did.
+func (l *Log) Around(then time.Time) *Report {
+	for _, s := range l.All() {
+		if slices.ContainsFunc(s.At, func(at time.Time) bool { return at.Sub(then).Abs() < time.Second }) {
+			return s.Report
+		}
+	}
+	return nil
 }

@@ -51,9 +51,9 @@ type sightingKey struct {
 // A Counted is a finding with how often it was seen.
 type Counted struct {
 	watch.Sighting
-	Verdict result.Verdict
-	Times   int
-	First   time.Time
+	Verdict     result.Verdict
+	Times       int
+	First, Last time.Time
 }
 
 // Occurred says how often the finding was seen, and when and with whom first.
@@ -118,6 +118,7 @@ func (l *Log) Found(s watch.Sighting) {
 	key := sightingKey{s.Side, s.Law, s.Symptom.Headline, s.Loose}
 	if known := l.byKey[key]; known != nil {
 		known.Times++
+		known.Last = time.Now()
 		return
 	}
 	if len(l.Sightings) == maxSightings {
@@ -127,7 +128,7 @@ func (l *Log) Found(s watch.Sighting) {
 	f := masked.Findings[0]
 	s.Expected, s.Seen, s.Symptom = f.Expected, f.Seen, charged(f.Symptom, s.Side)
 	s.Agent = oneline.Clean(l.Masker().Text(s.Agent), maxAgent)
-	kept := &Counted{Sighting: s, Verdict: l.verdict(s), Times: 1, First: time.Now()}
+	kept := &Counted{Sighting: s, Verdict: l.verdict(s), Times: 1, First: time.Now(), Last: time.Now()}
 	l.Sightings, l.byKey[key] = append(l.Sightings, kept), kept
 	if kept.Verdict.Deviation() {
 		l.lines <- fmt.Sprintf("%-4s %s (%s, %s)", strings.ToUpper(string(kept.Verdict)), s.Symptom.Headline, spec.Display(s.Law), kept.origin())
