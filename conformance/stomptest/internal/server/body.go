@@ -3,7 +3,6 @@ package server
 import (
 	"bytes"
 	"fmt"
-	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -18,10 +17,6 @@ var (
 	notUTF8   = harms(conformance.SymptomRecoded, "text", "Sends a text body that is not UTF-8 without naming a charset").After(monitor.CompareBody("é", "?"))
 	dropsType = monitor.CompareHeader(wire.Header{Name: "content-type"}, wire.NewFrame("MESSAGE"), "1.2")
 )
-
-func bodyCases() []conformance.Case {
-	return slices.Concat(bodyServerCases(), bodyForbiddenCases())
-}
 
 func bodyServerCases() []conformance.Case {
 	return []conformance.Case{
@@ -46,14 +41,6 @@ func bodyServerCases() []conformance.Case {
 						"a frame that is whole at its NUL", conformance.EscapeMax(rest, 300))
 				}
 			}),
-		},
-		{
-			ID:       "stomp/server/body/server-bodies",
-			Title:    "only MESSAGE and ERROR of a server have a body",
-			Laws:     []string{"STOMP-BODY-001"},
-			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
-			Run:      wire.Run(sendsEveryFrame),
 		},
 		{
 			ID:       "stomp/server/body/receipt-of-1.0",
@@ -95,14 +82,6 @@ func bodyServerCases() []conformance.Case {
 					return ""
 				})
 			}),
-		},
-		{
-			ID:       "stomp/server/body/server-counts-its-bodies",
-			Title:    "a frame with a body should carry content-length",
-			Laws:     []string{"STOMP-BODY-007"},
-			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
-			Run:      wire.Run(sendsEveryFrame),
 		},
 		{
 			ID:       "stomp/server/body/server-types-its-bodies",

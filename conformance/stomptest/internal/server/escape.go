@@ -11,10 +11,6 @@ import (
 )
 
 func escapeCases() []conformance.Case {
-	return append(escapeTableCases(), escapeUndefinedCases()...)
-}
-
-func escapeTableCases() []conformance.Case {
 	return []conformance.Case{
 		{
 			ID:       "stomp/server/escape/in-receipt-ids",
@@ -85,6 +81,39 @@ func escapeTableCases() []conformance.Case {
 				across(s, "1.0", "STOMP-ESC-006", "a colon is written as an escape, whatever the sender's version has", "x", "a:b")
 			}),
 		},
+		{
+			ID:       "stomp/server/escape/every-octet-behind-a-backslash",
+			Title:    "a backslash before any octet outside the table is fatal",
+			Laws:     []string{"STOMP-ESC-003", "STOMP-SEND-001"},
+			Versions: wire.Since11,
+			Needs:    relayed,
+			Long:     true,
+			Run:      wire.Run(everyEscape),
+		},
+		{
+			ID:       "stomp/server/escape/undefined-escape-in-any-command",
+			Title:    "an undefined escape is fatal whatever the command",
+			Laws:     []string{"STOMP-ESC-003"},
+			Versions: wire.Since11,
+			Run: wire.Run(func(s *wire.T) {
+				for _, head := range []string{"SUBSCRIBE\nid:1\ndestination:" + wire.Escape(s.Topic(), s.Version()), "BEGIN\ntransaction:" + s.Unique("tx"), "DISCONNECT"} {
+					if !mayUse(s, head) {
+						continue
+					}
+					if s.Has(wire.Receipts) {
+						head += "\nreceipt:r"
+					}
+					p := s.Connect("a")
+					command, _, _ := strings.Cut(head, "\n")
+					o := behind(p, head+"\nx:\\t\n\n\x00")
+					p.Close()
+					if command == "SUBSCRIBE" {
+						takes(s, "stomp/server/subscribe/unknown-headers-are-no-obstacle", head+"\nx:t\n\n\x00")
+					}
+					s.Means(p.Showing(monitor.At("x:", undefinedEscape))).Check(o.Frame == nil, "STOMP-ESC-003", "an undefined escape is a fatal error in every frame", command+": ERROR or the end of the connection", command+": "+o.String())
+				}
+			}),
+		},
 	}
 }
 
@@ -149,44 +178,6 @@ func later(s *wire.T) string {
 		s.Unsupported("the target negotiates no version later than 1.0, in which such a header could be sent")
 	}
 	return v
-}
-
-func escapeUndefinedCases() []conformance.Case {
-	return []conformance.Case{
-		{
-			ID:       "stomp/server/escape/every-octet-behind-a-backslash",
-			Title:    "a backslash before any octet outside the table is fatal",
-			Laws:     []string{"STOMP-ESC-003", "STOMP-SEND-001"},
-			Versions: wire.Since11,
-			Needs:    relayed,
-			Long:     true,
-			Run:      wire.Run(everyEscape),
-		},
-		{
-			ID:       "stomp/server/escape/undefined-escape-in-any-command",
-			Title:    "an undefined escape is fatal whatever the command",
-			Laws:     []string{"STOMP-ESC-003"},
-			Versions: wire.Since11,
-			Run: wire.Run(func(s *wire.T) {
-				for _, head := range []string{"SUBSCRIBE\nid:1\ndestination:" + wire.Escape(s.Topic(), s.Version()), "BEGIN\ntransaction:" + s.Unique("tx"), "DISCONNECT"} {
-					if !mayUse(s, head) {
-						continue
-					}
-					if s.Has(wire.Receipts) {
-						head += "\nreceipt:r"
-					}
-					p := s.Connect("a")
-					command, _, _ := strings.Cut(head, "\n")
-					o := behind(p, head+"\nx:\\t\n\n\x00")
-					p.Close()
-					if command == "SUBSCRIBE" {
-						takes(s, "stomp/server/subscribe/unknown-headers-are-no-obstacle", head+"\nx:t\n\n\x00")
-					}
-					s.Means(p.Showing(monitor.At("x:", undefinedEscape))).Check(o.Frame == nil, "STOMP-ESC-003", "an undefined escape is a fatal error in every frame", command+": ERROR or the end of the connection", command+": "+o.String())
-				}
-			}),
-		},
-	}
 }
 
 const anUndefinedEscape = "an undefined escape sequence"

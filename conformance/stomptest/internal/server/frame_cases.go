@@ -1,7 +1,6 @@
 package server
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/assay/assay/conformance"
@@ -15,10 +14,6 @@ var relayed = conformance.Needs{Options: []string{wire.Delivery}}
 // bytewise is relayed for experiments on how octets are cut into packets.
 var bytewise = conformance.Needs{Options: []string{wire.Delivery}, Transports: []string{"tcp", "tls"}}
 
-func frameCases() []conformance.Case {
-	return slices.Concat(frameCommandCases(), frameLineCases(), framePacketCases(), frameServerCases())
-}
-
 var (
 	unknownCommand = accepts("an unknown command as a SEND")
 	paddedCommand  = accepts("a command with whitespace or other bytes around it").After(unknownCommand)
@@ -26,7 +21,7 @@ var (
 	noBlankLine    = monitor.At("SEND", accepts("a frame without the blank line after its headers"))
 )
 
-func frameCommandCases() []conformance.Case {
+func frameCases() []conformance.Case {
 	return []conformance.Case{
 		{
 			ID:       "stomp/server/frame/client-commands",
@@ -61,69 +56,6 @@ func frameCommandCases() []conformance.Case {
 				})
 			}),
 		},
-	}
-}
-
-// commands goes once through the commands of a session, each with a frame behind it that asks for a
-// receipt. A command that is refused is unknown if it is refused as one that is certainly unknown; if
-// not, the target has another reason, which is judged elsewhere.
-func commands(s *wire.T, law string, settle ...string) {
-	q := s.Place()
-	bodies := wire.NumberedBodies("m", len(settle))
-	unknown := refusalOf("BOGUS", behind(s.Connect("unknown"), "BOGUS\n\n\x00"))
-	p := s.Connect("a")
-	step := func(f *wire.Frame) bool {
-		o := behind(p, string(s.Encode(f)))
-		if o.Frame != nil {
-			return true
-		}
-		if refusalOf(f.Command, o) == unknown {
-			s.Means(refuses(f.Command, "Does not know the command "+f.Command))
-			p.Miss(law, f.Command+" is a command of "+s.Version(), "another answer than to an unknown command", o)
-		}
-		s.Note(f.Command, "known, and refused for a reason of its own: %s", o)
-		p = s.Connect("another")
-		return false
-	}
-	ack := "client"
-	if s.Version() != "1.0" && s.Has(wire.ClientIndividual) {
-		ack = "client-individual"
-	}
-	if step(wire.NewFrame("SUBSCRIBE", "id", "s", "destination", q, "ack", ack)) {
-		p.Sync()
-		sender := s.Connect("sender")
-		for i, command := range settle {
-			sender.Deliver(q, bodies[i])
-			m := p.Await(wire.Is("MESSAGE"), s.Timing().Reply)
-			if m.Frame == nil || !step(p.AckFrame(command, m.Frame)) {
-				break
-			}
-		}
-		step(wire.NewFrame("UNSUBSCRIBE", "id", "s", "destination", q))
-	}
-	for _, end := range []string{"COMMIT", "ABORT"} {
-		tx := s.Unique("tx")
-		step(wire.NewFrame("BEGIN", "transaction", tx))
-		step(wire.NewFrame(end, "transaction", tx))
-	}
-	step(wire.NewFrame("SEND", "destination", s.Topic()).Carrying("x"))
-	p.Send(wire.NewFrame("DISCONNECT"))
-	s.Means(refuses("DISCONNECT", "Does not know the command DISCONNECT"))
-	p.Quiet(law, "DISCONNECT is a command of "+s.Version(), func(f *wire.Frame) bool {
-		return f.Command == "ERROR" && refusalOf("DISCONNECT", wire.Reply{Error: f}) == unknown
-	})
-}
-
-// refusalOf names how a command was refused, without the command's own name.
-func refusalOf(command string, o wire.Reply) string {
-	if o.Error != nil {
-		return "ERROR " + strings.ReplaceAll(o.Error.Get("message"), command, "")
-	}
-	return o.String()
-}
-
-func frameLineCases() []conformance.Case {
-	return []conformance.Case{
 		{
 			ID:       "stomp/server/frame/crlf-lines",
 			Title:    "1.2 lines may end with CR LF",
@@ -188,6 +120,64 @@ func frameLineCases() []conformance.Case {
 			}),
 		},
 	}
+}
+
+// commands goes once through the commands of a session, each with a frame behind it that asks for a
+// receipt. A command that is refused is unknown if it is refused as one that is certainly unknown; if
+// not, the target has another reason, which is judged elsewhere.
+func commands(s *wire.T, law string, settle ...string) {
+	q := s.Place()
+	bodies := wire.NumberedBodies("m", len(settle))
+	unknown := refusalOf("BOGUS", behind(s.Connect("unknown"), "BOGUS\n\n\x00"))
+	p := s.Connect("a")
+	step := func(f *wire.Frame) bool {
+		o := behind(p, string(s.Encode(f)))
+		if o.Frame != nil {
+			return true
+		}
+		if refusalOf(f.Command, o) == unknown {
+			s.Means(refuses(f.Command, "Does not know the command "+f.Command))
+			p.Miss(law, f.Command+" is a command of "+s.Version(), "another answer than to an unknown command", o)
+		}
+		s.Note(f.Command, "known, and refused for a reason of its own: %s", o)
+		p = s.Connect("another")
+		return false
+	}
+	ack := "client"
+	if s.Version() != "1.0" && s.Has(wire.ClientIndividual) {
+		ack = "client-individual"
+	}
+	if step(wire.NewFrame("SUBSCRIBE", "id", "s", "destination", q, "ack", ack)) {
+		p.Sync()
+		sender := s.Connect("sender")
+		for i, command := range settle {
+			sender.Deliver(q, bodies[i])
+			m := p.Await(wire.Is("MESSAGE"), s.Timing().Reply)
+			if m.Frame == nil || !step(p.AckFrame(command, m.Frame)) {
+				break
+			}
+		}
+		step(wire.NewFrame("UNSUBSCRIBE", "id", "s", "destination", q))
+	}
+	for _, end := range []string{"COMMIT", "ABORT"} {
+		tx := s.Unique("tx")
+		step(wire.NewFrame("BEGIN", "transaction", tx))
+		step(wire.NewFrame(end, "transaction", tx))
+	}
+	step(wire.NewFrame("SEND", "destination", s.Topic()).Carrying("x"))
+	p.Send(wire.NewFrame("DISCONNECT"))
+	s.Means(refuses("DISCONNECT", "Does not know the command DISCONNECT"))
+	p.Quiet(law, "DISCONNECT is a command of "+s.Version(), func(f *wire.Frame) bool {
+		return f.Command == "ERROR" && refusalOf("DISCONNECT", wire.Reply{Error: f}) == unknown
+	})
+}
+
+// refusalOf names how a command was refused, without the command's own name.
+func refusalOf(command string, o wire.Reply) string {
+	if o.Error != nil {
+		return "ERROR " + strings.ReplaceAll(o.Error.Get("message"), command, "")
+	}
+	return o.String()
 }
 
 // eols sends a frame whose i-th line ends with eol(i), and expects it as if all had been LF.

@@ -123,30 +123,6 @@ func (c *capture) each(s *wire.T, law, reason, expected string, symptom conforma
 func frameServerCases() []conformance.Case {
 	return []conformance.Case{
 		{
-			ID:       "stomp/server/frame/server-commands",
-			Title:    "a server sends CONNECTED, MESSAGE, RECEIPT and ERROR and nothing else",
-			Laws:     []string{"STOMP-FRAME-004"},
-			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
-			Run:      wire.Run(sendsEveryFrame),
-		},
-		{
-			ID:       "stomp/server/frame/server-lines",
-			Title:    "the lines that a server sends are UTF-8 and each a header with a name and a colon",
-			Laws:     []string{"STOMP-HDR-001", "STOMP-FRAME-014"},
-			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
-			Run:      wire.Run(sendsEveryFrame),
-		},
-		{
-			ID:       "stomp/server/frame/server-eols-before-1.2",
-			Title:    "a server ends lines with LF alone before 1.2",
-			Laws:     []string{"STOMP-FRAME-007"},
-			Versions: []string{"1.0", "1.1"},
-			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
-			Run:      wire.Run(sendsEveryFrame),
-		},
-		{
 			ID:       "stomp/server/frame/server-ends-with-a-whole-frame",
 			Title:    "a server that closes has finished its last frame",
 			Laws:     []string{"STOMP-FRAME-001"},
@@ -159,29 +135,5 @@ func frameServerCases() []conformance.Case {
 				}
 			}),
 		},
-		{
-			ID:       "stomp/server/escape/server-escapes",
-			Title:    "the headers that a 1.2 server sends are escaped by the table of 1.2",
-			Laws:     []string{"STOMP-ESC-005"},
-			Versions: wire.Only12,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
-			Run:      wire.Run(sendsEscapes),
-		},
-		{
-			ID:       "stomp/server/escape/server-escapes-in-1.1",
-			Title:    "the headers that a 1.1 server sends are escaped by the table of 1.1",
-			Laws:     []string{"STOMP-ESC-006"},
-			Versions: wire.Only11,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
-			Run:      wire.Run(sendsEscapes),
-		},
 	}
-}
-
-// sendsEveryFrame has the target send each kind of frame, for the monitor to judge.
-func sendsEveryFrame(s *wire.T) { captureSession(s) }
-
-func sendsEscapes(s *wire.T) {
-	s.Control("user headers", relaysHeaders)
-	sendsEveryFrame(s)
 }

@@ -14,10 +14,6 @@ import (
 var anyCase = accepts("header names in any letter case").After(foldsNames)
 
 func headerCases() []conformance.Case {
-	return slices.Concat(headerShapeCases(), headerRepeatCases(), headerTextCases())
-}
-
-func headerShapeCases() []conformance.Case {
 	noColon, noName := accepts("a header line without a colon"), accepts("a header line without a name")
 	return []conformance.Case{
 		{
@@ -63,56 +59,6 @@ func headerShapeCases() []conformance.Case {
 				}
 			}),
 		},
-	}
-}
-
-// unnamed judges the lines that a server writes itself, having taken one that is no header: to write it on is more
-// than to tolerate it.
-func unnamed(s *wire.T, trials []trial, taken conformance.Symptom) {
-	taken.Kind, taken.Consequence, taken.Cause = conformance.SymptomMalformed, conformance.Misbehaves, taken.Headline
-	for _, t := range trials {
-		if t.message == nil {
-			continue
-		}
-		for _, f := range t.message.Faults {
-			if f.Law != "STOMP-HDR-001" {
-				continue
-			}
-			taken.Headline, taken.Evidence = t.headlineOf(f.Line, taken.Subject), conformance.Escape([]byte(f.Line))
-			s.Means(t.showing(taken)).Check(false, "STOMP-HDR-001", "every header line that a server sends has a name and a colon", "a well-formed MESSAGE", f.Text)
-		}
-	}
-}
-
-// headlineOf words an invalid line of the trial's MESSAGE. It is relayed only if the SEND had that very line.
-func (t trial) headlineOf(line, accepted string) string {
-	switch {
-	case slices.Contains(strings.Split(t.octets(""), "\n"), line):
-		return "Relays " + accepted + " to subscribers"
-	case strings.HasPrefix(line, ":"):
-		return "Sends a header line without a name after it has accepted " + accepted
-	default:
-		return "Sends a header line without a colon after it has accepted " + accepted
-	}
-}
-
-// repeated judges a server that did not go by the first of several headers of one name. 1.2 asks it of both sides,
-// 1.1 of clients alone, and 1.0 of nobody.
-func repeated(s *wire.T, reason, expected, seen string, basic conformance.Symptom) {
-	s.Step()
-	b := conformance.Break{Law: "STOMP-HDR-009", Reason: reason, Expected: expected, Seen: seen, Symptom: lastHeaderWins}
-	if basic.Headline != "" && basic.Headline != "Changes "+monitor.HeaderValues {
-		b.Symptom = basic
-	}
-	if s.Version() == "1.2" {
-		s.Broken(b)
-		return
-	}
-	optional(s, b)
-}
-
-func headerRepeatCases() []conformance.Case {
-	return []conformance.Case{
 		{
 			ID:       "stomp/server/header/first-destination-wins",
 			Title:    "a SEND with two destinations goes to the first",
@@ -189,4 +135,49 @@ func headerRepeatCases() []conformance.Case {
 			}),
 		},
 	}
+}
+
+// unnamed judges the lines that a server writes itself, having taken one that is no header: to write it on is more
+// than to tolerate it.
+func unnamed(s *wire.T, trials []trial, taken conformance.Symptom) {
+	taken.Kind, taken.Consequence, taken.Cause = conformance.SymptomMalformed, conformance.Misbehaves, taken.Headline
+	for _, t := range trials {
+		if t.message == nil {
+			continue
+		}
+		for _, f := range t.message.Faults {
+			if f.Law != "STOMP-HDR-001" {
+				continue
+			}
+			taken.Headline, taken.Evidence = t.headlineOf(f.Line, taken.Subject), conformance.Escape([]byte(f.Line))
+			s.Means(t.showing(taken)).Check(false, "STOMP-HDR-001", "every header line that a server sends has a name and a colon", "a well-formed MESSAGE", f.Text)
+		}
+	}
+}
+
+// headlineOf words an invalid line of the trial's MESSAGE. It is relayed only if the SEND had that very line.
+func (t trial) headlineOf(line, accepted string) string {
+	switch {
+	case slices.Contains(strings.Split(t.octets(""), "\n"), line):
+		return "Relays " + accepted + " to subscribers"
+	case strings.HasPrefix(line, ":"):
+		return "Sends a header line without a name after it has accepted " + accepted
+	default:
+		return "Sends a header line without a colon after it has accepted " + accepted
+	}
+}
+
+// repeated judges a server that did not go by the first of several headers of one name. 1.2 asks it of both sides,
+// 1.1 of clients alone, and 1.0 of nobody.
+func repeated(s *wire.T, reason, expected, seen string, basic conformance.Symptom) {
+	s.Step()
+	b := conformance.Break{Law: "STOMP-HDR-009", Reason: reason, Expected: expected, Seen: seen, Symptom: lastHeaderWins}
+	if basic.Headline != "" && basic.Headline != "Changes "+monitor.HeaderValues {
+		b.Symptom = basic
+	}
+	if s.Version() == "1.2" {
+		s.Broken(b)
+		return
+	}
+	optional(s, b)
 }

@@ -13,7 +13,7 @@ import (
 const mib = 1 << 20
 
 func limitCases() []conformance.Case {
-	return append([]conformance.Case{
+	return []conformance.Case{
 		oversizeCase("stomp/server/limit/16-mib-header-line", "a header line of 16 MiB is taken, or refused with ERROR and close", oversize{
 			what: "a header line of 16 MiB", head: func(s *wire.T, _ int) string { return sendTo(s, s.Topic()) + "x:" },
 			piece: strings.Repeat("a", 64<<10), pieces: 256, tail: "\n\nx\x00", headers: true,
@@ -60,26 +60,7 @@ func limitCases() []conformance.Case {
 				s.CheckFrame(m.Frame, "", m.Frame != nil && string(m.Frame.Body) == body, "STOMP-SEND-004", "a body that was taken is conveyed octet for octet", "MESSAGE with the body of 1 MiB", m.String())
 			}),
 		},
-		{
-			ID:       "stomp/server/limit/declared-10-gib",
-			Title:    "a content-length of 10 GiB with 10 octets behind it harms nobody else",
-			Laws:     []string{"STOMP-BODY-003", "STOMP-DISCONNECT-004"},
-			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
-			Alone:    true,
-			Run: wire.Run(func(s *wire.T) {
-				const reason = "a body has exactly the counted octets; before they have come there is nothing to deliver"
-				r := newRelay(s)
-				for _, n := range []string{"10737418240", "9223372036854775807", "99999999999999999999999999999999"} {
-					p := s.Connect("sender")
-					p.RawString(strings.TrimSuffix(r.raw("SEND", "content-length:"+n+"\n", "0123456789"), "\x00"))
-					serves(s, "a content-length of "+n)
-				}
-				s.Means(ignoresLength)
-				r.witness.Quiet("STOMP-BODY-003", reason, wire.Is("MESSAGE"))
-			}),
-		},
-	}, referenceLimitCases()...)
+	}
 }
 
 // largePatience is how many times longer than for the end of a connection we wait for what a frame of many megabytes comes to: a
@@ -240,86 +221,4 @@ func overLimit(what string, o wire.Reply) conformance.Symptom {
 		return wrong(conformance.SymptomMissing, wire.SizeLimit, "Neither processes nor refuses a very large frame").For("("+what+")").After(monitor.PackedFrames, monitor.SplitFrames)
 	}
 	return wrong(conformance.SymptomCloses, wire.SizeLimit, "Drops the connection at a size limit without an ERROR").For("("+what+")").After(monitor.NoErrorAtAll, monitor.SplitFrames)
-}
-
-// referenceLimitCases measure the limits that the reference states. Others have limits of their own.
-func referenceLimitCases() []conformance.Case {
-	return []conformance.Case{
-		{
-			ID:       "stomp/server/limit/reference-line",
-			Title:    "the reference takes lines of 8192 octets and no more",
-			Laws:     []string{"STOMP-LIMIT-001", "STOMP-LIMIT-002"},
-			Versions: wire.AllVersions,
-			Run: wire.Run(func(s *wire.T) {
-				boundary(s, "STOMP-LIMIT-001", "a header line of 8192 octets", func(n int) string {
-					return anyFrame(s, "x:"+strings.Repeat("a", 8190+n)+"\n", "")
-				})
-				if s.Version() == "1.2" {
-					boundary(s, "STOMP-LIMIT-001", "a header line of 8192 octets with its CR", func(n int) string {
-						return anyFrame(s, "x:"+strings.Repeat("a", 8189+n)+"\r\n", "")
-					})
-				}
-				p := s.Connect("unended")
-				p.RawString("x:" + strings.Repeat("a", 8191))
-				s.Check(p.Await(wire.Is("ERROR"), s.Timing().Reply).Frame != nil, "STOMP-LIMIT-002", "the octet beyond the limit fails at once, before the line ends", "ERROR", "no ERROR")
-				if s.Version() != "1.0" {
-					boundary(s, "STOMP-LIMIT-002", "a header line of 8192 octets, escapes counted as written", func(n int) string {
-						return anyFrame(s, "x:"+strings.Repeat(`\n`, 4094+n)+"aa\n", "")
-					})
-				}
-			}),
-		},
-		{
-			ID:       "stomp/server/limit/reference-headers",
-			Title:    "the reference takes 128 headers and no more",
-			Laws:     []string{"STOMP-LIMIT-003"},
-			Versions: wire.AllVersions,
-			Run: wire.Run(func(s *wire.T) {
-				boundary(s, "STOMP-LIMIT-003", "128 headers", func(n int) string {
-					return anyFrame(s, strings.Repeat("x:a\n", 126+n), "")
-				})
-			}),
-		},
-		{
-			ID:       "stomp/server/limit/reference-body",
-			Title:    "the reference takes bodies of 1 MiB and no more",
-			Laws:     []string{"STOMP-LIMIT-004", "STOMP-LIMIT-005"},
-			Versions: wire.AllVersions,
-			Alone:    true,
-			Run: wire.Run(func(s *wire.T) {
-				send := func(lines, body string) string {
-					return "SEND\ndestination:" + s.Topic() + "\n" + lines + "\n" + body + "\x00"
-				}
-				boundary(s, "STOMP-LIMIT-004", "an uncounted body of 1 MiB", func(n int) string { return send("", strings.Repeat("b", mib+n)) })
-				boundary(s, "STOMP-LIMIT-004", "a counted body of 1 MiB", func(n int) string {
-					return send(fmt.Sprintf("content-length:%d\n", mib+n), strings.Repeat("b", mib+n))
-				})
-				p := s.Connect("unended")
-				p.RawString(strings.TrimSuffix(send("", strings.Repeat("b", mib+1)), "\x00"))
-				s.Check(p.Await(wire.Is("ERROR"), s.Timing().Reply).Frame != nil, "STOMP-LIMIT-004", "the octet beyond the limit fails at once, before the body ends", "ERROR", "no ERROR")
-				for _, v := range []string{"1048577", "2147483648", "18446744073709551617", strings.Repeat("9", 1000)} {
-					p := s.Connect("sender")
-					p.RawString(strings.TrimSuffix(send("content-length:"+v+"\n", ""), "\x00"))
-					o := p.Await(wire.Is("ERROR"), s.Timing().Reply)
-					s.Check(o.Frame != nil, "STOMP-LIMIT-005", "a declared length over the limit fails at the blank line, before any octet of the body", "content-length:"+v+": ERROR", o.String())
-				}
-			}),
-		},
-	}
-}
-
-// anyFrame returns a SUBSCRIBE with two headers of its own and more lines.
-func anyFrame(s *wire.T, lines, body string) string {
-	return "SUBSCRIBE\nid:" + s.Unique("s") + "\ndestination:" + s.Topic() + "\n" + lines + "\n" + body + "\x00"
-}
-
-// boundary checks that the reference takes octets(0) and refuses octets(1).
-func boundary(s *wire.T, law, what string, octets func(n int) string) {
-	if !s.Target().Reference() {
-		s.NotSetUp("the limit is the reference's own")
-	}
-	s.Means(wrong(conformance.SymptomChanged, wire.SizeLimit, "Does not apply its stated limit of "+what))
-	at, over := behind(s.Connect("at"), octets(0)), behind(s.Connect("over"), octets(1))
-	s.Check(at.Frame != nil, law, what+" is within the limit", "RECEIPT of the frame behind", at.String())
-	s.Check(over.Error != nil, law, what+" and one more is over the limit", "ERROR", over.String())
 }

@@ -71,11 +71,21 @@ var library = scripted.Library{
 		"transactions": func(s *wire.T, _ string) { transacts(s) },
 		"redelivery":   func(s *wire.T, mode string) { redelivers(cmp.Or(mode, "client"))(s) },
 		"nack":         func(s *wire.T, mode string) { nackActs(cmp.Or(mode, "client"))(s) },
-		"every-frame":  func(s *wire.T, _ string) { sendsEveryFrame(s) },
+		"every-frame":  func(s *wire.T, _ string) { captureSession(s) },
 		"serves-after": serves,
 		"receipt": func(s *wire.T, command string) {
 			if !s.Receipts(command) {
 				s.Unsupported("%s gets no RECEIPT, so nothing shows whether the frame was taken", command)
+			}
+		},
+		"reference": func(s *wire.T, _ string) {
+			if !s.Target().Reference() {
+				s.NotSetUp("the limit is the reference's own")
+			}
+		},
+		"login-or-end": func(s *wire.T, _ string) {
+			if s.Section().Login == "" {
+				s.Stop()
 			}
 		},
 		"probe-delivered": func(s *wire.T, _ string) {

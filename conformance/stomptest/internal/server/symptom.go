@@ -69,6 +69,8 @@ var namedSymptoms = map[string]conformance.Symptom{
 	"before-connect":           beforeConnect,
 	"decodes-connect":          decodesConnect,
 	"refuses-colon-in-connect": refusesColonInConnect,
+	"wrong-passcode":           accepts("a wrong passcode"),
+	"stated-limit":             wrong(conformance.SymptomChanged, wire.SizeLimit, "Does not apply its stated limit"),
 	"drops-idle":               dropsIdle,
 	"malformed-heart-beat":     accepts("a malformed heart-beat header"),
 	"stops-serving":            stopsServing(""),

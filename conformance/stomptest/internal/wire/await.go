@@ -180,17 +180,6 @@ func (p *Conn) Error(law, reason, what string) *Frame {
 	return o.Frame
 }
 
-// Refusal waits for an ERROR or for the end of the connection, either of which refuses what was
-// sent. It returns the ERROR, nil if there was none.
-func (p *Conn) Refusal(law, reason string) *Frame {
-	p.T.Step()
-	o := p.Await(Is("ERROR"), p.T.Patience())
-	if o.Timed {
-		p.Miss(law, reason, "ERROR or the end of the connection", o)
-	}
-	return o.Frame
-}
-
 // End waits for the target to end the connection, counting from its ERROR; frames that arrive meanwhile stay in the inbox.
 func (p *Conn) End(law, reason string) {
 	p.T.Step()
