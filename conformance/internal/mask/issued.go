@@ -1,6 +1,7 @@
 package mask
 
 import (
+	"encoding/binary"
 	"slices"
 	"strings"
 	"sync"
@@ -99,6 +100,27 @@ type index struct {
 	lengths map[string][]int // of the forms, by their first bytes
 	pieces  map[string]piece
 	bytes   int
+	// starts has a bit for the first bytes of each form and piece. It spares most offsets of a text the maps.
+	starts []uint64
+}
+
+const startBits = 20
+
+// startBit hashes the first minAtCut bytes of a text.
+func startBit(text string) (word int, bit uint64) {
+	const golden = 0x9e3779b1
+	hash := binary.LittleEndian.Uint32([]byte(text[:minAtCut])) * golden >> (32 - startBits)
+	return int(hash / 64), 1 << (hash % 64)
+}
+
+func (x *index) markStart(text string) {
+	word, bit := startBit(text)
+	x.starts[word] |= bit
+}
+
+func (x *index) mayStart(text string) bool {
+	word, bit := startBit(text)
+	return x.starts[word]&bit != 0
 }
 
 // A piece is shortPiece bytes of a form.
@@ -111,7 +133,9 @@ type piece struct {
 func (x *index) add(form string, step int) {
 	if x.forms == nil {
 		x.forms, x.lengths, x.pieces = map[string]bool{}, map[string][]int{}, map[string]piece{}
+		x.starts = make([]uint64, 1<<startBits/64)
 	}
+	x.markStart(form)
 	x.forms[form] = true
 	x.bytes += len(form)
 	if start := form[:minAtCut]; !slices.Contains(x.lengths[start], len(form)) {
@@ -122,13 +146,18 @@ func (x *index) add(form string, step int) {
 		return
 	}
 	x.pieces[form[last:]] = piece{form, last}
+	x.markStart(form[last:])
 	for at := 0; at < last; at += step {
 		x.pieces[form[at:at+shortPiece]] = piece{form, at}
+		x.markStart(form[at:])
 	}
 }
 
 func (x *index) hideWhole(out []byte, text string) {
 	for at := 0; at+minAtCut <= len(text); at++ {
+		if !x.mayStart(text[at:]) {
+			continue
+		}
 		for _, length := range x.lengths[text[at:at+minAtCut]] {
 			if end := at + length; end <= len(text) && x.forms[text[at:end]] {
 				blank(out[at:end])
@@ -140,6 +169,9 @@ func (x *index) hideWhole(out []byte, text string) {
 // hideParts masks what is left of a form that was shortened or split. Words and numbers, which other text has too, must be longer.
 func (x *index) hideParts(out []byte, text string) {
 	for at := 0; at+shortPiece <= len(text); at++ {
+		if !x.mayStart(text[at:]) {
+			continue
+		}
 		p, found := x.pieces[text[at:at+shortPiece]]
 		if !found {
 			continue

@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
+	"sync/atomic"
 )
 
 // A naming is what the name of a value says about it.
@@ -26,8 +28,25 @@ var (
 	nameHints       = strings.Split(sensitive+"|bearer|hmac|srf|otp|sid|sess|nonce", "|")
 )
 
+// namings remembers the first names that were asked for, since every frame of a run has much the same.
+var (
+	namings      sync.Map
+	namingsCount atomic.Int64
+)
+
 func namingOf(name string) naming {
-	// This is asked for every name in a transcript, and few need the patterns.
+	const remembered = 4096
+	if known, ok := namings.Load(name); ok {
+		return known.(naming)
+	}
+	found := classify(name)
+	if len(name) <= maxName && namingsCount.Add(1) <= remembered {
+		namings.Store(strings.Clone(name), found)
+	}
+	return found
+}
+
+func classify(name string) naming {
 	lower := strings.ToLower(name)
 	if !slices.ContainsFunc(nameHints, func(hint string) bool { return strings.Contains(lower, hint) }) {
 		return unrelated
