@@ -58,10 +58,11 @@ func (x *player) await(p *conn, st *scenario.Step) wire.Reply {
 		return *p.answer // it was read when the write was ordered
 	}
 	mayStayAway := hasEvent(st, scenario.Nothing, scenario.Anything) || st.Rule.Level == scenario.Choice
+	window := x.window(st, mayStayAway)
 	if mayStayAway {
 		x.syncAllBut(p)
+		window = idleFor(p, st, window)
 	}
-	window := x.window(st, mayStayAway)
 	r := p.Await(x.anyOf(st), window)
 	// A broker says ERROR before it closes.
 	if r.Error != nil && x.outcomeOf(st, r) == nil && hasEvent(st, scenario.Closes) {
@@ -72,6 +73,16 @@ func (x *player) await(p *conn, st *scenario.Step) wire.Reply {
 		x.Watched(window)
 	}
 	return r
+}
+
+// idleFor waits for a step that is only about a close, and returns what is left of the window. A wait for frames would write markers,
+// and the connection would no longer be idle.
+func idleFor(p *conn, st *scenario.Step, window time.Duration) time.Duration {
+	if !hasEvent(st, scenario.Closes) || slices.ContainsFunc(st.Outcomes, func(o scenario.Outcome) bool { return o.Event == "" }) {
+		return window
+	}
+	p.Ends(window)
+	return 0
 }
 
 func (x *player) window(st *scenario.Step, mayStayAway bool) time.Duration {
@@ -179,6 +190,10 @@ const maxReported = 20
 func (x *player) forbid(p *conn, st *scenario.Step, allowed int) {
 	x.syncAllBut(nil)
 	window, match := cmp.Or(x.duration(st.Time), x.Timing().Quiet), x.anyOf(st)
+	if before := x.scenario.Steps[x.at-1]; before.Quantity == scenario.No && before.Of == st.Of && before.Rule.Certain && st.Time == (scenario.Duration{}) && !x.ofUser {
+		window = 0 // that step has watched already
+	}
+	window = idleFor(p, st, window)
 	var found []*wire.Frame
 	for len(found) <= allowed || st.Rule.Certain && len(found) < maxReported && !x.ofUser {
 		f := p.Watch(match, window)

@@ -143,7 +143,9 @@ func TestWithheldReceiptIsNotLost(t *testing.T) {
 			holder := p.T.Connect("holder")
 			holder.Subscribe("c", queue, "client")
 			p.Deliver(queue, wire.NumberedBodies("held", 4)...)
-			holder.Collect("", "the queue fills", 4)
+			for range 4 {
+				holder.Message("", "the queue fills")
+			}
 			p.T.Connect("idle").Subscribe("c", queue, "client")
 			return send(queue)
 		},

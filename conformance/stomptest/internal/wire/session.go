@@ -253,16 +253,6 @@ func (p *Conn) AckFrame(command string, m *Frame) *Frame {
 	}
 }
 
-// Collect waits for n messages of a destination's test and returns them; a message that does not
-// come breaks law, or blocks when law is empty.
-func (p *Conn) Collect(law, reason string, n int) []*Frame {
-	var out []*Frame
-	for i := range n {
-		out = append(out, p.Expect(law, reason, fmt.Sprintf("MESSAGE %d of %d", i+1, n), Is("MESSAGE")))
-	}
-	return out
-}
-
 // Bodies of n numbered messages: prefix-1 to prefix-n.
 func NumberedBodies(prefix string, n int) []string {
 	out := make([]string, n)
