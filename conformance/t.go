@@ -347,7 +347,7 @@ func (e *environment) newMasker(more ...string) *mask.Masker {
 	// A header or a variable may repeat an address, which does not make that a secret.
 	words = append(words, e.cfg.Target.Scheme+"://"+e.cfg.Target.Address+"/", "http://"+e.cfg.Listen+"/")
 	m := mask.New(secrets, strings.Join(words, "\n"))
-	if e.cfg.Target.Address != "" && !e.suite.Clients {
+	if e.cfg.Target.Address != "" && !e.suite.Clients && !e.cfg.Target.Reference() {
 		m.Server = &mask.Server{Nonce: e.cfg.Nonce}
 	}
 	return m

@@ -10,8 +10,6 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
-const mib = 1 << 20
-
 func limitCases() []conformance.Case {
 	return []conformance.Case{
 		oversizeCase("stomp/server/limit/16-mib-header-line", "a header line of 16 MiB is taken, or refused with ERROR and close", oversize{
