@@ -22,6 +22,10 @@ var conditions = []Change{
 }
 
 var removed = []Change{
+	{Released: "a message arrives"},
+	{Released: "the destination still works"},
+	{Released: "a message outside the transaction arrives"},
+	{Released: "the other subscriber gets the message"},
 	{Released: "the experiment cannot be made over "},
 	{Released: "three messages arrive before the "},
 	{Released: "five messages arrive before the first ACK"},
