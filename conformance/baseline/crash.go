@@ -24,23 +24,31 @@ func (b *Baseline) knownCrashes(cases []result.CaseResult) map[string][]Baseline
 			known[e.Crash] = append(known[e.Crash], e)
 		case c.Crash() != "" && e.matches(c):
 			known[c.Crash()] = append(known[c.Crash()], e)
-		case e.listsDeath() && c.Verdict != result.Fail && c.Verdict != result.NotRun:
+		case e.Verdict != result.Lax && c.Verdict != result.Fail && c.Verdict != result.NotRun:
 			spare = append(spare, e)
 		}
 	}
 	for _, c := range cases {
 		if key := c.Crash(); key != "" && known[key] == nil && isOfProcess(c.ID) {
-			known[key] = spare
+			// An entry has listed one crash, so a second one is new.
+			spare = slices.DeleteFunc(spare, func(e BaselineEntry) bool {
+				lists := e.listsDeath(c.Findings[0].Law)
+				if lists {
+					known[key] = append(known[key], e)
+				}
+				return lists
+			})
 		}
 	}
 	return known
 }
 
-// listsDeath reports whether an entry has the check of a death, by its id, by its number or as a testee's crash.
-func (e BaselineEntry) listsDeath() bool {
+// listsDeath reports whether an entry has the check of a death under that law, by its id, by its number or as a testee's crash.
+// Other laws have checks with the number 0 too.
+func (e BaselineEntry) listsDeath(law string) bool {
 	return slices.ContainsFunc(strings.Fields(e.Checks), func(check string) bool {
-		_, id, _ := strings.Cut(check, "#")
-		return id == crash.Check || id == "0" || strings.HasPrefix(id, string(result.SymptomCrash))
+		listed, id, _ := strings.Cut(check, "#")
+		return listed == law && (id == crash.Check || id == "0" || strings.HasPrefix(id, string(result.SymptomCrash)))
 	})
 }
 
