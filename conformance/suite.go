@@ -74,6 +74,8 @@ type Suite struct {
 	Death string
 	// Crash is the law that a crash of a started server breaks, for a suite without Death.
 	Crash string
+	// Secrets are credentials that the cases hold. Results mask them like those of the profile.
+	Secrets []string
 
 	whole *Suite // the one that WithCases made this of
 }

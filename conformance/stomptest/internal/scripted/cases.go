@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/internal/suitedef"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -117,4 +118,28 @@ func union(list, more []string) []string {
 		}
 	}
 	return list
+}
+
+var (
+	rawConnect = regexp.MustCompile(`(?m)^(CONNECT|STOMP)\r?$`)
+	headerLine = regexp.MustCompile(`(?m)^([^:\n]+):([^\r\n\x00]+)`)
+	notSecret  = []string{"accept-version", "host", "heart-beat", "login", "client-id"}
+)
+
+// Secrets returns the logins that a scenario spells out, in frames or in raw bytes, for reports to mask as they mask those of a profile.
+func Secrets(sc *scenario.Scenario) (secrets []string) {
+	unnamed := func(string) string { return "" }
+	for _, st := range sc.Steps {
+		text := cmp.Or(st.Frame.Command, st.Frame.Body.Expand(unnamed))
+		for _, h := range st.Frame.Headers {
+			text += "\n" + h.Name.String() + ":" + h.Value.Expand(unnamed)
+		}
+		connects := rawConnect.MatchString(text)
+		for _, line := range headerLine.FindAllStringSubmatch(text, -1) {
+			if name := line[1]; connects && !slices.Contains(notSecret, name) || mask.Find(name+"=x") != nil {
+				secrets = append(secrets, mask.Configured(map[string]string{name: line[2]})...)
+			}
+		}
+	}
+	return secrets
 }

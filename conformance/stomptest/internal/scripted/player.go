@@ -6,8 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/casecontext"
-	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
@@ -51,9 +49,6 @@ func (x *player) step() *scenario.Step { return &x.scenario.Steps[x.at] }
 func (x *player) play() {
 	if x.scenario.AsWritten || x.ofUser {
 		x.AsWritten()
-	}
-	if x.ofUser {
-		x.learnSecrets()
 	}
 	for i := 0; i < len(x.scenario.Steps) && !x.ended; i++ {
 		x.at = i
@@ -142,24 +137,4 @@ func (x *player) value(name string) string {
 		}[scenario.KindOf(name)]()
 	}
 	return x.names[name]
-}
-
-// learnSecrets has reports mask the logins that a scenario spells out, as they mask those of a profile.
-func (x *player) learnSecrets() {
-	var secrets []string
-	for _, st := range x.scenario.Steps {
-		if st.Frame.Command == "" {
-			secrets = append(secrets, mask.Find(st.Frame.Body.String())...)
-		}
-		for _, h := range st.Frame.Headers {
-			name := h.Name.String()
-			ofLogin := opensSession(st.Frame.Command) && !slices.Contains([]string{"accept-version", "host", "heart-beat", "login", "client-id"}, name)
-			if len(h.Value) == 1 && (ofLogin || mask.Find(name+"=x") != nil) {
-				secrets = append(secrets, mask.InHeaders(map[string]string{name: h.Value.String()})...)
-			}
-		}
-	}
-	if secrets != nil {
-		casecontext.From(x.Context()).Masker.Learn(secrets...)
-	}
 }

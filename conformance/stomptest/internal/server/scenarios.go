@@ -28,6 +28,9 @@ func WithScenarios(path string) (*conformance.Suite, error) {
 	}
 	suite := Suite()
 	suite.Cases = append(suite.Cases, library.Cases(UserPrefix, scenarios, true)...)
+	for _, sc := range scenarios {
+		suite.Secrets = append(suite.Secrets, scripted.Secrets(sc)...)
+	}
 	suite.Laws = append(slices.Clip(suite.Laws), scripted.UserLaw)
 	return suite, nil
 }

@@ -82,9 +82,16 @@ func TestTheMonitorLeavesAnExpectedRefusalToTheScenario(t *testing.T) {
 func TestALoginInAScenarioIsMasked(t *testing.T) {
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
-		got := playScenario(t, "a > CONNECT passcode:CANARY-one x-ticket:CANARY4two9\na > SEND destination:{queue} api-key:CANARY-three\na < refused")
-		if data, _ := json.Marshal(got); got.Transcript == nil || strings.Contains(string(data), "CANARY") {
-			t.Errorf("%s", data)
+		for _, text := range []string{
+			"a > CONNECT passcode:CNRY-one x-ticket:CNRY4two9\na > SEND destination:{queue} api-key:CNRY-three\na < refused",
+			"a > CONNECT passcode:CNRY\na < refused",
+			"a > CONNECT passcode:CNRY-four{unique}\na < refused",
+			"a open\n" + `a >> raw "CONNECT\npasscode:CNRY-five\nx-site:CNRY9Qz81k\n\n\0"` + "\na < ERROR",
+		} {
+			got := playScenario(t, text)
+			if data, _ := json.Marshal(got); got.Transcript == nil || strings.Contains(string(data), "CNRY") {
+				t.Errorf("%s", data)
+			}
 		}
 	})
 }
