@@ -13,7 +13,7 @@ var (
 	commands       = slices.Concat(clientCommands, serverCommands)
 
 	// freshNames may end with digits. lineNames stand for whole header lines.
-	freshNames = []string{"queue", "topic", "place", "unique", "tx"}
+	freshNames = []string{"queue", "topic", "place", "unique", "tx", "name"}
 	fixedNames = []string{"host", "version"}
 	lineNames  = []string{"login", "profile"}
 )
@@ -39,7 +39,7 @@ func (p *parser) sent(l *line) (f Frame) {
 }
 
 func endsFrame(word string) bool {
-	return slices.Contains([]string{"", "|", "=", "->", "as", "within"}, word) || lawShape.MatchString(word)
+	return slices.Contains([]string{"", "|", "=", "->", "as", "within", "after"}, word) || lawShape.MatchString(word)
 }
 
 // parts reads the headers and the body of a frame.
@@ -50,6 +50,8 @@ func (p *parser) parts(l *line, f *Frame, isPattern bool) {
 			f.Contains = append(f.Contains, p.quoted(l, word))
 		case isPattern && l.takes("lacks"):
 			f.Lacks = append(f.Lacks, p.quoted(l, word))
+		case slotWord.MatchString(word):
+			f.Slot = p.slot(l)
 		case strings.HasPrefix(word, "!"):
 			l.rest = l.rest[1:]
 			f.Headers = append(f.Headers, Header{Name: p.text(l, ":", false), Absent: true})
@@ -110,6 +112,10 @@ func (p *parser) text(l *line, stops string, isRaw bool) Text {
 		capture, _, ofCapture := strings.Cut(part.Name, ".")
 		switch {
 		case part.Name == "", slices.Contains(fixedNames, part.Name), isRaw && slices.Contains(lineNames, part.Name):
+		case strings.HasPrefix(part.Name, nowPlus):
+			if _, valid := Offset(part.Name); !valid {
+				l.fail("{%s} is no time from now; write it like {now+500ms}", part.Name)
+			}
 		case ofCapture:
 			p.requireCapture(l, capture)
 		case slices.Contains(lineNames, part.Name):

@@ -79,6 +79,8 @@ type parser struct {
 	conns    map[string]connState
 	captures map[string]bool
 	names    map[string]bool
+	// beforeFinally holds the steps of a feature while those of its cleanup are read.
+	beforeFinally []Step
 }
 
 func (p *parser) note(number int, err error) {
@@ -108,6 +110,7 @@ func (p *parser) section(lines []line, isLast bool) {
 	p.Scenario, p.rule = s, Rule{Level: Binding}
 	p.conns, p.captures, p.names = map[string]connState{}, map[string]bool{}, map[string]bool{}
 	p.statements(lines, true)
+	p.note(s.Line, p.finishFeature())
 	if !slices.ContainsFunc(s.Steps, Step.judges) && (s.Laws == nil || !slices.ContainsFunc(s.Steps, func(st Step) bool { return st.Do == Expect || st.Do == Require })) {
 		p.note(s.Line, errExpectsNothing)
 	}
@@ -152,7 +155,8 @@ func (p *parser) statements(lines []line, mayUse bool) {
 	}
 }
 
-var keywords = strings.Fields("scenario steps use versions needs transports laws alone as-written rule lax info choice means headline given wait require control")
+var keywords = strings.Fields("scenario steps use versions needs transports laws alone as-written rule lax info choice means headline given wait require control " +
+	"spelling source uses without-control separate finally restart")
 
 // setting reads a line that is no step, and reports whether it was one.
 func (p *parser) setting(l *line) bool {
@@ -186,6 +190,8 @@ func (p *parser) setting(l *line) bool {
 		if l.peek() != "" {
 			p.rule.Detail = l.label("headline")
 		}
+	case "spelling", "source", "uses", "without-control", "separate", "finally":
+		p.featureSetting(l, keyword)
 	default:
 		*l = whole
 		return false

@@ -31,6 +31,7 @@ type Scenario struct {
 	Alone, AsWritten                  bool
 	Waiting                           time.Duration // the sum of its fixed durations
 	Steps                             []Step
+	Feature                           // zero unless the vocabulary has Features
 }
 
 // An Action is what a step does.
@@ -49,6 +50,7 @@ const (
 	Wait
 	Require // a check that is written in Go
 	Control // the same, after a scenario that would pass
+	Restart // of the broker, in a feature
 )
 
 // A Step is one line.
@@ -62,6 +64,7 @@ type Step struct {
 
 	Frame     Frame // without a Command, Body is written raw
 	Unordered bool  // nothing waits until the broker has dealt with it
+	OfFeature bool  // the control leaves it out
 
 	Quantity Quantity
 	Count    int // of AtLeast and AtMost
@@ -90,6 +93,7 @@ type Frame struct {
 	Headers         []Header
 	Body            Text   // nil: none, or any
 	Contains, Lacks []Text // on the wire
+	Slot            int    // of the spelling whose headers it gets, from 1; 0: none
 }
 
 // A Header has a Value, unless it is Absent or may have Any.
@@ -108,13 +112,15 @@ const (
 	Accepted Event = "accepted" // what was sent last
 	Refused  Event = "refused"  // by ERROR or a close
 	Anything Event = "anything"
+	Beats    Event = "heart-beats"
 )
 
 // An Outcome is one alternative of an expectation: an Event, or else a Frame.
 type Outcome struct {
 	Event Event
 	Frame Frame
-	Name  string // under which it is recorded
+	After time.Duration // the frame comes no sooner after the last SEND
+	Name  string        // under which it is recorded
 	Then  Ending
 	Why   string // of Unsupported; the case that Blocked names
 }
@@ -127,6 +133,9 @@ const (
 	End         Ending = "end"
 	Unsupported Ending = "unsupported"
 	Blocked     Ending = "blocked"
+	// In a feature, End says that it does not work. These say that it does, and that the broker has turned it down.
+	Works    Ending = "works"
+	Declined Ending = "refused"
 )
 
 // A Level says what follows if an expectation does not hold.
@@ -182,5 +191,18 @@ func (t Text) String() string { return t.Expand(func(name string) string { retur
 // KindOf returns a name without the digits that tell several of a kind apart.
 func KindOf(name string) string { return strings.TrimRight(name, "0123456789") }
 
+const nowPlus = "now+"
+
+// Offset returns the time that a name such as now+2s adds to the present.
+func Offset(name string) (d time.Duration, valid bool) {
+	text, isTime := strings.CutPrefix(name, nowPlus)
+	d, err := time.ParseDuration(text)
+	return d, isTime && err == nil
+}
+
 // A Vocabulary has the names that are defined outside a file.
-type Vocabulary struct{ Laws, Options, Symptoms, Checks []string }
+type Vocabulary struct {
+	Laws, Options, Symptoms, Checks []string
+	// Features says that the scenarios describe features, and so may have the lines for that.
+	Features bool
+}

@@ -27,6 +27,7 @@ var (
 
 func (p *parser) step(l *line) {
 	st := Step{Line: l.number, Rule: p.rule}
+	st.OfFeature = p.takesOfFeature(l, "+")
 	if l.takes(string(Given)) {
 		st.Rule = Rule{Level: Given}
 	}
@@ -37,6 +38,9 @@ func (p *parser) step(l *line) {
 	switch {
 	case st.Of == "wait" && !strings.ContainsAny(l.peek(), "<>"):
 		st.Do, st.Of, st.Time = Wait, "", l.duration()
+	case st.Of == "restart" && !isOperator:
+		st.Do, st.Of = Restart, ""
+		p.restart(l)
 	case !isOperator && (st.Of == "require" || st.Of == "control"):
 		st.Do = map[string]Action{"require": Require, "control": Control}[st.Of]
 		st.Of, st.Argument = l.oneOf("check", p.Checks...), l.prose()
@@ -128,6 +132,8 @@ func (p *parser) expectation(l *line, st *Step) {
 			l.fail("as captures a frame, and this line may go on without one")
 		case st.Quantity >= AtLeast && (o.Event != "" || len(st.Outcomes) > 1):
 			l.fail("a count takes one frame, as in: at least 2 MESSAGE")
+		case o.Event == Beats && (st.Quantity != Next || slices.ContainsFunc(st.Outcomes, func(o Outcome) bool { return o.Event == "" })):
+			l.fail("heart-beats stands alone or beside nothing, as in: a < heart-beats | nothing = silent")
 		case st.Quantity == No && (o.Event == Nothing || o.Event == Anything):
 			l.fail("no takes frames, close, accepted or refused")
 		case st.Quantity >= No && (o.Name != "" || o.Then != "" || st.Rule.Level == Choice):
@@ -139,7 +145,7 @@ func (p *parser) expectation(l *line, st *Step) {
 	}
 }
 
-var events = []string{string(Closes), string(Nothing), string(Accepted), string(Refused), string(Anything)}
+var events = []string{string(Closes), string(Nothing), string(Accepted), string(Refused), string(Anything), string(Beats)}
 
 func (p *parser) outcomes(l *line, st *Step) {
 	for more := true; more; more = l.takes("|") {
@@ -155,11 +161,20 @@ func (p *parser) outcomes(l *line, st *Step) {
 		default:
 			p.parts(l, &o.Frame, true)
 		}
+		if o.Frame.Command != "" && l.takes("after") {
+			if o.After = l.duration().Fixed; o.After == 0 {
+				l.fail("after takes a time such as 2s")
+			}
+		}
 		if l.takes("=") {
 			o.Name = l.label("name of the outcome")
 		}
 		if l.takes("->") {
-			if o.Then = Ending(l.oneOf("ending", string(End), string(Unsupported), string(Blocked))); o.Then != End {
+			endings := []string{string(End), string(Unsupported), string(Blocked)}
+			if p.Features {
+				endings = append(endings, string(Works), string(Declined))
+			}
+			if o.Then = Ending(l.oneOf("ending", endings...)); o.Then == Unsupported || o.Then == Blocked {
 				o.Why = l.label("reason")
 			}
 		}
