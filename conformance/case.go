@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/assay/assay/conformance/result"
 )
 
 // A Case is one test of a target. It cites the laws that it checks.
@@ -49,6 +51,8 @@ type Case struct {
 	Lasts time.Duration
 	// Waits is how long the case pauses on purpose. It extends the deadline.
 	Waits time.Duration
+	// Feature makes the case a question of a compatibility report, which it answers with [T.Supports].
+	Feature *result.Feature
 	// Run performs the test and reports through t. Methods of t such as [T.Stop] end it early. It must not use t after it has returned.
 	Run func(ctx context.Context, t *T)
 

@@ -103,7 +103,7 @@ func (t *T) result(fault *FaultError) CaseResult {
 		Type: "case", ID: t.inst.ID(), Title: t.inst.Case.Title, Verdict: t.verdict, Laws: t.inst.Case.Laws,
 		Version: t.inst.Version, Reason: t.reason, Findings: t.findings, Notes: t.notes, Attempts: t.attempt,
 		Millis: t.record.Millis(), WindowMS: t.window.Milliseconds(), Transcript: t.record.Records(),
-		Sweeps: t.sweeps, Minimal: t.minimal, Repros: t.repros,
+		Sweeps: t.sweeps, Minimal: t.minimal, Repros: t.repros, Feature: t.inst.Case.Feature, Support: t.support,
 	}
 	if t.untested != nil {
 		r.UntestedLaws = t.untested
@@ -134,6 +134,9 @@ func (t *T) result(fault *FaultError) CaseResult {
 		r.Verdict, r.OutOfTime = Inconclusive, true
 	default:
 		r.Unanswered = t.unanswered.Load()
+	}
+	if !r.Verdict.Decided() {
+		r.Support = nil
 	}
 	if r.Verdict == Blocked {
 		r.BlockedBy = t.blockedBy

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/spec"
 )
 
@@ -206,6 +207,14 @@ func (t *T) Promised(b Break) { t.add(b, Fail) }
 
 // Sweep adds a sweep to the case's result.
 func (t *T) Sweep(s Sweep) { t.sweeps = append(t.sweeps, s) }
+
+// Supports answers the case's [Case.Feature]. A missing feature is no defect: the verdict is pass for one that works, and otherwise info.
+func (t *T) Supports(s result.Support) {
+	t.support = &s
+	if s.Status != result.SupportWorks {
+		t.worse(Info, "%s", strings.TrimSuffix(string(s.Status)+": "+s.Detail, ": "))
+	}
+}
 
 // Sent records bytes that the case has sent on a connection which is no [Conn].
 func (t *T) Sent(conn string, p []byte) { t.record.Octets(conn, ">", p) }

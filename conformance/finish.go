@@ -147,6 +147,9 @@ func (r *run) finish(ctx context.Context, remains string) (*Result, error) {
 // compare returns how the run differs from its baseline, and the exit status for that.
 func (r *run) compare(endedEarly bool) (delta *BaselineDelta, exit int) {
 	b, today, cases := r.cfg.Baseline, time.Now(), r.result.Cases
+	if r.result.AboutFeatures() {
+		return r.compareFeatures(endedEarly)
+	}
 	update, compare := (*Baseline).Update, (*Baseline).Compare
 	if r.cfg.For > 0 {
 		update, compare = (*Baseline).UpdateDefects, (*Baseline).CompareDefects
@@ -165,6 +168,19 @@ func (r *run) compare(endedEarly bool) (delta *BaselineDelta, exit int) {
 		return !undecided && slices.Contains(differing, c.ID)
 	}
 	if len(differing) > 0 && !slices.ContainsFunc(cases, shown) {
+		return delta, ExitInconclusive
+	}
+	return delta, delta.Exit()
+}
+
+func (r *run) compareFeatures(endedEarly bool) (delta *BaselineDelta, exit int) {
+	b := r.cfg.Baseline
+	if r.cfg.Accept && !endedEarly {
+		b = b.UpdateFeatures("", r.result.Cases)
+	}
+	delta = b.CompareFeatures(r.result.Cases)
+	// The new baseline lacks what is undecided, and would stay green if that were lost.
+	if r.cfg.Accept && r.counts[Inconclusive]+r.counts[Blocked] > 0 {
 		return delta, ExitInconclusive
 	}
 	return delta, delta.Exit()

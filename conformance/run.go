@@ -25,6 +25,7 @@ import (
 	"github.com/assay/assay/conformance/internal/outdir"
 	"github.com/assay/assay/conformance/internal/stall"
 	"github.com/assay/assay/conformance/internal/words"
+	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/spec"
 )
 
@@ -184,6 +185,7 @@ type run struct {
 	watched   bool         // it is a watch, whose cases cannot be run again
 
 	connections, unread int // of a watch
+	usage               *result.Usage
 
 	mu       sync.Mutex
 	result   Result
@@ -364,7 +366,7 @@ func (r *run) header(ctx context.Context, alive bool) {
 		h.Calibration = r.cfg.Calibrate(ctx, r.laws)
 	}
 	if r.watched {
-		h.Watched, h.Command, h.Scope = true, r.cfg.Command, watchScope
+		h.Watched, h.Command, h.Scope, h.Usage = true, r.cfg.Command, watchScope, r.usage
 	}
 	r.result.Header = h
 	r.result.Header.Type, r.result.Header.Schema = "header", SchemaVersion
@@ -391,6 +393,7 @@ func (r *run) idle(i int, alive bool) string {
 func blank(in Instance, v Verdict, reason string) CaseResult {
 	return CaseResult{
 		Type: "case", ID: in.ID(), Title: in.Case.Title, Verdict: v, Laws: in.Case.Laws, Version: in.Version, Reason: reason,
+		Feature: in.Case.Feature,
 	}
 }
 

@@ -28,6 +28,7 @@ import (
 	"github.com/assay/assay/conformance/internal/stall"
 	"github.com/assay/assay/conformance/internal/transport"
 	"github.com/assay/assay/conformance/internal/words"
+	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/spec"
 )
 
@@ -37,6 +38,7 @@ type T struct {
 	drew        bool // Rand was used
 	timeline    []Sample
 	sweeps      []Sweep
+	support     *result.Support
 	minimal     map[string][]Record
 	repros      map[string]*Repro
 	untested    []string // laws

@@ -12,6 +12,7 @@ import (
 
 	"github.com/assay/assay/conformance/internal/crash"
 	"github.com/assay/assay/conformance/internal/dial"
+	"github.com/assay/assay/conformance/internal/evidence"
 	"github.com/assay/assay/conformance/internal/launch"
 	"github.com/assay/assay/conformance/internal/neterr"
 	"github.com/assay/assay/conformance/internal/relay"
@@ -21,6 +22,7 @@ import (
 
 	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/conformance/internal/transport"
+	"github.com/assay/assay/conformance/result"
 )
 
 // A Watcher judges the traffic between other people's clients and servers; see [Watch].
@@ -29,7 +31,7 @@ type Watcher struct {
 	Suite *Suite
 	// Laws are those that the monitor can decide, by the side that may break them.
 	Laws map[Side][]string
-	// NewMonitor returns the monitor of one watch.
+	// NewMonitor returns the monitor of one watch. If that has a method Usage() *result.Usage, the result holds what it returns.
 	NewMonitor func(MonitorConfig) Monitor
 }
 
@@ -184,6 +186,9 @@ func (r *watching) conclude(ctx context.Context, commandErr error) (*Result, err
 		english.Plural(accepted, "connection", ""), humanize.Bytes(fromClients), humanize.Bytes(fromServer))
 	r.caps.Behaviour = append([]Note{{Key: "traffic", Value: traffic}}, r.log.Notes()...)
 	r.connections, r.unread = accepted, r.log.Unread
+	if m, records := r.monitor.(interface{ Usage() *result.Usage }); records {
+		r.usage = evidence.MaskedUsage(m.Usage(), r.masker)
+	}
 	r.header(ctx, false)
 	if r.cfg.launched != nil && r.refuses(ctx) {
 		r.died()

@@ -27,6 +27,9 @@ type Baseline struct {
 	Held []string `yaml:"held,omitempty"`
 	// Defects are those that campaigns have found. Only a campaign is compared with them. It also knows the defects of Entries.
 	Defects []Defect `yaml:"defects,omitempty"`
+	// Features are those that work, and Limits the largest numbers that do, by case. Only a compatibility run is compared with them.
+	Features map[string]string `yaml:"features,omitempty"`
+	Limits   map[string]int    `yaml:"limits,omitempty"`
 }
 
 // A BaselineEntry describes one known deviation.
@@ -67,6 +70,9 @@ func ParseBaseline(data []byte) (*Baseline, error) {
 		return nil, err
 	}
 	if err := validateDefects(b.Defects); err != nil {
+		return nil, err
+	}
+	if err := b.validateFeatures(); err != nil {
 		return nil, err
 	}
 	seen := map[string]bool{}
@@ -223,7 +229,7 @@ func (b *Baseline) Update(target string, cases []result.CaseResult) *Baseline {
 	for _, e := range b.Entries {
 		old[e.Case] = e
 	}
-	out := &Baseline{Target: target, Version: b.Version, Held: b.heldAfter(cases), Defects: b.Defects}
+	out := &Baseline{Target: target, Version: b.Version, Held: b.heldAfter(cases), Defects: b.Defects, Features: b.Features, Limits: b.Limits}
 	for _, c := range cases {
 		e, listed := old[c.ID]
 		delete(old, c.ID)

@@ -37,6 +37,8 @@ type Header struct {
 	Scope       string         `json:"scope"`               // the limits of the result (STOMP-INTEROP-003)
 	// Laws are those that the suite has brought, so that a program which does not know the suite can report on them.
 	Laws []LawText `json:"laws,omitempty"`
+	// Usage is what the clients of a watch have relied on.
+	Usage *Usage `json:"usage,omitempty"`
 }
 
 // A Calibration records the self-test: the law set that was used, and the reference's outcome under the same binary.
@@ -86,6 +88,9 @@ type CaseResult struct {
 	Sweeps   []Sweep  `json:"sweeps,omitempty"`
 	// Output has the last lines that a process printed which failed during the case: the target, a testee or an adapter.
 	Output []string `json:"output,omitempty"`
+	// Feature is set in a compatibility run, and Support is then the answer, if the case has one.
+	Feature *Feature `json:"feature,omitempty"`
+	Support *Support `json:"support,omitempty"`
 
 	state `json:"-"`
 }

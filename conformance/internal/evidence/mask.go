@@ -44,8 +44,23 @@ func Masked(c result.CaseResult, m *mask.Masker) result.CaseResult {
 	if c.Output != nil {
 		c.Output = strings.Split(x.Text(strings.Join(c.Output, "\n")), "\n")
 	}
+	if c.Support != nil {
+		s := *c.Support
+		s.Spelling, s.Detail, s.Answer, s.Control = m.Text(s.Spelling), x.Text(s.Detail), x.Text(s.Answer), x.Text(s.Control)
+		c.Support = &s
+	}
 	c.Repros = maskedRepros(m, c.Repros)
 	return c
+}
+
+// MaskedUsage masks in place the names of headers, which may repeat a secret.
+func MaskedUsage(u *result.Usage, m *mask.Masker) *result.Usage {
+	if u != nil {
+		for i, use := range u.Uses {
+			u.Uses[i] = m.Text(use)
+		}
+	}
+	return u
 }
 
 // A stream is one direction of a connection.
