@@ -4,9 +4,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 
+	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/outdir"
 )
 
@@ -22,60 +24,127 @@ type Comparison struct {
 	Stopped     string       `json:"stopped,omitempty"`   // why it is incomplete
 }
 
-// briefSteps is how much of a fixed case's exchange is shown unless all is asked for.
-const briefSteps = 3
+// A differenceTable has the differences of one kind.
+type differenceTable struct {
+	Heading string
+	Rows    []Difference
+}
 
-// Text lists the differences, each once for all versions that share it.
+var differenceHeadings = []struct {
+	kind    DifferenceKind
+	heading string
+}{
+	{DifferenceDefect, "Defects that a correct client meets"},
+	{DifferenceChoice, "Choices that STOMP leaves to the broker"},
+	{DifferenceSession, "Generated sessions"},
+	{DifferenceTolerance, "Defects that only a faulty client meets"},
+}
+
+// tables has each difference once for all versions that share it, and a defect once for all cases that show it. The page has the
+// features in tables of their own.
+func (c Comparison) tables() (tables []differenceTable) {
+	for _, of := range differenceHeadings {
+		t := differenceTable{Heading: of.heading}
+		for _, d := range c.Differences {
+			if d.kind() != of.kind {
+				continue
+			}
+			if i := slices.IndexFunc(t.Rows, d.repeats); i >= 0 {
+				t.Rows[i].Case += ", " + d.Case
+			} else {
+				t.Rows = append(t.Rows, d)
+			}
+		}
+		if t.Rows != nil {
+			tables = append(tables, t)
+		}
+	}
+	return tables
+}
+
+// Text lists the differences of cases and sessions, and with verbose their exchanges.
 func (c Comparison) Text(verbose bool) string {
 	var b strings.Builder
 	say := func(format string, args ...any) { b.WriteString(Line(fmt.Sprintf(format, args...)) + "\n") }
 	say("A: %s", c.A)
 	say("B: %s", c.B)
-	found := slices.Clone(c.Differences)
-	for i, d := range found {
-		if next := i + 1; next < len(found) && d.Session == nil && found[next].Title == d.Title && found[next].A == d.A && found[next].B == d.B {
-			_, version, _ := strings.Cut(found[next].Case, "@")
-			found[next].Case = d.Case + "," + version
-			continue
-		}
+	for _, t := range c.tables() {
 		say("")
-		say("%s (%s)", d.Title, d.Case)
-		for n, step := range d.Session {
-			say("    %d. %s", n+1, step)
-		}
-		steps, width := d.Exchange, maxStepText
-		if !verbose {
-			sent := slices.DeleteFunc(slices.Clone(steps), func(s Step) bool { return s.Dir != ">" })
-			steps, width = sent[max(0, len(sent)-briefSteps):], 140
-		}
-		for _, step := range steps {
-			say("    %s %s %s", step.Conn, step.Dir, short(step.Text, width))
-		}
-		say("  A: %s", d.A)
-		say("  B: %s", d.B)
-		if d.Replay != "" {
-			say("  assay replay %s", shellQuote(d.Replay))
+		say("%s", t.Heading)
+		for _, d := range t.Rows {
+			first, _, _ := strings.Cut(d.Case, ", ")
+			if verbose {
+				first = d.Case
+			}
+			say("  %s (%s)", d.Title, first)
+			for n, step := range d.Session {
+				say("      %d. %s", n+1, step)
+			}
+			for side, name := range []string{"A", "B"} {
+				say("    %s: %s", name, d.said(side))
+				if verbose {
+					for _, line := range exchangeLines(d.sides[side].exchange) {
+						say("        %s", line)
+					}
+				}
+			}
+			if d.Replay != "" {
+				say("    assay replay %s", shellQuote(d.Replay))
+			}
 		}
 	}
 	say("")
-	say("%s in %s and %s.", count(len(found), "difference"), count(c.Cases, "comparable case"), count(c.Sessions, "generated session"))
+	for _, line := range c.totals(verbose) {
+		say("%s", line)
+	}
+	return b.String()
+}
+
+func (c Comparison) totals(verbose bool) []string {
+	lines := []string{fmt.Sprintf("%s in %s and %s.", count(len(c.Differences), "difference"), count(c.Cases, "comparable case"), count(c.Sessions, "generated session"))}
 	for _, id := range c.Unsteady {
-		say("Not counted, because it varies between runs: %s", id)
+		lines = append(lines, "Not counted, because it varies between runs: "+id)
 	}
 	if len(c.Undecided) > 0 {
 		ids := strings.Join(c.Undecided, ", ")
 		if !verbose {
 			ids = short(ids, 200)
 		}
-		say("Not compared: %s decided on only one of the two: %s", count(len(c.Undecided), "case"), ids)
+		lines = append(lines, fmt.Sprintf("Not compared: %s decided on only one of the two: %s", count(len(c.Undecided), "case"), ids))
 	}
 	if c.Stopped != "" {
-		say("Incomplete, and not all of it may be confirmed: %s", c.Stopped)
+		lines = append(lines, "Incomplete, and not all of it may be confirmed: "+c.Stopped)
 	}
-	return b.String()
+	for i, line := range lines {
+		lines[i] = Line(line)
+	}
+	return lines
 }
 
-// WriteFiles writes diff.txt and diff.json into a folder.
+// AddFeatures adds what sets the runs of a compatibility suite on the two targets apart, and names the targets as its page does.
+func (c *Comparison) AddFeatures(a, b *conformance.Result) {
+	page := Join(nil, a, b).Compatibility
+	if page == nil || len(page.Brokers) != 2 {
+		return
+	}
+	c.A, c.B = page.Brokers[0].Label, page.Brokers[1].Label
+	for _, row := range slices.Concat(page.Features, page.Limits) {
+		for _, s := range row.Spellings {
+			x, y := s.Cells[0], s.Cells[1]
+			switch {
+			case (x.Status == StatusUndecided) != (y.Status == StatusUndecided):
+				c.Undecided = append(c.Undecided, s.Case)
+			case s.differs():
+				c.Cases++
+				c.Differences = append(c.Differences, Difference{Case: s.Case, Title: row.name(s, 0), A: x.text(row.Unit), B: y.text(row.Unit), Kind: DifferenceFeature})
+			case x.answered():
+				c.Cases++
+			}
+		}
+	}
+}
+
+// WriteFiles writes diff.json and diff.txt into a folder.
 func (c Comparison) WriteFiles(dir string) error {
 	c.Differences = append([]Difference{}, c.Differences...) // [] in JSON, and not null
 	data, err := json.MarshalIndent(c, "", "  ")
@@ -83,4 +152,25 @@ func (c Comparison) WriteFiles(dir string) error {
 		return err
 	}
 	return errors.Join(outdir.Write(dir, "diff.json", append(data, '\n')), outdir.Write(dir, "diff.txt", []byte(c.Text(true))))
+}
+
+// WritePage writes diff.txt, diff.md and diff.html into a folder: the features of the results, and then the differences.
+func (c *Comparison) WritePage(dir string, o Options, features ...*conformance.Result) error {
+	o.Comparison, o.Color = c, false
+	for _, name := range []string{"terminal", "md", "html"} {
+		f, err := FormatByName(name)
+		if err != nil {
+			return err
+		}
+		own := o
+		own.Brief = o.Brief && name != "terminal"
+		files, err := f.Files(own, features...)
+		if err != nil {
+			return err
+		}
+		if err := outdir.Write(dir, "diff"+path.Ext(f.File), files[0].Data); err != nil {
+			return err
+		}
+	}
+	return nil
 }

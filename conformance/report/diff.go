@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"maps"
 	"regexp"
 	"slices"
@@ -19,6 +20,82 @@ type Difference struct {
 	Exchange []Step   `json:"exchange,omitempty"` // with one of them
 	Session  []string `json:"session,omitempty"`  // the steps of a generated one
 	Replay   string   `json:"replay,omitempty"`   // the file that repeats them
+
+	Kind DifferenceKind `json:"kind,omitempty"`
+
+	sides [2]side
+}
+
+// A DifferenceKind says whom a difference concerns.
+type DifferenceKind string
+
+// The kinds.
+const (
+	DifferenceFeature   DifferenceKind = "feature"   // or a limit
+	DifferenceDefect    DifferenceKind = "defect"    // that a correct client meets
+	DifferenceTolerance DifferenceKind = "tolerance" // a defect that needs invalid input
+	DifferenceChoice    DifferenceKind = "choice"
+	DifferenceSession   DifferenceKind = "session"
+)
+
+// A side is what one of the two targets has done, for people.
+type side struct {
+	verdict  conformance.Verdict
+	text     string
+	exchange []Step
+}
+
+func (d Difference) kind() DifferenceKind {
+	if d.Session != nil {
+		return DifferenceSession
+	}
+	return cmp.Or(d.Kind, DifferenceChoice)
+}
+
+func (d Difference) said(side int) string {
+	return Line(cmp.Or(d.sides[side].text, []string{d.A, d.B}[side]))
+}
+
+func (d Difference) question() string {
+	if d.Session != nil {
+		return Line(strings.Join(d.Session, "; "))
+	}
+	return Line(d.Title)
+}
+
+// repeats reports whether another difference says the same.
+func (d Difference) repeats(other Difference) bool {
+	sameDefect := d.Kind == DifferenceDefect || d.Kind == DifferenceTolerance
+	return d.Session == nil && d.said(0) == other.said(0) && d.said(1) == other.said(1) && (sameDefect || d.Title == other.Title)
+}
+
+// sideOf words a case by its defect, or else by the choices that the other target has not made.
+func sideOf(own, other Case) (s side, kind DifferenceKind) {
+	s, kind = side{verdict: own.Verdict, text: "as STOMP demands"}, DifferenceChoice
+	shown := Deviation{Case: own}
+	unshared := slices.DeleteFunc(slices.Clone(own.Findings), func(f conformance.Finding) bool {
+		return f.Verdict != own.Verdict || slices.ContainsFunc(other.Findings, func(g conformance.Finding) bool {
+			return g.Verdict == f.Verdict && g.Reason == f.Reason && observation(g) == observation(f)
+		})
+	})
+	switch {
+	case lacksFeature(own):
+		s.text = contrast(own, other)
+	case own.Verdict.Deviation() && len(own.Findings) > 0:
+		shown.Finding = append(unshared, own.Findings...)[0]
+		s.text, kind = string(own.Verdict)+": "+shown.symptom().Headline, DifferenceDefect
+		if shown.symptom().InvalidInput && shown.symptom().Consequence != conformance.Crashes {
+			kind = DifferenceTolerance
+		}
+	case own.Verdict == conformance.Info:
+		var choices []string
+		for _, f := range unshared {
+			choices = append(choices, observation(f))
+		}
+		s.text = cmp.Or(short(strings.Join(slices.Compact(choices), "; "), 200), "nothing more")
+	}
+	s.exchange, _ = exchange(shown)
+	return s, kind
 }
 
 var (
@@ -45,13 +122,16 @@ func conduct(c Case) string {
 	}
 	var seen []string
 	for _, f := range c.Findings {
-		s := frameDetail.ReplaceAllString(generated.ReplaceAllString(f.Seen, ""), "$1")
-		s = connectionEnd.ReplaceAllString(measurement.ReplaceAllString(s, "N"), "connection closed")
-		if f.Verdict == c.Verdict && !slices.Contains(seen, s) {
+		if s := observation(f); f.Verdict == c.Verdict && !slices.Contains(seen, s) {
 			seen = append(seen, s)
 		}
 	}
 	return strings.Join(append([]string{string(c.Verdict)}, seen...), " | ")
+}
+
+func observation(f conformance.Finding) string {
+	s := frameDetail.ReplaceAllString(generated.ReplaceAllString(f.Seen, ""), "$1")
+	return connectionEnd.ReplaceAllString(measurement.ReplaceAllString(s, "N"), "connection closed")
 }
 
 // steady returns the cases in which all runs of a target that include them agree.
@@ -92,7 +172,16 @@ func Diff(a, b []*conformance.Result) (differences []Difference, compared int) {
 			shown.Finding = shown.Case.Findings[0]
 		}
 		steps, _ := exchange(shown)
-		differences = append(differences, Difference{id, x.Title, contrast(x, y), contrast(y, x), steps, nil, ""})
+		d := Difference{Case: id, Title: x.Title, A: contrast(x, y), B: contrast(y, x), Exchange: steps}
+		var kinds [2]DifferenceKind
+		d.sides[0], kinds[0] = sideOf(x, y)
+		d.sides[1], kinds[1] = sideOf(y, x)
+		for _, kind := range []DifferenceKind{DifferenceChoice, DifferenceTolerance, DifferenceDefect} {
+			if slices.Contains(kinds[:], kind) {
+				d.Kind = kind
+			}
+		}
+		differences = append(differences, d)
 	}
 	return differences, compared
 }

@@ -9,7 +9,7 @@ import (
 
 // forPeople joins results for a form that people read, with the ids of [spec.Display]. What a target has said stays as it is.
 func (o Options) forPeople(results ...*conformance.Result) *Matrix {
-	m := o.join(results...)
+	m := o.joinLaws(results...)
 	m.displayed = map[string]spec.Law{}
 	for _, r := range m.Rows {
 		display(&r.ID, &r.Law.ID, &r.Law.Statement, &r.Law.Source, &r.Law.Check, &r.Law.Notes)
@@ -22,6 +22,11 @@ func (o Options) forPeople(results ...*conformance.Result) *Matrix {
 		t.display()
 	}
 	return m
+}
+
+// page is forPeople for the forms that show features.
+func (o Options) page(results ...*conformance.Result) *Matrix {
+	return o.joinForPage(o.forPeople, results)
 }
 
 func (t *Target) display() {

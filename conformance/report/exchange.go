@@ -33,6 +33,22 @@ func exchange(d Deviation) ([]Step, *abbreviator) {
 	if !d.hasProgram() {
 		records = withoutChunkSizes(records)
 	}
+	steps := withoutRoutine(stepsOf(records, minimal), d.Finding.Evidence, d.Finding.Law)
+	at := d.mark(steps)
+	if n := len(steps) - maxSteps; n > 0 && steps[0].Conn != scheduleConn && !d.hasProgram() {
+		if at >= 0 {
+			n = min(n, max(0, at-maxSteps/2))
+		}
+		steps = steps[n : n+maxSteps]
+		if n > 0 {
+			steps = slices.Insert(steps, 0, Step{Dir: "-", Text: count(n, "earlier record") + " left out"})
+		}
+	}
+	return steps, abbreviateSteps(steps)
+}
+
+// stepsOf cuts records into frames, and leaves out the events that every connection has.
+func stepsOf(records []conformance.Record, minimal bool) []Step {
 	var steps []Step
 	for i, r := range records {
 		last := len(steps) - 1
@@ -46,23 +62,17 @@ func exchange(d Deviation) ([]Step, *abbreviator) {
 			}
 		}
 	}
-	steps = withoutRoutine(steps, d.Finding.Evidence, d.Finding.Law)
-	at := d.mark(steps)
-	if n := len(steps) - maxSteps; n > 0 && steps[0].Conn != scheduleConn && !d.hasProgram() {
-		if at >= 0 {
-			n = min(n, max(0, at-maxSteps/2))
-		}
-		steps = steps[n : n+maxSteps]
-		if n > 0 {
-			steps = slices.Insert(steps, 0, Step{Dir: "-", Text: count(n, "earlier record") + " left out"})
-		}
-	}
+	return steps
+}
+
+// abbreviateSteps shortens names and long lines in place.
+func abbreviateSteps(steps []Step) *abbreviator {
 	names := newAbbreviator(steps)
 	for i, s := range steps {
 		steps[i].Text, steps[i].Mark = names.text(s.Text), strings.TrimSuffix(names.text(s.Mark+`\n`), `\n`)
 		steps[i].shorten()
 	}
-	return steps, names
+	return names
 }
 
 // records returns the exchange of a finding as the result has it.

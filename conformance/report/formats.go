@@ -52,7 +52,7 @@ func Formats() []Format {
 
 // anyMarkdown chooses between the two Markdown forms by the number of targets.
 func anyMarkdown(w io.Writer, o Options, results ...*conformance.Result) error {
-	if len(o.join(results...).Targets) > 1 {
+	if m := o.join(results...); len(m.Targets) > 1 || m.Compatibility != nil {
 		return MatrixMarkdown(w, o, results...)
 	}
 	return Markdown(w, o, results...)

@@ -15,6 +15,9 @@ import (
 //go:embed page/page.tmpl
 var pageTemplate string
 
+//go:embed page/compatibility.tmpl
+var compatibilityTemplate string
+
 //go:embed page/style.css
 var pageStyle string
 
@@ -35,12 +38,12 @@ var pageDetail string
 // of the page make text nodes only, and a content security policy allows the page's own script and style
 // by hash and nothing else.
 func HTML(w io.Writer, o Options, results ...*conformance.Result) error {
-	t, err := template.New("page").Parse(pageTemplate)
+	t, err := template.New("page").Funcs(compatibilityFuncs).Parse(pageTemplate + compatibilityTemplate)
 	if err != nil {
 		return fmt.Errorf("html: %w", err)
 	}
 	var b bytes.Buffer
-	if err := t.Execute(&b, newPage(o.forPeople(results...))); err != nil {
+	if err := t.Execute(&b, newPage(o.page(results...))); err != nil {
 		return fmt.Errorf("html: %w", err)
 	}
 	_, err = w.Write(b.Bytes())

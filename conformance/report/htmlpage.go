@@ -18,6 +18,8 @@ const (
 	maxPageReasons    = 60
 )
 
+const pageDate = "2 January 2006"
+
 type page struct {
 	Title, Kind, Date, Assay, Policy string
 	Style                            template.CSS
@@ -35,6 +37,7 @@ type page struct {
 	MoreChoices                      string
 	LawLine, PortableLine            string
 	Portable                         []pagePortable
+	Compatibility                    *Compatibility
 }
 
 type pageStat struct {
@@ -86,6 +89,11 @@ func newPage(m *Matrix) *page {
 	p.choices(m)
 	p.portable(m)
 	p.embed(m)
+	if c := m.Compatibility; c != nil {
+		c.addExchanges()
+		p.Compatibility, p.Kind, p.Title = c, "compatibility", c.title()
+		p.Date, p.Assay = c.Brokers[0].run.Header.Started.UTC().Format(pageDate), c.Brokers[0].run.Header.Assay
+	}
 	return p
 }
 
@@ -111,7 +119,7 @@ func (p *page) head(m *Matrix) {
 		}
 	}
 	if !last.IsZero() {
-		p.Date = last.UTC().Format("2 January 2006")
+		p.Date = last.UTC().Format(pageDate)
 	}
 	p.Kind = "conformance"
 	if len(m.Targets) > 0 && !slices.ContainsFunc(m.Targets, func(t *Target) bool { return !t.fuzzed() }) {

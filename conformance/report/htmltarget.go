@@ -64,7 +64,7 @@ func newPageTarget(m *Matrix, t *Target) pageTarget {
 	h := t.Header
 	out := pageTarget{
 		Label: t.Label, Software: short(h.Software, 120), Versions: strings.Join(h.Versions, ", "), Brief: brief(t.Counts),
-		Cases: count(t.Counts.Total(), "case"), ExitText: exitSentence(t), Stopped: t.Stopped, Output: t.Output, Calibration: calibrationShort(h), Reference: h.Calibration.Reference,
+		Cases: count(t.Counts.Total(), "case"), ExitText: exitText(m, t), Stopped: t.Stopped, Output: t.Output, Calibration: calibrationShort(h), Reference: h.Calibration.Reference,
 		Exit: t.Exit, Total: max(1, t.Counts.Total()), Commands: reproduceCommands(t),
 		RunLine: count(len(t.Runs), "run") + ", " + h.Target, Watched: h.Watched,
 	}
@@ -172,4 +172,12 @@ func (out *pageTarget) facts(t *Target) {
 		}
 		add("run", value)
 	}
+}
+
+// exitText leaves the status out of a matrix, where a 0 beside many failures would mislead.
+func exitText(m *Matrix, t *Target) string {
+	if len(m.Targets) > 1 {
+		return defectCount(t, m.Defects(t)) + "; " + exitReason(t)
+	}
+	return exitSentence(t)
 }

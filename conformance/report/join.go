@@ -18,7 +18,10 @@ type Matrix struct {
 	Targets []*Target
 	Rows    []*Row
 	// Uncited counts the active laws of the protocols concerned that no case of these runs cites.
-	Uncited   int
+	Uncited int
+	// Compatibility is set if some results are about features.
+	Compatibility *Compatibility
+
 	laws      *spec.Catalogue
 	dir       string // Options.Dir
 	uncited   []spec.Law
@@ -89,6 +92,21 @@ func Join(laws *spec.Catalogue, results ...*conformance.Result) *Matrix {
 }
 
 func (o Options) join(results ...*conformance.Result) *Matrix {
+	about := sortOut(results)
+	m := o.joinLaws(slices.Concat(about.features, about.laws)...)
+	m.Compatibility = o.compatibility(about, o.joinLaws)
+	return m
+}
+
+// joinForPage leaves the runs about features to the compatibility page, so that they are no targets of the laws.
+func (o Options) joinForPage(join func(...*conformance.Result) *Matrix, results []*conformance.Result) *Matrix {
+	about := sortOut(results)
+	m := join(about.laws...)
+	m.Compatibility = o.compatibility(about, func(...*conformance.Result) *Matrix { return m })
+	return m
+}
+
+func (o Options) joinLaws(results ...*conformance.Result) *Matrix {
 	m := &Matrix{laws: o.Laws, dir: o.Dir}
 	if m.laws == nil {
 		m.laws = &spec.Catalogue{}

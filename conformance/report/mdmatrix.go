@@ -12,17 +12,28 @@ import (
 	"github.com/assay/assay/conformance"
 )
 
-// MatrixMarkdown writes several targets side by side: what works on all, where they differ, and the worst defects of each.
-// The HTML page has every law and the evidence.
+// MatrixMarkdown writes several targets side by side: their features if some results have them, the worst defects of each, and the laws
+// on which they differ. The HTML page has every law and the evidence.
 func MatrixMarkdown(w io.Writer, o Options, results ...*conformance.Result) error {
-	m := o.forPeople(results...)
+	m := o.page(results...)
 	md := &markdown{m: m, level: 3}
-	md.printf("# Conformance of %s\n\n", count(len(m.Targets), "target"))
+	if m.Compatibility != nil {
+		md.compatibility(m.Compatibility, !o.Brief)
+	} else {
+		md.printf("# Conformance of %s\n\n", count(len(m.Targets), "target"))
+	}
+	if len(m.Targets) > 0 || m.Compatibility == nil {
+		md.targets()
+	}
+	_, err := w.Write(md.b.Bytes())
+	return err
+}
+
+func (md *markdown) targets() {
+	m := md.m
+	md.printf("## Defects by target\n\n")
 	md.summary()
-	md.portable()
-	md.behaviour()
-	md.matrix()
-	md.printf("## Defects by target\n\n%s\n\n", standHere)
+	md.printf("%s\n\n", standHere)
 	for _, t := range m.Targets {
 		md.heading(mdEscape(t.Label))
 		md.defects(t, max(5, 70/len(m.Targets)))
@@ -38,9 +49,12 @@ func MatrixMarkdown(w io.Writer, o Options, results ...*conformance.Result) erro
 		}
 		md.reproduce(t)
 	}
+	if m.Compatibility == nil {
+		md.behaviour()
+	}
+	md.matrix()
+	md.portable()
 	md.scope()
-	_, err := w.Write(md.b.Bytes())
-	return err
 }
 
 func (md *markdown) defects(t *Target, limit int) {
@@ -115,23 +129,23 @@ func (md *markdown) behaviour() {
 }
 
 func (md *markdown) summary() {
-	md.printf("| target | software |")
+	md.printf("| target | software | defects |")
 	for _, v := range conformance.Verdicts() {
 		md.printf(" %s |", v)
 	}
-	md.printf(" cases | exit |\n|---|---|%s---:|---|\n", strings.Repeat("---:|", len(conformance.Verdicts())))
+	md.printf(" cases | outcome |\n|---|---|---:|%s---:|---|\n", strings.Repeat("---:|", len(conformance.Verdicts())))
 	for _, t := range md.m.Targets {
-		md.printf("| **%s** | %s |", mdEscape(t.Label), mdCell(t.Header.Software))
+		md.printf("| **%s** | %s | %d |", mdEscape(t.Label), mdCell(t.Header.Software), len(md.m.Defects(t)))
 		for _, v := range conformance.Verdicts() {
 			md.printf(" %d |", t.Counts[v])
 		}
-		md.printf(" %d | %s |\n", t.Counts.Total(), exitSentence(t))
+		md.printf(" %d | %s |\n", t.Counts.Total(), exitReason(t))
 	}
 	md.printf("\n")
 }
 
 func (md *markdown) matrix() {
-	md.printf("## Where they differ or fail\n\n%s. ± marks runs of one target that disagree.\n\n| law | level | |", mdEscape(md.m.lawLine()))
+	md.printf("## Laws on which they differ or fail\n\n%s. ± marks runs of one target that disagree.\n\n| law | level | |", mdEscape(md.m.lawLine()))
 	for _, t := range md.m.Targets {
 		md.printf(" %s |", mdEscape(t.Label))
 	}
@@ -159,7 +173,7 @@ func cellText(c Cell) string {
 }
 
 func (md *markdown) portable() {
-	heading := "What works on all of them"
+	heading := "Laws that hold on all of them"
 	if len(md.m.Targets) == 1 {
 		heading = "Laws that hold"
 	}

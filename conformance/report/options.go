@@ -15,6 +15,8 @@ type Options struct {
 	Dir string
 	// Part says that the results are meant to be a part of a run (--shard): that the other parts are not there is no fault.
 	Part bool
+	// Comparison adds the differences of two brokers to the page of their features.
+	Comparison *Comparison
 	// Width is the width of terminal text in characters; 0: 100. Less than 40 is taken as 40.
 	Width int
 }

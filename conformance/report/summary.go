@@ -19,6 +19,8 @@ type Summary struct {
 	Differ   []string `json:"differ"`
 	Laws     int      `json:"laws"`    // laws that a case cites
 	Uncited  int      `json:"uncited"` // active laws that no case cites
+	// Compatibility has the runs about features, which are not among Targets.
+	Compatibility *Compatibility `json:"compatibility,omitempty"`
 }
 
 // A TargetSummary is the outcome for one target.
@@ -74,14 +76,17 @@ type CaseSummary struct {
 
 // JSON writes a Summary.
 func JSON(w io.Writer, o Options, results ...*conformance.Result) error {
-	return writeJSON(w, o.join(results...).Summary())
+	return writeJSON(w, o.joinForPage(o.joinLaws, results).Summary())
 }
 
 // Summary returns the outcome of a matrix for machines. No list in it is nil.
 func (m *Matrix) Summary() Summary {
 	s := Summary{
 		Type: "summary", Schema: 1, Laws: len(m.Rows), Uncited: m.Uncited,
-		Targets: []TargetSummary{}, Portable: []string{}, Differ: []string{}, Exit: m.Exit(),
+		Targets: []TargetSummary{}, Portable: []string{}, Differ: []string{}, Exit: m.Exit(), Compatibility: m.Compatibility,
+	}
+	if m.Compatibility != nil {
+		m.Compatibility.addExchanges()
 	}
 	for _, r := range m.Rows {
 		if r.Portable() {
@@ -99,17 +104,24 @@ func (m *Matrix) Summary() Summary {
 
 // Exit returns the worst exit status of all targets; without any, the run was inconclusive.
 func (m *Matrix) Exit() int {
-	severity := map[int]int{conformance.ExitHeld: 0, conformance.ExitBaseline: 1, conformance.ExitInconclusive: 2, conformance.ExitBroken: 3}
-	if len(m.Targets) == 0 {
+	worst := conformance.ExitHeld
+	if m.Compatibility != nil {
+		worst = m.Compatibility.Exit
+	} else if len(m.Targets) == 0 {
 		return conformance.ExitInconclusive
 	}
-	worst := conformance.ExitHeld
 	for _, t := range m.Targets {
-		if severity[t.Exit] > severity[worst] {
-			worst = t.Exit
-		}
+		worst = worseExit(worst, t.Exit)
 	}
 	return worst
+}
+
+func worseExit(a, b int) int {
+	severity := map[int]int{conformance.ExitHeld: 0, conformance.ExitBaseline: 1, conformance.ExitInconclusive: 2, conformance.ExitBroken: 3}
+	if severity[b] > severity[a] {
+		return b
+	}
+	return a
 }
 
 func (m *Matrix) targetSummary(ti int, t *Target) TargetSummary {

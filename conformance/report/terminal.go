@@ -25,15 +25,18 @@ const (
 // Terminal writes what a person at a terminal or in a CI log wants to know of each target: what was
 // judged, counts by group, every deviation as a block that stands alone, and last the totals.
 func Terminal(w io.Writer, o Options, results ...*conformance.Result) error {
-	m := o.forPeople(results...)
+	m := o.page(results...)
 	p := &terminal{o: o, m: m}
+	if m.Compatibility != nil {
+		p.compatibility(m.Compatibility)
+	}
 	for i, t := range m.Targets {
-		if i > 0 {
+		if i > 0 || m.Compatibility != nil {
 			p.line("")
 		}
 		p.target(t)
 	}
-	if len(m.Targets) == 0 {
+	if len(m.Targets) == 0 && m.Compatibility == nil {
 		p.line("no results")
 	}
 	_, err := w.Write(p.b.Bytes())

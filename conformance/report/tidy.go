@@ -5,6 +5,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/oneline"
+	"github.com/assay/assay/conformance/result"
 )
 
 // Bounds of the lists of one case. The runner keeps fewer; a file that holds more was not written by it.
@@ -79,8 +80,35 @@ func tidyCase(c conformance.CaseResult) conformance.CaseResult {
 		programs[oneline.Clean(headline, maxHeadline)] = program // its script quotes every text
 	}
 	c.Repros = programs
+	c.Feature, c.Support = tidyFeature(c.Feature), tidySupport(c.Support)
 	c.Findings, c.Notes, c.Transcript = findings, notes, records
 	return c
+}
+
+func tidyFeature(given *result.Feature) *result.Feature {
+	if given == nil {
+		return nil
+	}
+	f := *given
+	for _, text := range []*string{&f.ID, &f.Title, &f.Spelling, &f.Source, &f.Unit} {
+		*text = oneline.Clean(*text, maxHeadline)
+	}
+	if !strings.HasPrefix(f.Source, "https://") && !strings.HasPrefix(f.Source, "http://") || strings.ContainsAny(f.Source, " <>()|\"`\\") {
+		f.Source = ""
+	}
+	f.Uses, f.Laws = cleanAll(f.Uses, maxHeadline), cleanAll(f.Laws, 100)
+	return &f
+}
+
+func tidySupport(given *result.Support) *result.Support {
+	if given == nil {
+		return nil
+	}
+	s := *given
+	for _, text := range []*string{&s.Spelling, &s.Detail, &s.Answer, &s.Control} {
+		*text = oneline.Clean(*text, maxHeadline)
+	}
+	return &s
 }
 
 // tidyCommand returns a command as it can be given, or nothing where it cannot be shown as it is.

@@ -1,0 +1,135 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/dustin/go-humanize/english"
+
+	"github.com/assay/assay/conformance"
+)
+
+// wideColumns is the most brokers whose cells have whole phrases.
+const wideColumns = 3
+
+func (c *Compatibility) narrow() bool { return len(c.Brokers) > wideColumns }
+
+func (c *Compatibility) title() string {
+	if c.narrow() {
+		return fmt.Sprintf("Features and limits of %d brokers", len(c.Brokers))
+	}
+	var labels []string
+	for _, b := range c.Brokers {
+		labels = append(labels, b.Label)
+	}
+	return "Features and limits of " + english.OxfordWordSeries(labels, "and")
+}
+
+// opening counts the rows.
+func (c *Compatibility) opening() string {
+	with := func(rows []*FeatureRow, holds func(*FeatureRow) bool) int {
+		return len(rows) - len(slices.DeleteFunc(slices.Clone(rows), holds))
+	}
+	having := func(standing Standing) func(*FeatureRow) bool {
+		return func(r *FeatureRow) bool { return r.Standing == standing }
+	}
+	text := fmt.Sprintf("They differ in %d of %s and in %d of %s.", with(c.Features, having(StandingDiffers)), count(len(c.Features), "feature"),
+		with(c.Limits, having(StandingDiffers)), count(len(c.Limits), "limit"))
+	if len(c.Brokers) == 1 {
+		text = fmt.Sprintf("It has %d of %s, in at least one spelling.", with(c.Features, func(r *FeatureRow) bool { return r.has(StatusWorks) }),
+			count(len(c.Features), "feature"))
+	}
+	if len(c.Features) == 0 && len(c.Brokers) == 1 {
+		text = "No feature was tried."
+	}
+	if n := with(slices.Concat(c.Features, c.Limits), func(r *FeatureRow) bool { return r.has(StatusUndecided) }); n > 0 {
+		text += fmt.Sprintf(" %s undecided.", english.Plural(n, "row is", "rows are"))
+	}
+	return text
+}
+
+func (r *FeatureRow) has(status Status) bool {
+	return slices.ContainsFunc(r.Spellings, func(s Spelling) bool {
+		return slices.ContainsFunc(s.Cells, func(c FeatureCell) bool { return c.Status == status })
+	})
+}
+
+// A featureTable is some rows under a heading.
+type featureTable struct {
+	ID, Heading string
+	Rows        []*FeatureRow
+}
+
+// tables returns the rows in the order of a page: what differs first.
+func (c *Compatibility) tables() []featureTable {
+	all := []featureTable{{"features", "Features", c.Features}, {"limits", "Limits", c.Limits}}
+	if len(c.Brokers) > 1 {
+		of := func(standing Standing) []*FeatureRow {
+			return slices.DeleteFunc(slices.Clone(c.Features), func(r *FeatureRow) bool { return r.Standing != standing })
+		}
+		all = []featureTable{
+			{"features", "Features that differ", of(StandingDiffers)},
+			all[1],
+			{"open", "Alike, with a defect or an open question", of(StandingOpen)},
+			{"none", "On none of them", of(StandingNone)},
+			{"all", "On all of them", of(StandingAll)},
+		}
+	}
+	return slices.DeleteFunc(all, func(t featureTable) bool { return len(t.Rows) == 0 })
+}
+
+// label returns how a spelling is named in the head of its row. A pattern of the profile differs from cell to cell.
+func (s Spelling) label() string {
+	if strings.HasPrefix(s.Label, "{") {
+		return "as in the profile"
+	}
+	return s.Label
+}
+
+// defectsText names the first defects of a cell.
+func defectsText(headlines []string, most int) string {
+	text := strings.Join(headlines[:min(most, len(headlines))], "; ")
+	if n := len(headlines) - most; n > 0 {
+		text += fmt.Sprintf("; and %d more", n)
+	}
+	return text
+}
+
+// exitText explains the exit status.
+func (c *Compatibility) exitText() string {
+	some := func(holds func(*Broker) bool) bool { return slices.ContainsFunc(c.Brokers, holds) }
+	compared := some(func(b *Broker) bool { return b.run.Baseline != nil })
+	reason := "a missing feature is no defect"
+	switch {
+	case c.Application != nil && c.Application.exit() == conformance.ExitBroken:
+		reason = "the application would break"
+	case c.Exit == conformance.ExitBroken && compared:
+		reason = "something has changed for the worse since the baseline"
+	case c.Exit == conformance.ExitBroken:
+		reason = "a broker has crashed"
+	case c.Exit == conformance.ExitInconclusive && some(func(b *Broker) bool { return b.Stopped != "" }):
+		reason = "a run ended early"
+	case c.Exit != conformance.ExitHeld:
+		reason = exitMeaning(c.Exit)
+	case compared:
+		reason = "nothing that the baseline lists is lost"
+	case c.Application != nil:
+		reason = "nothing that was tested breaks the application"
+	}
+	return fmt.Sprintf("exit %d: %s", c.Exit, reason)
+}
+
+// problems returns why a broker's column is incomplete.
+func (b *Broker) problems() (lines []string) {
+	if b.Stopped != "" {
+		lines = append(lines, "The run on "+b.Label+" ended early: "+b.Stopped)
+	}
+	if b.run.Silent != "" {
+		lines = append(lines, "On "+b.Label+", "+b.run.Silent)
+	}
+	return lines
+}
+
+const featureScope = "Each cell is the effect that was seen, with this broker's settings. \"Silently ignored\" means that the same happens " +
+	"without the feature, and that the broker does not object."
