@@ -139,7 +139,7 @@ import "embed"
 
 // FS is everything in the corpus, by path below this folder (stomp/vectors/frame.yaml).
 //
-//go:embed */*.yaml */mutants */vectors */races */scenarios
+//go:embed */*.yaml */mutants */vectors */races */scenarios */features
 var FS embed.FS
 
 // Protocols, and the paths of their data inside FS.

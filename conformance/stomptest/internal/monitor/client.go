@@ -289,6 +289,7 @@ func (c *Conn) clientSettles(f frame, asked *request) {
 	switch {
 	case c.ackable.has(key):
 		c.settle(f, key, tx, asked)
+		c.noteCovered(key)
 	case c.version == "1.2" && c.ackable.has(c.m.hash(byMessageID, f.Get("id"))):
 		c.clientBreaks(r, true, f, At("id:", AcksByMessageID))
 	case c.ackable.forgot || c.sides[client].garbled:
@@ -304,16 +305,17 @@ const byMessageID = 1
 
 // mayBeAcked notes what an ACK for a MESSAGE has to say. In auto mode an ACK has no defined meaning, and is no fault.
 func (c *Conn) mayBeAcked(f frame) {
+	nth := c.ordinalOf(f)
 	id := f.Get("message-id")
 	ack, hasAck := f.Lookup("ack")
 	switch {
 	case c.version == "1.2" && hasAck:
-		c.ackable.put(c.m.hash(0, ack), struct{}{}, 1)
-		c.ackable.put(c.m.hash(byMessageID, id), struct{}{}, 1)
+		c.ackable.put(c.m.hash(0, ack), nth, 1)
+		c.ackable.put(c.m.hash(byMessageID, id), nth, 1)
 	case c.version == "1.1":
-		c.ackable.put(c.m.hash(0, id, f.Get("subscription")), struct{}{}, 1)
+		c.ackable.put(c.m.hash(0, id, f.Get("subscription")), nth, 1)
 	default:
-		c.ackable.put(c.m.hash(0, id), struct{}{}, 1)
+		c.ackable.put(c.m.hash(0, id), nth, 1)
 	}
 }
 

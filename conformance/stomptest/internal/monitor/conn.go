@@ -10,6 +10,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/codec"
+	"github.com/assay/assay/conformance/stomptest/internal/usage"
 )
 
 // maxFrame is the size of the largest frame that is judged.
@@ -114,6 +115,7 @@ func (c *Conn) Wrote(side conformance.Side, data []byte, at time.Time) error {
 	}
 	switch rest := s.reader.Buf; {
 	case len(rest) > maxFrame:
+		c.m.cfg.Usage.Reached(usage.Body, len(rest))
 		c.giveUp(errLargeFrame)
 	case len(rest) > 0 && s.last.Frame == nil && !isLetter(rest[0]):
 		c.giveUp(errNotSTOMP)
@@ -133,6 +135,7 @@ func (c *Conn) judge(f frame) {
 		} else {
 			c.fromServer(f)
 		}
+		c.noteUsage(f)
 	}
 	s.last = f
 }

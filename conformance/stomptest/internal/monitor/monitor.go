@@ -6,6 +6,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/codec"
+	"github.com/assay/assay/conformance/stomptest/internal/usage"
 )
 
 const (
@@ -28,7 +29,8 @@ type Config struct {
 	// Extensions are the names of headers that this server interprets, and so need not pass on.
 	Extensions []string
 	Found      func(Finding)
-	Secret     func(string) // may be nil
+	Secret     func(string)  // may be nil
+	Usage      *usage.Record // may be nil
 }
 
 // A Finding is a broken law.

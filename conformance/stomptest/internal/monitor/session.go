@@ -28,7 +28,7 @@ type session struct {
 	transactions  map[string]*transaction
 	requests      map[string]*request // by receipt
 	answered      recent[struct{}]
-	ackable       recent[struct{}]    // what an ACK may name
+	ackable       recent[ordinal]     // what an ACK may name
 	unsettled     recent[*settlement] // by the same keys, where all producers are known
 	messageIDs    recent[uint64]      // the hash of the body, by message-id, subscription and destination
 }
@@ -37,7 +37,7 @@ func newSession() session {
 	return session{
 		subscriptions: map[string]*subscription{}, transactions: map[string]*transaction{}, requests: map[string]*request{},
 		unsubscribed: recent[*subscription]{limit: remembered}, replyTo: recent[struct{}]{limit: remembered},
-		answered: recent[struct{}]{limit: remembered}, ackable: recent[struct{}]{limit: 4 * remembered}, messageIDs: recent[uint64]{limit: remembered},
+		answered: recent[struct{}]{limit: remembered}, ackable: recent[ordinal]{limit: 4 * remembered}, messageIDs: recent[uint64]{limit: remembered},
 		unsettled: recent[*settlement]{limit: remembered},
 	}
 }
@@ -53,6 +53,8 @@ type subscription struct {
 	unsubscribe     frame
 	confirmed       frame         // the RECEIPT of that UNSUBSCRIBE
 	unsettled       []*settlement // in client mode, the oldest first
+	delivered       int           // messages, in client mode
+	covered         int           // of those, by the latest ACK
 }
 
 // key is what an UNSUBSCRIBE or a MESSAGE names it by.
@@ -72,6 +74,7 @@ type transaction struct {
 	end  string // COMMIT, ABORT or abandoned; empty: it is open
 	by   frame  // that ended it, if one did
 	acks []*settlement
+	sent int
 }
 
 const abandoned = "abandoned"

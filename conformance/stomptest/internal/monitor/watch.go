@@ -1,6 +1,10 @@
 package monitor
 
-import "github.com/assay/assay/conformance"
+import (
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/result"
+	"github.com/assay/assay/conformance/stomptest/internal/usage"
+)
 
 // watching is a Monitor of other people's traffic, over TCP or WebSocket.
 type watching struct {
@@ -12,9 +16,12 @@ type watching struct {
 func NewWatching(cfg conformance.MonitorConfig) conformance.Monitor {
 	return watching{unread: cfg.Unread, Monitor: New(Config{
 		Timing: cfg.Timing, Private: true, Bodies: cfg.Bodies, AllProducers: cfg.AllProducers, Secret: cfg.Secret,
-		Found: func(f Finding) { cfg.Found(f.Sighting) },
+		Found: func(f Finding) { cfg.Found(f.Sighting) }, Usage: usage.NewRecord(),
 	})}
 }
+
+// Usage returns what the clients have relied on.
+func (w watching) Usage() *result.Usage { return w.cfg.Usage.Usage() }
 
 func (w watching) Open(name string) conformance.ConnMonitor {
 	return &carried{Conn: w.Monitor.Open(name), unread: w.unread}

@@ -32,6 +32,8 @@ func (x *player) expect(p *conn, st *scenario.Step) {
 			x.judge(p, st, x.await(p, st))
 		}
 		x.captures[st.Capture] = &capture{Frame: x.matching(st, p.taken)[st.Count-1], on: p}
+	case hasEvent(st, scenario.Beats):
+		x.judge(p, st, x.awaitBeats(p))
 	case asksAnswer(st):
 		x.judge(p, st, x.answer(p))
 	default:
@@ -88,10 +90,14 @@ func idleFor(p *conn, st *scenario.Step, window time.Duration) time.Duration {
 func (x *player) window(st *scenario.Step, mayStayAway bool) time.Duration {
 	stated := x.duration(st.Time)
 	switch {
+	case mayStayAway && stated > 0 && x.observer != nil:
+		return stated + x.Known.RedeliveryDelay()
 	case mayStayAway && stated > 0:
 		return stated
 	case len(st.Outcomes) == 1 && st.Outcomes[0].Event == scenario.Nothing:
 		return x.Timing().Quiet
+	case mayStayAway && x.observer != nil:
+		return x.Patience()/2 + 2*x.Known.RedeliveryDelay() // a second play has to see the same silence
 	case len(st.Outcomes) == 1 && st.Outcomes[0].Event == scenario.Closes:
 		return stated + x.Timing().Close // a longer wait would meet the broker's idle timeout
 	case !x.ofUser && x.sender != nil && x.sender.raw != "" && x.sender.answer.Frame == nil:
@@ -103,6 +109,7 @@ func (x *player) window(st *scenario.Step, mayStayAway bool) time.Duration {
 
 func (x *player) judge(p *conn, st *scenario.Step, r wire.Reply) {
 	f := cmp.Or(r.Frame, r.Error)
+	x.observer.sees(r)
 	if f != nil && (!asksAnswer(st) || r.Error != nil) {
 		x.took(p, f)
 	}
@@ -116,6 +123,8 @@ func (x *player) judge(p *conn, st *scenario.Step, r wire.Reply) {
 			p.unsynced, p.dismissed = nil, true
 		}
 		x.follow(st, cmp.Or(outcome, &scenario.Outcome{}), r)
+	case r.Frame != nil && st.Outcomes[0].After > 0 && x.fits(st.Outcomes[0].Frame, f):
+		x.report(p, conformance.Break{Seen: f.Command + " sooner than that"})
 	case r.Frame != nil && st.Outcomes[0].Frame.Command == f.Command:
 		x.differs(got, st)
 	default:
@@ -133,6 +142,10 @@ func (x *player) took(p *conn, f *wire.Frame) {
 
 // follow records an outcome, and ends the scenario if that says so.
 func (x *player) follow(st *scenario.Step, o *scenario.Outcome, r wire.Reply) {
+	if x.observer != nil {
+		x.observe(o)
+		return
+	}
 	switch {
 	case o.Name != "":
 		x.record(o.Name)

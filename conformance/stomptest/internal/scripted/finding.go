@@ -62,6 +62,9 @@ func (x *player) symptom(r wire.Reply) conformance.Symptom {
 func (x *player) report(p *conn, b conformance.Break) {
 	level := x.step().Rule.Level
 	b.Law, b.Reason, b.Expected = x.law(), x.reason(), cmp.Or(b.Expected, x.expected())
+	if x.observer != nil {
+		x.observeMismatch(b)
+	}
 	if x.ofUser {
 		x.asUsers(&b)
 	}

@@ -75,9 +75,10 @@ func (x *player) outcomeOf(st *scenario.Step, r wire.Reply) *scenario.Outcome {
 	for i, o := range st.Outcomes {
 		happened := map[scenario.Event]bool{
 			scenario.Closes: closed, scenario.Nothing: r.Timed, scenario.Anything: true,
-			scenario.Accepted: r.Frame != nil, scenario.Refused: r.Error != nil || closed,
+			scenario.Beats: r.Frame == beats, scenario.Accepted: r.Frame != nil, scenario.Refused: r.Error != nil || closed,
 		}
-		if happened[o.Event] || o.Event == "" && (x.fits(o.Frame, r.Frame) || x.fits(o.Frame, r.Error)) {
+		early := o.After > 0 && r.Frame != nil && r.Frame.At.Sub(x.sentAt) < o.After
+		if happened[o.Event] || o.Event == "" && !early && (x.fits(o.Frame, r.Frame) || x.fits(o.Frame, r.Error)) {
 			return &st.Outcomes[i]
 		}
 	}

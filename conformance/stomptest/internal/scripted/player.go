@@ -3,6 +3,7 @@ package scripted
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -17,12 +18,14 @@ type player struct {
 	scenario *scenario.Scenario
 	title    string
 	ofUser   bool
+	observer *observer // set if the scenario describes a feature
 
 	at         int // the index of the present step
 	ended      bool
 	conns      []*conn
-	sender     *conn // the last to have sent a SEND or raw bytes
-	unanswered int   // raw writes
+	sender     *conn     // the last to have sent a SEND or raw bytes
+	sentAt     time.Time // the last SEND
+	unanswered int       // raw writes
 	names      map[string]string
 	captures   map[string]*capture
 }
@@ -36,6 +39,8 @@ type conn struct {
 	dismissed bool          // by an ERROR or a close that the scenario expects
 	relayed   bool          // a finding says that raw was delivered
 	taken     []*wire.Frame // by expectations
+
+	wantsBeats time.Duration // by its CONNECT
 }
 
 type capture struct {
@@ -47,7 +52,7 @@ type capture struct {
 func (x *player) step() *scenario.Step { return &x.scenario.Steps[x.at] }
 
 func (x *player) play() {
-	if x.scenario.AsWritten || x.ofUser {
+	if x.scenario.AsWritten || x.ofUser && x.observer == nil {
 		x.AsWritten()
 	}
 	for i := 0; i < len(x.scenario.Steps) && !x.ended; i++ {
@@ -84,6 +89,9 @@ func (x *player) do(st *scenario.Step) {
 		case <-time.After(x.duration(st.Time)):
 		case <-x.Context().Done():
 		}
+	case scenario.Restart:
+		x.syncAllBut(nil)
+		x.restart()
 	case scenario.Require:
 		x.lib.Checks[st.Of](x.T, st.Argument)
 	case scenario.Control:
@@ -121,6 +129,9 @@ func (x *player) duration(d scenario.Duration) time.Duration {
 func (x *player) text(t scenario.Text) string { return t.Expand(x.value) }
 
 func (x *player) value(name string) string {
+	if offset, isTime := scenario.Offset(name); isTime {
+		return strconv.FormatInt(time.Now().Add(offset).UnixMilli(), 10)
+	}
 	if frame, header, ok := strings.Cut(name, "."); ok {
 		if header == "body" {
 			return string(x.captures[frame].Body)
@@ -131,7 +142,7 @@ func (x *player) value(name string) string {
 	}
 	if x.names[name] == "" {
 		x.names[name] = map[string]func() string{
-			"queue": x.Queue, "topic": x.Topic, "place": x.Place, "host": x.Host, "version": x.version,
+			"queue": x.Queue, "topic": x.Topic, "place": x.Place, "name": x.Name, "host": x.Host, "version": x.version,
 			"tx":     func() string { return x.Unique("tx") },
 			"unique": func() string { return x.Unique("r") },
 		}[scenario.KindOf(name)]()

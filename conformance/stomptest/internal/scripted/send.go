@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -30,6 +31,13 @@ func (x *player) send(p *conn, st *scenario.Step) {
 		return
 	}
 	f := x.frame(p, st.Frame)
+	x.observer.sends(p, f)
+	if command == "SEND" {
+		x.sentAt = time.Now()
+	} else if opensSession(command) {
+		_, wanted, _ := strings.Cut(f.Get("heart-beat"), ",")
+		p.wantsBeats = milliseconds(wanted)
+	}
 	_, hasReceipt := f.Lookup("receipt")
 	// Some brokers keep the receipt of a frame in a transaction back until COMMIT.
 	staged := f.Get("transaction") != "" && slices.Contains([]string{"SEND", "ACK", "NACK"}, command)
@@ -41,6 +49,9 @@ func (x *player) send(p *conn, st *scenario.Step) {
 		p.answer = new(p.Ask(f))
 	case st.Unordered, looks, command == "DISCONNECT" && hasReceipt:
 		p.Send(f)
+	case command == "DISCONNECT" && x.ofUser && !x.Receipts(command):
+		p.Send(f) // a marker behind it would be invalid
+		p.Ends(x.Timing().Quiet)
 	case command == "DISCONNECT":
 		p.Ask(f)
 	case command == "SEND", staged, hasReceipt:
@@ -103,7 +114,7 @@ func (x *player) frame(p *conn, written scenario.Frame) *wire.Frame {
 
 func (x *player) connect(p *conn, f *wire.Frame, mayBeRefused bool) {
 	if v := f.Get("accept-version"); !mayBeRefused && slices.Contains(wire.AllVersions, v) && !slices.Contains(x.Capabilities().Versions, v) {
-		x.Unsupported("the target does not negotiate version %s", v)
+		x.unsupported("the target does not negotiate version " + v)
 	}
 	p.Send(f)
 	x.Step()

@@ -3,6 +3,7 @@ package wire
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance"
@@ -60,6 +61,30 @@ func (o Reply) String() string {
 	default:
 		return "nothing"
 	}
+}
+
+// Objection is like String, with only the text of an ERROR.
+func (o Reply) Objection() string {
+	if o.Error == nil {
+		return o.String()
+	}
+	// The body is often a stack trace, of which the first line says enough.
+	body, _, _ := strings.Cut(strings.TrimSpace(string(o.Error.Body)), "\n")
+	text := o.Error.Get("message")
+	if len(text) < 30 && body != "" && body != text {
+		text = strings.TrimPrefix(text+": "+body, ": ")
+	}
+	return "ERROR " + Quoted(text, 200)
+}
+
+// Rejection returns the first ERROR of a connection, even if a wait has taken it, or else its end by the target.
+func (p *Conn) Rejection() (o Reply, rejected bool) {
+	p.TakeIn()
+	if p.failure != nil {
+		return Reply{Error: p.failure}, true
+	}
+	e, _ := p.Socket.Ending()
+	return Reply{Ended: e, Code: p.Socket.CloseCode()}, e != conformance.Open && e != conformance.Ours
 }
 
 // Kind says what was seen without anything that differs from run to run.

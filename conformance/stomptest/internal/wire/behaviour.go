@@ -88,6 +88,9 @@ func (b *Behaviour) neverErrs() bool {
 // TopicsRetain reports whether a topic keeps a message for a later subscriber.
 func (b *Behaviour) TopicsRetain() bool { return b.topicsRetain }
 
+// RedeliveryDelay returns how long a message took to return after its consumer had left.
+func (b *Behaviour) RedeliveryDelay() time.Duration { return b.redeliveryDelay }
+
 // leave takes over the balance of messages that a case sent and did not take.
 func (b *Behaviour) leave(balance map[string]int) {
 	b.mu.Lock()

@@ -37,6 +37,7 @@ type Conn struct {
 
 	traffic *traffic  // nil: not monitored
 	erred   time.Time // when the first ERROR came
+	failure *Frame    // that ERROR
 	awaited Match     // by the latest Await
 
 	uncopied []*Frame // messages whose second copy has not come
@@ -222,7 +223,7 @@ func (p *Conn) Pull(deadline time.Time) bool {
 		}
 		p.traffic.received(f)
 		if f.Command == "ERROR" && p.erred.IsZero() {
-			p.erred = f.At
+			p.erred, p.failure = f.At, f
 		}
 		if p.Receipts {
 			p.Confirm(f)

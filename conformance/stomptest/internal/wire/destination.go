@@ -31,6 +31,19 @@ func (s *T) Topic() string {
 	return s.Section().TopicName(s.Unique(s.Known.prefix()+"t") + s.variedSuffix())
 }
 
+// Name returns a fresh name for a destination that a case spells itself.
+func (s *T) Name() string { return s.Unique(s.Known.prefix() + "q") }
+
+// PlaceOfLength is Place with a name that is padded, so that the destination has at least that many bytes. A listed one stays as it is.
+func (s *T) PlaceOfLength(length int) string {
+	place := s.Place()
+	name := generatedName.FindString(place)
+	if !s.MakesUpNames() || name == "" {
+		return place
+	}
+	return strings.Replace(place, name, name+strings.Repeat("z", max(0, length-len(place))), 1)
+}
+
 // variedSuffix is empty in a plain run. The letter keeps a digit from making the name that of another destination.
 func (s *T) variedSuffix() string {
 	if suffix := vary.Choice(s.Context(), byDestination); suffix != "" && grammar.IsSuffix(suffix) {

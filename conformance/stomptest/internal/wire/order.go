@@ -259,6 +259,9 @@ func (s *T) listenOn() {
 	}
 }
 
+// StoodStill reports whether a connection has given no receipt while the case waited for something else.
+func (s *T) StoodStill() bool { return s.unanswered }
+
 // doubtSilence keeps a case from passing whose silences may have been those of a connection that stands still.
 func (s *T) doubtSilence() {
 	if s.unanswered && !s.Verdict().Deviation() && !s.heldUp {

@@ -13,6 +13,18 @@ import (
 // Probe finds out which versions the target negotiates, and how it behaves where STOMP leaves it a choice.
 func Probe(_ context.Context, t *conformance.T) conformance.Capabilities {
 	s := NewT(t)
+	return s.probe(s.probeLimits, s.probeResets)
+}
+
+// ProbeBriefly is Probe for cases that neither rely on a size nor reset a connection. The experiment on resets takes seconds.
+func ProbeBriefly(_ context.Context, t *conformance.T) conformance.Capabilities {
+	return NewT(t).probe()
+}
+
+// A sessionExperiment is a part of the probe that needs two sessions.
+type sessionExperiment func(sender, receiver *Conn)
+
+func (s *T) probe(further ...sessionExperiment) conformance.Capabilities {
 	caps := conformance.Capabilities{Missing: map[string]string{}, Absent: s.Known.absent, Settings: map[string]string{}, State: s.Known}
 	s.Known.paced = s.Section().Paced
 	s.Known.probing = true
@@ -29,7 +41,7 @@ func Probe(_ context.Context, t *conformance.T) conformance.Capabilities {
 		s.pauseCheck = &pauseCheck{}
 		defer s.reportPause()
 	}
-	s.probeBehaviour(&caps)
+	s.probeBehaviour(&caps, further)
 	s.Known.leave(s.recorder.undrawn)
 	caps.Behaviour = s.Known.notes
 	return caps

@@ -12,7 +12,7 @@ import (
 )
 
 // probeBehaviour runs the experiments. None gives a verdict, and one whose sessions are refused is left out.
-func (s *T) probeBehaviour(caps *conformance.Capabilities) {
+func (s *T) probeBehaviour(caps *conformance.Capabilities, further []sessionExperiment) {
 	s.Known.noTopicNames = !s.Has(Topics) && s.Has(Queues)
 	if s.Target().Reference() {
 		// It is held to all that it promises: a fault of it must not pass for a choice.
@@ -38,7 +38,7 @@ func (s *T) probeBehaviour(caps *conformance.Capabilities) {
 	if s.Known.noTopicNames {
 		s.probeReceipts("SEND", "SUBSCRIBE", "UNSUBSCRIBE")
 	}
-	for _, experiment := range []func(sender, receiver *Conn){s.probeOrder, s.probeLoopback, s.probeAcks, s.probeNack, s.probeAckOf10, s.probeByteStream, s.probeLimits, s.probeResets} {
+	for _, experiment := range append([]sessionExperiment{s.probeOrder, s.probeLoopback, s.probeAcks, s.probeNack, s.probeAckOf10, s.probeByteStream}, further...) {
 		s.Recycle()
 		if sender, receiver := s.trySession("probe-sender"), s.trySession("probe-receiver"); sender != nil && receiver != nil {
 			experiment(sender, receiver)
@@ -235,13 +235,7 @@ func (p *Conn) refusal() string {
 	for p.Pull(time.Now()) {
 	}
 	if i := slices.IndexFunc(p.Inbox, Is("ERROR")); i >= 0 {
-		// The body is often a stack trace, of which the first line says enough.
-		body, _, _ := strings.Cut(strings.TrimSpace(string(p.Inbox[i].Body)), "\n")
-		text := p.Inbox[i].Get("message")
-		if len(text) < 30 && body != "" && body != text {
-			text = strings.TrimPrefix(text+": "+body, ": ")
-		}
-		return "ERROR " + Quoted(text, 200)
+		return Reply{Error: p.Inbox[i]}.Objection()
 	}
 	if e, _ := p.Socket.Ending(); e != conformance.Open && e != conformance.Ours {
 		return Reply{Ended: e, Code: p.Socket.CloseCode()}.String()

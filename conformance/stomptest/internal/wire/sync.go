@@ -135,3 +135,6 @@ func (p *Conn) Accepted(law, reason string, f *Frame) {
 
 // Confirmed sends a frame and waits until the target has dealt with it, as a prerequisite.
 func (p *Conn) Confirmed(f *Frame) { p.Accepted("", f.Command+" is processed", f) }
+
+// ForgetMarkers drops the subscription for markers, which a restart of the target has ended.
+func (s *T) ForgetMarkers() { s.markers = nil }

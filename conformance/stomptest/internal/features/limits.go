@@ -1,0 +1,139 @@
+package features
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/limit"
+	"github.com/assay/assay/conformance/result"
+	"github.com/assay/assay/conformance/stomptest/internal/usage"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+)
+
+const (
+	kiB = 1 << 10
+	miB = 1 << 20
+)
+
+// A quantity is something of which a broker may take only so much.
+type quantity struct {
+	id, title, unit string
+	needs           []string
+	// The search doubles from one number up to the ceiling, or to gentle on a broker that must not be loaded. A trial that counts
+	// how far it has come can begin at the ceiling.
+	from, gentle, ceiling int
+	// light says that its trials are no load, and mostly wait.
+	light bool
+	// prepare checks what the trials take for granted, and returns the least number to try; nil: 1.
+	prepare func(*meter) int
+	trial   func(b *meter, n int) limit.Outcome
+}
+
+var quantities = []quantity{
+	{id: usage.Body.ID(), title: "Body", unit: result.UnitBytes, from: kiB, gentle: 64 * kiB, ceiling: 12 * miB, trial: (*meter).body},
+	{id: usage.HeaderName.ID(), title: "Header name", unit: result.UnitBytes, from: 64, gentle: kiB, ceiling: 64 * kiB, trial: (*meter).headerName},
+	{id: usage.HeaderValue.ID(), title: "Header value", unit: result.UnitBytes, from: 256, gentle: 16 * kiB, ceiling: miB, trial: (*meter).headerValue},
+	{
+		id: usage.Headers.ID(), title: "Headers of a SEND", unit: "headers", from: 16, gentle: 128, ceiling: 4096,
+		prepare: (*meter).fewestHeaders, trial: (*meter).headers,
+	},
+	{id: usage.SubscriptionID.ID(), title: "Subscription id", unit: result.UnitBytes, from: 128, gentle: 128, ceiling: 16 * kiB, trial: (*meter).subscriptionID},
+	{
+		id: usage.Subscriptions.ID(), title: "Subscriptions of a connection", unit: "subscriptions", from: 32, gentle: 32, ceiling: 1500,
+		trial: (*meter).subscriptions,
+	},
+	{
+		id: usage.Transactions.ID(), title: "Open transactions of a connection", unit: "transactions", from: 32, gentle: 32, ceiling: 1500,
+		needs: []string{wire.Transactions}, prepare: (*meter).transacts, trial: (*meter).transactions,
+	},
+	{
+		id: usage.InTransaction.ID(), title: "Messages in a transaction", unit: "messages", from: 512, gentle: 128, ceiling: 2048,
+		needs: []string{wire.Transactions}, prepare: (*meter).transacts, trial: (*meter).inTransaction,
+	},
+	{
+		id: usage.Unacknowledged.ID(), title: "Unacknowledged messages of a subscription", unit: "messages", from: 2048, gentle: 128, ceiling: 2048,
+		needs: []string{wire.Acks, wire.Redelivery}, light: true, trial: (*meter).unacknowledged,
+	},
+	{
+		id: "backlog", title: "Backlog of a queue", unit: "messages", from: 12_000, gentle: 256, ceiling: 12_000,
+		needs: []string{wire.Queues}, trial: (*meter).backlog,
+	},
+	{
+		id: "deliveries-after-leaving", title: "Deliveries of a message whose consumers leave", unit: "deliveries", from: 32, gentle: 32, ceiling: 32,
+		needs: []string{wire.Acks, wire.Queues, wire.Redelivery}, light: true, trial: (*meter).deliveriesAfterLeaving,
+	},
+	{
+		id: "deliveries-after-nack", title: "Deliveries of a message that gets NACKs", unit: "deliveries", from: 32, gentle: 32, ceiling: 32,
+		needs: []string{wire.Acks, wire.Queues, wire.Redelivery, wire.Nack}, light: true, prepare: (*meter).hasNack, trial: (*meter).deliveriesAfterNack,
+	},
+	// It comes last, since a broker that names files after destinations may not survive it.
+	{
+		id: usage.Destination.ID(), title: "Destination", unit: result.UnitBytes, from: 128, gentle: 128, ceiling: 16 * kiB,
+		prepare: (*meter).shortestDestination, trial: (*meter).destination,
+	},
+}
+
+// searchTime ends the bisection of one limit, in reply deadlines. The case may take as long again to confirm it.
+const searchTime = 30
+
+func limitCases(o Options) (cases []conformance.Case) {
+	for _, q := range quantities {
+		cases = append(cases, conformance.Case{
+			ID: LimitPrefix + q.id, Title: q.title, Laws: []string{law.ID}, Needs: conformance.Needs{Options: append([]string{wire.Delivery}, q.needs...)},
+			Feature: &result.Feature{ID: q.id, Title: q.title, Unit: q.unit, Laws: []string{"STOMP-LIMIT-019"}},
+			Alone:   !q.light, Long: q.light, Waits: 3 * time.Minute,
+			Run: func(ctx context.Context, t *conformance.T) {
+				casecontext.From(ctx).Unrepeatable() // each trial sees to stalls itself
+				q.measure(&meter{T: wire.NewT(t)}, o)
+			},
+		})
+	}
+	return cases
+}
+
+func (q quantity) measure(b *meter, o Options) {
+	r := limit.Range{Least: 1, From: q.from, Ceiling: q.ceiling, Until: time.Now().Add(searchTime * b.Profile().Timing().Reply)}
+	if o.Gentle {
+		r.Ceiling = q.gentle
+	}
+	if q.prepare != nil {
+		r.Least = q.prepare(b)
+	}
+	var took time.Duration // by the latest trial that has worked
+	found, last, err := limit.Find(r, func(n int, patient bool) limit.Outcome {
+		began := time.Now()
+		o := b.try(fmt.Sprintf("%s: %d %s", q.title, n, q.unit), patient, func() limit.Outcome { return q.trial(b, n) })
+		if o.Beyond == "" {
+			took = time.Since(began)
+		}
+		return o
+	})
+	switch {
+	case err == nil && found.Beyond == result.BeyondWaiting && q.unit == result.UnitBytes && took > b.Timing().Reply/4:
+		b.Supports(result.Support{Status: result.SupportMeasured, Limit: &result.Limit{Works: found.Works}, Detail: "more takes the broker too long"})
+		return
+	case errors.Is(err, limit.ErrLeastFails) && last.Beyond != result.BeyondWaiting:
+		b.Unsupported("it does not work even with the least number, %d: %s", r.Least, describe(last))
+	case err != nil:
+		b.OutOfTime("%v", err)
+	}
+	support := result.Support{Status: result.SupportMeasured, Limit: &found, Answer: last.Answer}
+	if found.Fails == 0 && r.Ceiling < q.ceiling {
+		support.Detail = "larger probes need --allow-remote"
+	}
+	b.Supports(support)
+}
+
+func describe(o limit.Outcome) string {
+	switch {
+	case o.Answer != "":
+		return o.Answer
+	case o.Beyond == result.BeyondChange:
+		return "it arrives changed"
+	}
+	return "it does not arrive"
+}

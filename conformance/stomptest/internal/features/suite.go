@@ -1,0 +1,105 @@
+// Package features finds out what a STOMP broker supports and where its limits are. The features are scenarios under corpus/stomp/features.
+package features
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io/fs"
+	"slices"
+	"sync"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/scenario"
+	"github.com/assay/assay/conformance/stomptest/internal/scripted"
+	"github.com/assay/assay/conformance/stomptest/internal/server"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/corpus"
+	"github.com/assay/assay/spec"
+)
+
+// The beginnings of the ids of cases.
+const (
+	FeaturePrefix = "stomp/feature/"
+	LimitPrefix   = "stomp/limit/"
+)
+
+// Options configure the suite.
+type Options struct {
+	// Scenarios is a file or a folder with further features; empty: none.
+	Scenarios string
+	// Restart kills the broker and returns when it serves again; nil: what survives that is not tested.
+	Restart func(context.Context) error
+	// Gentle keeps the search for limits to sizes that harm no broker.
+	Gentle bool
+}
+
+// law is what every case cites. A feature that a broker lacks breaks nothing.
+var law = spec.Law{
+	ID: "FEATURE-OWN-001", Level: spec.May, Role: "server", Title: "A broker may offer this feature, and may have this limit",
+	Statement: "STOMP leaves the meaning of destinations, further headers and all limits to the server.", Source: "the page that the feature names",
+}
+
+// Suite returns a case for each spelling of each feature, and for each limit.
+func Suite(o Options) (*conformance.Suite, error) {
+	all := slices.Clone(ownFeatures())
+	if o.Scenarios != "" {
+		added, err := scenario.Load(o.Scenarios, vocabulary())
+		if err != nil {
+			return nil, err
+		}
+		for i, sc := range added {
+			if slices.ContainsFunc(added[:i], func(other *scenario.Scenario) bool { return other.Name == sc.Name }) {
+				return nil, fmt.Errorf("%s:%d: two features have this name", sc.File, sc.Line)
+			}
+		}
+		for _, sc := range added {
+			sc.Name = "own/" + sc.Name
+		}
+		all = append(all, added...)
+	}
+	var probes []probe
+	var secrets []string
+	for _, sc := range all {
+		for i := range sc.Spellings {
+			p := probe{sc, &sc.Spellings[i]}
+			probes = append(probes, p)
+			secrets = append(secrets, scripted.Secrets(&scenario.Scenario{Steps: p.steps()})...)
+		}
+	}
+	var cases []conformance.Case
+	for _, p := range probes {
+		cases = append(cases, p.asCase(probes, o))
+	}
+	cases = append(append(cases, orderCase()), limitCases(o)...)
+	for i, c := range cases {
+		c.Feature.Place = i
+	}
+	// A restart comes last, so that no other case meets a broker that is still warming up.
+	slices.SortStableFunc(cases, func(a, b conformance.Case) int { return cmp.Compare(a.Lasts, b.Lasts) })
+	suite := server.Suite().WithCases(cases...)
+	suite.Laws, suite.Secrets = append(slices.Clip(suite.Laws), law), secrets
+	suite.Probe, suite.Cleanup, suite.Generators, suite.SelfTest = wire.ProbeBriefly, cleanUp, nil, nil
+	return suite, nil
+}
+
+func vocabulary() scenario.Vocabulary {
+	v := scripted.Library{}.Vocabulary()
+	v.Features = true
+	return v
+}
+
+// ownFeatures panics at a mistake in an embedded file, which every test of the suite meets.
+var ownFeatures = sync.OnceValue(func() (all []*scenario.Scenario) {
+	files, _ := fs.Glob(corpus.FS, "stomp/features/*"+scenario.Extension) // the pattern is valid
+	known := vocabulary()
+	for _, file := range files {
+		data, _ := corpus.FS.ReadFile(file) // it was just listed
+		scenarios, err := scenario.Parse("corpus/"+file, data, known)
+		if err != nil {
+			panic(err)
+		}
+		all = append(all, scenarios...)
+	}
+	return all
+})
