@@ -11,9 +11,11 @@ import (
 
 	"github.com/assay/assay/cmd/assay/internal/brokerdiff"
 	"github.com/assay/assay/cmd/assay/internal/exit"
+	"github.com/assay/assay/cmd/assay/internal/labrun"
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/stomptest"
+	"github.com/assay/assay/spec"
 )
 
 type diffCommand struct {
@@ -84,10 +86,20 @@ func (c *diffCommand) Run(ctx context.Context, s streams) error {
 	suite = suite.WithCases(slices.DeleteFunc(suite.Cases, func(c conformance.Case) bool { return c.Explores })...)
 	bar := newProgress(s, "diff")
 	d := brokerdiff.Diff{Suite: suite, Report: c.Campaign.writeReports}
+	if c.Only == nil && c.Skip == nil {
+		if d.Features, err = stomptest.Features(stomptest.FeatureOptions{}); err != nil {
+			return err
+		}
+	}
 	for i, side := range [][3]string{{c.A, c.ProfileA, "a"}, {c.B, c.ProfileB, "b"}} {
 		o := &runFlags{
 			Protocol: c.Suite, Target: side[0], Profile: side[1], Out: filepath.Join(c.Campaign.Out, side[2]),
 			Only: c.Only, Skip: c.Skip, Version: c.Version, Launch: launches[i], Scenarios: c.Scenarios,
+		}
+		if name, inLab := strings.CutPrefix(side[0], "lab:"); inLab {
+			if broker, err := labrun.ForFeatures(name); err == nil {
+				o.Title = broker.Label(ctx)
+			}
 		}
 		cfg, stop, err := c.Campaign.prepare(ctx, s, o, suite)
 		if err != nil {
@@ -111,13 +123,11 @@ func (c *diffCommand) Run(ctx context.Context, s streams) error {
 	d.SaveReplay = func(version string, n int, found stomptest.SessionDifference) (string, error) {
 		return saveDiffReplay(d.Configs, version, n, found)
 	}
-	out := d.Run(ctx)
+	out, features := d.Run(ctx)
 	bar.done()
-	fmt.Fprint(s.out, out.Text(c.Campaign.Verbose))
-	if err := out.WriteFiles(c.Campaign.Out); err != nil {
+	if err := c.print(s, out, features); err != nil {
 		return err
 	}
-	fmt.Fprintf(s.out, "written: diff.txt with whole exchanges, diff.json and each broker's report, in %s\n", c.Campaign.Out)
 	switch {
 	case out.Stopped == "" && len(out.Differences) > 0:
 		return exit.Status(conformance.ExitBroken)
@@ -125,4 +135,20 @@ func (c *diffCommand) Run(ctx context.Context, s streams) error {
 		return exit.Status(conformance.ExitInconclusive)
 	}
 	return nil
+}
+
+// print shows the comparison, on the page of the features if there are any, and writes its files.
+func (c *diffCommand) print(s streams, out *report.Comparison, features []*conformance.Result) error {
+	files, err := "diff.txt with whole exchanges, diff.json", out.WriteFiles(c.Campaign.Out)
+	if features == nil {
+		fmt.Fprint(s.out, out.Text(c.Campaign.Verbose))
+	} else {
+		laws, _ := spec.Load() // the runs have loaded them
+		o := report.Options{Laws: laws, Color: s.color, Brief: !c.Campaign.Verbose, Comparison: out}
+		files, err = "diff.html, diff.md, "+files, errors.Join(err, report.Terminal(s.out, o, features...), out.WritePage(c.Campaign.Out, o, features...))
+	}
+	if err == nil {
+		fmt.Fprintf(s.out, "written: %s and each broker's report, in %s\n", files, c.Campaign.Out)
+	}
+	return err
 }

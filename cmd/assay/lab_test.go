@@ -22,7 +22,34 @@ func TestLabKeepsItsBaselines(t *testing.T) {
 		t.Skip("real software takes minutes and must be installed: make lab-install lab-test")
 	}
 	for _, suite := range suites.Names() {
-		t.Run(suite, func(t *testing.T) { keepBaselines(t, suite) })
+		t.Run(suite, func(t *testing.T) {
+			keepBaselines(t, suite)
+			if suite == "stomp" {
+				t.Run("features", keepFeatures)
+			}
+		})
+	}
+}
+
+// keepFeatures runs one broker at a time, since the search for limits is a load. The baselines that list features hold each to them.
+func keepFeatures(t *testing.T) {
+	for _, s := range subjects(t, "stomp") {
+		if strings.HasPrefix(s.name, "spring-") || strings.HasSuffix(s.name, "-auth") {
+			continue // another login or setting of a broker that has its column
+		}
+		t.Run(s.name, func(t *testing.T) {
+			if s.missing != nil {
+				t.Skip(s.missing)
+			}
+			args := []string{"features", "stomp", "lab:" + s.name, "--out", filepath.Join(labOut, "features", s.name)}
+			file := "../../conformance/lab/baselines/" + s.name + ".yaml"
+			if known, err := conformance.LoadBaseline(file); err == nil && known.Features != nil {
+				args = append(args, "--baseline", file)
+			}
+			if status, _ := judged(t, args); status != conformance.ExitHeld {
+				t.Errorf("exit status %d", status)
+			}
+		})
 	}
 }
 

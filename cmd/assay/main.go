@@ -23,19 +23,20 @@ import (
 
 // cli is the command line.
 type cli struct {
-	Test    testCommand    `cmd:"" help:"Run a conformance suite on a target."`
-	Fuzz    fuzzCommand    `cmd:"" help:"Run generated sessions on a target and check them against the model."`
-	Stress  stressCommand  `cmd:"" help:"Load a broker and account for every message."`
-	Watch   watchCommand   `cmd:"" help:"Relay the traffic of your own clients, and judge both sides."`
-	Diff    diffCommand    `cmd:"" help:"Show where two brokers behave differently."`
-	Replay  replayCommand  `cmd:"" help:"Repeat a finding from its replay file."`
-	Laws    lawsCommand    `cmd:"" help:"List laws, show one in full, or show what covers them."`
-	Report  reportCommand  `cmd:"" help:"Make reports from result files; several make a matrix."`
-	Explore exploreCommand `cmd:"" help:"Explore a model exhaustively and check its invariants."`
-	Serve   serveCommand   `cmd:"" help:"Run a reference as a server."`
-	Init    initCommand    `cmd:"" help:"Probe a broker or an SSE server and write a commented profile for it."`
-	Extract extractCommand `cmd:"" help:"Write the built-in testees, adapters and drivers into a folder."`
-	Lab     labCommand     `cmd:"" help:"Third-party software on loopback."`
+	Test     testCommand     `cmd:"" help:"Run a conformance suite on a target."`
+	Features featuresCommand `cmd:"" help:"Show what brokers support, their limits, and what would break your application."`
+	Fuzz     fuzzCommand     `cmd:"" help:"Run generated sessions on a target and check them against the model."`
+	Stress   stressCommand   `cmd:"" help:"Load a broker and account for every message."`
+	Watch    watchCommand    `cmd:"" help:"Relay the traffic of your own clients, and judge both sides."`
+	Diff     diffCommand     `cmd:"" help:"Show where two brokers behave differently."`
+	Replay   replayCommand   `cmd:"" help:"Repeat a finding from its replay file."`
+	Laws     lawsCommand     `cmd:"" help:"List laws, show one in full, or show what covers them."`
+	Report   reportCommand   `cmd:"" help:"Make reports from result files; several make a matrix."`
+	Explore  exploreCommand  `cmd:"" help:"Explore a model exhaustively and check its invariants."`
+	Serve    serveCommand    `cmd:"" help:"Run a reference as a server."`
+	Init     initCommand     `cmd:"" help:"Probe a broker or an SSE server and write a commented profile for it."`
+	Extract  extractCommand  `cmd:"" help:"Write the built-in testees, adapters and drivers into a folder."`
+	Lab      labCommand      `cmd:"" help:"Third-party software on loopback."`
 
 	Help       helpCommand       `cmd:"" help:"Show the help of a command or a suite."`
 	Version    versionCommand    `cmd:"" help:"Print the version."`

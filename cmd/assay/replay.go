@@ -77,14 +77,19 @@ func (c *replayCommand) Run(ctx context.Context, s streams) error {
 	if scenarios == nil && strings.HasPrefix(r.Case, strings.TrimRight(stomptest.ScenarioCases, "*")) {
 		return exit.Usage(errors.New("the replay is of a scenario, which it does not hold; name the folder with --scenarios"))
 	}
-	if suite, _, err = withScenarios(suite, scenarios, nil); err != nil {
+	if stomptest.IsFeatureCase(r.Case) {
+		suite, err = (&featuresCommand{Scenarios: scenarios}).suite(stomptest.FeatureOptions{Restart: restart})
+		if err != nil {
+			return exit.Usage(err)
+		}
+	} else if suite, _, err = withScenarios(suite, scenarios, nil); err != nil {
 		return err
 	}
 	fixed := suite
 	if suite, err = replaySuite(fixed, r, restart); err != nil {
 		return exit.Usage(err)
 	}
-	cfg, stop, err := sides[0].config(ctx, s, suite, suite == fixed || c.AllowRemote)
+	cfg, stop, err := sides[0].config(ctx, s, suite, suite == fixed && !stomptest.IsFeatureCase(r.Case) || c.AllowRemote)
 	if err != nil {
 		return err
 	}

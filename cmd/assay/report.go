@@ -10,7 +10,7 @@ import (
 )
 
 type reportCommand struct {
-	Files   []string `arg:"" help:"result.jsonl files. Files of one target join (shards); several targets make a matrix." placeholder:"FILE"`
+	Files   []string `arg:"" help:"result.jsonl files. Files of one target join (shards); several targets make a matrix. Those of assay features open it, and one of assay watch is then the application." placeholder:"FILE"`
 	Out     string   `short:"o" help:"Folder to write into; default: the first format goes to standard output." placeholder:"DIR"`
 	Verbose bool     `help:"List every finding instead of the defects."`
 	Format  []string `help:"terminal (default), json, md, junit, sarif, html, badge, comment; with -o the files are named as those of assay test." placeholder:"F"`

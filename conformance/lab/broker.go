@@ -35,5 +35,8 @@ func All() []Broker {
 	return brokers
 }
 
+// Stores reports whether the broker can be started with [Options.Persistent].
+func (b Broker) Stores() bool { return b.recipe.stores }
+
 // Find returns the broker of that name, or an error that lists the names there are.
 func Find(name string) (Broker, error) { return lookup(All(), "broker", name) }

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -23,24 +24,52 @@ type Diff struct {
 	Suite    *conformance.Suite
 	Configs  [2]conformance.Config
 	Sessions stomptest.DiffOptions // without For none are generated; without Version the highest that both speak is used
+	// Features is the suite of features and limits; nil: those are not compared.
+	Features *conformance.Suite
 	// Report writes the reports of each broker's first run.
 	Report func(*conformance.Result) error
 	// SaveReplay stores the n-th differing session and returns its file.
 	SaveReplay func(version string, n int, d stomptest.SessionDifference) (string, error)
 }
 
-// Run compares the fixed cases and then generated sessions. If it ends early, Stopped says why.
-func (d Diff) Run(ctx context.Context) *report.Comparison {
-	out := &report.Comparison{A: "not run", B: "not run"}
+// Run compares the fixed cases, generated sessions and then the features. If it ends early, Stopped says why.
+func (d Diff) Run(ctx context.Context) (out *report.Comparison, features []*conformance.Result) {
+	out = &report.Comparison{A: "not run", B: "not run"}
 	versions, err := d.compareCases(ctx, out)
 	if err == nil && len(versions) > 0 && d.Sessions.For > 0 {
 		d.Sessions.Version = cmp.Or(d.Sessions.Version, slices.Max(versions))
 		err = d.compareSessions(ctx, out)
 	}
+	// They come last, since the search for a limit may end a broker.
+	if err == nil && d.Features != nil {
+		features, err = d.measure(ctx)
+	}
 	if err != nil {
 		out.Stopped = err.Error()
 	}
-	return out
+	if features != nil {
+		out.AddFeatures(features[0], features[1])
+	}
+	return out, features
+}
+
+// measure returns the results of Features on both brokers, or none.
+func (d Diff) measure(ctx context.Context) (both []*conformance.Result, err error) {
+	for _, cfg := range d.Configs {
+		if v := cfg.Selection.Version; v != "" {
+			cfg.Profile.Versions = []string{v}
+		}
+		cfg.Out, cfg.Selection, cfg.Command = filepath.Join(cfg.Out, "features"), conformance.Selection{}, ""
+		res, err := conformance.Run(ctx, d.Features, cfg)
+		if err != nil {
+			return nil, err
+		}
+		if ctx.Err() != nil {
+			return nil, errors.New("interrupted")
+		}
+		both = append(both, res)
+	}
+	return both, nil
 }
 
 // compareCases runs the fixed cases on both brokers, repeats those that differ, and returns the versions that both speak.

@@ -1,0 +1,321 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/cmd/assay/internal/exit"
+	"github.com/assay/assay/cmd/assay/internal/labrun"
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/conformance/stomptest"
+	"github.com/assay/assay/spec"
+)
+
+type featuresCommand struct {
+	Suite   string   `arg:"" enum:"stomp" help:"Only stomp."`
+	Targets []string `arg:"" help:"Brokers: as in assay test, lab:NAME, or ref."`
+
+	App       []string `help:"Result of assay watch on your application, or its folder. The report then opens with what would break; may be repeated." placeholder:"FILE" sep:"none"`
+	Profile   []string `help:"As in assay test; once for all brokers, or once for each." placeholder:"FILE" sep:"none"`
+	Title     []string `help:"Name of a broker's column; once for each." placeholder:"TEXT" sep:"none"`
+	Version   string   `help:"Try the features in this version of STOMP (default: the broker's highest)." placeholder:"V"`
+	Scenarios *string  `help:"Further features: the *.stomp files of a folder, or one file (docs/features-reference.md)." placeholder:"DIR"`
+	Only      []string `help:"Only the cases that match a glob, such as 'feature/durable/*' or 'limit/*'; may be repeated." placeholder:"GLOB" sep:"none"`
+	Skip      []string `help:"Leave out the cases that match." placeholder:"GLOB" sep:"none"`
+	List      bool     `help:"List the cases and exit."`
+
+	Baseline      string `help:"What works and the limits, as they were; a lost feature or a lower limit is red." placeholder:"FILE"`
+	WriteBaseline bool   `help:"Write what works now, and the limits, into --baseline."`
+
+	Start        []string      `help:"As in assay test, once for each broker that has an address. Assay then also kills it once, to see what survives." placeholder:"'COMMAND'" sep:"none"`
+	StartTimeout time.Duration `help:"As in assay test." placeholder:"D"`
+	AllowRemote  bool          `help:"Also send large messages and backlogs to a broker that is not on this machine. They can bring it down."`
+
+	Out     string   `short:"o" help:"Folder for results and reports." placeholder:"DIR" default:"assay-report/features"`
+	Format  []string `help:"terminal, md, html, json (default terminal,md,html)." placeholder:"F"`
+	Verbose bool     `help:"Show the exchange of every cell."`
+
+	Access access `embed:"" group:"Access"`
+}
+
+// Help is shown below the flags.
+func (featuresCommand) Help() string {
+	return `Examples:
+  assay features stomp tcp://127.0.0.1:61613 --profile rabbitmq
+  assay features stomp tcp://127.0.0.1:61613 tcp://127.0.0.1:61614 --profile activemq-classic --profile artemis
+  assay features stomp tcp://127.0.0.1:61614 --app assay-report/result.jsonl
+
+Exit status: 0 done, since a missing feature is no defect; 1 the application would break, something of the baseline is lost, or the broker crashed; 2 something is undecided; 3 the baseline is stale; 64 usage.`
+}
+
+var featureFormats = []string{"terminal", "md", "html", "json"}
+
+// Run executes the command.
+func (c *featuresCommand) Run(ctx context.Context, s streams) error {
+	brokers, err := c.brokers()
+	if err != nil {
+		return exit.Usage(err)
+	}
+	suite, err := c.suite(stomptest.FeatureOptions{})
+	if err != nil {
+		return exit.Usage(err)
+	}
+	// No broker is touched before the settings of all are known to be right.
+	for _, b := range brokers {
+		cfg, err := c.check(b, suite)
+		if err != nil {
+			return exit.Usage(err)
+		}
+		if c.List {
+			return listFeatures(s, suite, cfg.Selection)
+		}
+	}
+	results, err := c.applications(brokers)
+	if err != nil {
+		return exit.Usage(err)
+	}
+	if err := report.Clear(c.Out); err != nil {
+		return exit.Usage(err)
+	}
+	var last conformance.Config
+	var failed error
+	for _, b := range brokers {
+		res, cfg, err := c.probe(ctx, s, b)
+		if res == nil && len(brokers) == 1 {
+			return err
+		}
+		if res != nil {
+			results = append(results, res)
+		}
+		if last, failed = cfg, errors.Join(failed, err); ctx.Err() != nil {
+			break
+		}
+	}
+	if !slices.ContainsFunc(results, (*conformance.Result).AboutFeatures) {
+		return failed
+	}
+	status, err := c.print(s, results)
+	if err = errors.Join(failed, err); err == nil && c.WriteBaseline {
+		err = c.writeBaseline(s, last.Baseline, results[len(results)-1])
+	}
+	return cmp.Or(err, exit.Code(status))
+}
+
+// brokers returns the flags of each run.
+func (c *featuresCommand) brokers() (all []runFlags, err error) {
+	addressed := slices.DeleteFunc(slices.Clone(c.Targets), func(t string) bool { return t == "ref" || strings.HasPrefix(t, "lab:") })
+	switch n := len(c.Targets); {
+	case slices.ContainsFunc(c.Targets, func(t string) bool { return strings.TrimSpace(t) == "" }):
+		return nil, errors.New("a broker's address is empty; is a variable not set?")
+	case len(c.Profile) > 1 && len(c.Profile) != n:
+		return nil, fmt.Errorf("--profile is given %d times for %d brokers; give it once, or once for each, with '' for none", len(c.Profile), n)
+	case len(c.Title) > 0 && len(c.Title) != n:
+		return nil, fmt.Errorf("--title is given %d times for %d brokers; give it once for each", len(c.Title), n)
+	case len(c.Start) > 0 && len(c.Start) != len(addressed):
+		return nil, fmt.Errorf("--start is given %d times for %d brokers with an address; give it once for each, with '' for one that runs", len(c.Start), len(addressed))
+	case len(c.Start) == 0 && c.StartTimeout != 0:
+		return nil, errors.New("--start-timeout needs --start")
+	case c.WriteBaseline && n > 1:
+		return nil, errors.New("--write-baseline takes one broker")
+	}
+	for _, name := range c.Format {
+		if !slices.Contains(featureFormats, name) {
+			return nil, fmt.Errorf("--format %s: features has %s", name, strings.Join(featureFormats, ", "))
+		}
+	}
+	starts := c.Start
+	for i, target := range c.Targets {
+		b := runFlags{
+			Protocol: c.Suite, Target: target, Out: c.Out, Only: featureGlobs(c.Only), Skip: featureGlobs(c.Skip), Access: c.Access,
+			Baseline: c.Baseline, WriteBaseline: c.WriteBaseline, Scenarios: c.Scenarios, unexcused: true,
+		}
+		if len(c.Targets) > 1 {
+			b.Out = filepath.Join(c.Out, strconv.Itoa(i+1))
+		}
+		if len(c.Profile) > 0 {
+			b.Profile = c.Profile[i%len(c.Profile)]
+		}
+		if len(c.Title) > 0 {
+			b.Title = c.Title[i]
+		}
+		if len(starts) > 0 && slices.Contains(addressed, target) {
+			if b.Launch.Start, starts = starts[0], starts[1:]; b.Launch.Start != "" {
+				b.Launch.StartTimeout = c.StartTimeout
+			}
+		}
+		all = append(all, b)
+	}
+	return all, nil
+}
+
+// featureGlobs lets a glob leave out the protocol.
+func featureGlobs(globs []string) (whole []string) {
+	for _, glob := range globs {
+		if stomptest.IsFeatureCase("stomp/" + glob) {
+			glob = "stomp/" + glob
+		}
+		whole = append(whole, glob)
+	}
+	return whole
+}
+
+func (c *featuresCommand) suite(o stomptest.FeatureOptions) (*conformance.Suite, error) {
+	if c.Scenarios != nil {
+		if o.Scenarios = *c.Scenarios; o.Scenarios == "" {
+			return nil, errors.New("--scenarios names no folder or file")
+		}
+	}
+	return stomptest.Features(o)
+}
+
+// check returns the configuration of a run, and starts nothing.
+func (c *featuresCommand) check(b runFlags, suite *conformance.Suite) (conformance.Config, error) {
+	if name, inLab := strings.CutPrefix(b.Target, "lab:"); inLab {
+		if _, err := labrun.ForFeatures(name); err != nil {
+			return conformance.Config{}, err
+		}
+		b.Target = "ref"
+	}
+	cfg, err := b.config(suite)
+	if err != nil {
+		return cfg, err
+	}
+	if known := cfg.Baseline; known != nil && !c.WriteBaseline && len(known.Features)+len(known.Limits) == 0 {
+		return cfg, fmt.Errorf("the baseline %s lists no features or limits; --write-baseline adds them", c.Baseline)
+	}
+	if c.Version != "" {
+		cfg.Profile.Versions = []string{c.Version}
+	}
+	return cfg, cfg.Validate(suite)
+}
+
+// applications reads the results of --app.
+func (c *featuresCommand) applications(brokers []runFlags) (watches []*conformance.Result, err error) {
+	for _, file := range c.App {
+		if info, err := os.Stat(file); err == nil && info.IsDir() {
+			file = filepath.Join(file, resultFile)
+		}
+		res, err := conformance.ReadResultFile(file)
+		switch {
+		case err != nil:
+			return nil, fmt.Errorf("--app: %w", err)
+		case !res.Header.Watched || res.Header.Suite != c.Suite:
+			return nil, fmt.Errorf("--app: %s is no result of assay watch %s", file, c.Suite)
+		case res.Header.Usage == nil:
+			return nil, fmt.Errorf("--app: %s does not say what its clients used: none sent a frame, or an earlier Assay wrote it; watch the application again", file)
+		case sameFolder(res.Dir, c.Out) || slices.ContainsFunc(brokers, func(b runFlags) bool { return sameFolder(res.Dir, b.Out) }):
+			return nil, fmt.Errorf("--app: this run would replace the reports in %s; give it another --out", res.Dir)
+		}
+		watches = append(watches, res)
+	}
+	return watches, nil
+}
+
+func sameFolder(a, b string) bool {
+	first, errA := os.Stat(a)
+	second, errB := os.Stat(b)
+	return errA == nil && errB == nil && os.SameFile(first, second)
+}
+
+// probe starts one broker if that is asked for, and runs the suite on it.
+func (c *featuresCommand) probe(ctx context.Context, s streams, b runFlags) (*conformance.Result, conformance.Config, error) {
+	run := campaign{Out: b.Out, AllowRemote: c.AllowRemote, gentle: true}
+	var o stomptest.FeatureOptions
+	name, inLab := strings.CutPrefix(b.Target, "lab:")
+	if inLab || b.Launch.Start != "" {
+		o.Restart = func(ctx context.Context) error { return run.restart(ctx) }
+	}
+	if inLab {
+		broker, _ := labrun.ForFeatures(name) // it has been checked
+		run.lab.Persistent, b.Title = broker.Stores, cmp.Or(b.Title, broker.Label(ctx))
+	} else if target, err := stomptest.Server().ParseTarget(b.Target); err == nil {
+		o.Gentle = !c.AllowRemote && onLoopback(target.Address) != nil
+	}
+	suite, err := c.suite(o)
+	if err != nil {
+		return nil, conformance.Config{}, err
+	}
+	cfg, stop, err := run.prepare(ctx, s, &b, suite)
+	if err != nil {
+		return nil, cfg, err
+	}
+	defer stop()
+	bar := newProgress(s, "features of "+cmp.Or(b.Title, conformance.Redact(b.Target)))
+	defer bar.done()
+	cfg.Progress, cfg.Command = bar.show, strings.Replace(cfg.Command, "test", "features", 1)
+	if cfg.Target.Reference() && !strings.Contains(cfg.Command, " ref") {
+		cfg.Command += " ref"
+	}
+	if c.Version != "" {
+		cfg.Profile.Versions, cfg.Command = []string{c.Version}, cfg.Command+" --version "+c.Version
+	}
+	res, err := conformance.Run(ctx, suite, cfg)
+	return res, cfg, err
+}
+
+// print shows the page, writes its files, and returns the exit status.
+func (c *featuresCommand) print(s streams, results []*conformance.Result) (status int, err error) {
+	laws, err := spec.Load()
+	if err != nil {
+		return 0, err
+	}
+	o, formats := report.Options{Laws: laws, Color: s.color, Brief: !c.Verbose}, formatsOrDefault(c.Format)
+	files, err := report.WriteFiles(c.Out, formats, o, results...)
+	if err != nil {
+		return 0, err
+	}
+	people := s.out
+	if slices.Contains(formats, "json") {
+		people, err = s.err, report.JSON(s.out, o, results...)
+	}
+	if text := nothingJudged(results[len(results)-1]); text != "" && len(c.Targets) == 1 {
+		fmt.Fprintf(people, "%s; exit %d\n", text, conformance.ExitInconclusive)
+	} else {
+		err = errors.Join(err, report.Terminal(people, o, results...))
+	}
+	for _, res := range results {
+		if res.AboutFeatures() {
+			files = append(files, filepath.Join(res.Dir, resultFile))
+		}
+	}
+	fmt.Fprintln(people, "written:", strings.Join(files, ", "))
+	return report.Join(laws, results...).Exit(), err
+}
+
+func (c *featuresCommand) writeBaseline(s streams, known *conformance.Baseline, res *conformance.Result) error {
+	if why := res.UnfitForBaseline(); why != "" {
+		return fmt.Errorf("%s is not written: %s", c.Baseline, why)
+	}
+	known = known.UpdateFeatures(res.Header.Target, res.Cases)
+	if err := known.Write(c.Baseline); err != nil {
+		return err
+	}
+	fmt.Fprintf(s.err, "assay: wrote %s, with %d spellings that work and %d limits\n", c.Baseline, len(known.Features), len(known.Limits))
+	if n := res.Footer.Counts[conformance.Inconclusive] + res.Footer.Counts[conformance.Blocked]; n > 0 {
+		return fmt.Errorf("it says nothing new of the %d that are undecided; to complete it, run again with less load or longer deadlines", n)
+	}
+	return nil
+}
+
+func listFeatures(s streams, suite *conformance.Suite, selection conformance.Selection) error {
+	instances := conformance.Instances(suite.Cases)
+	selected, err := selection.Select(instances)
+	if err != nil {
+		return exit.Usage(err)
+	}
+	for i, in := range instances {
+		if f := in.Case.Feature; selected[i] {
+			fmt.Fprintf(s.out, "%s\n    %s\n", in.ID(), report.Line(strings.Join(slices.DeleteFunc([]string{f.Title, f.Spelling, f.Source}, func(s string) bool { return s == "" }), "; ")))
+		}
+	}
+	return nil
+}
