@@ -39,6 +39,15 @@ func limitOf(c result.CaseResult) *result.Limit {
 	return c.Support.Limit
 }
 
+// leastOf returns the lowest limit that is as good as the listed one. A broker that limits the bytes of its messages takes a few
+// less of them once its message ids have grown longer.
+func leastOf(c result.CaseResult, listed int) int {
+	if c.Feature != nil && c.Feature.Unit == result.UnitMessages {
+		return listed - listed/20
+	}
+	return listed
+}
+
 // UpdateFeatures returns b with the features that work and the limits of a compatibility run. It keeps all that the run has left open.
 func (b *Baseline) UpdateFeatures(target string, cases []result.CaseResult) *Baseline {
 	out := *b
@@ -72,7 +81,8 @@ func (b *Baseline) CompareFeatures(cases []result.CaseResult) *result.BaselineDe
 	for _, c := range cases {
 		unseen = slices.DeleteFunc(unseen, func(id string) bool { return id == c.ID })
 		was, limit := b.Features[c.ID], limitOf(c)
-		least, measured := b.Limits[c.ID]
+		listed, measured := b.Limits[c.ID]
+		least := leastOf(c, listed)
 		changed := func(before string) {
 			d.Changed, d.Listed = append(d.Changed, c.ID), append(d.Listed, result.Excuse{Case: c.ID, Reason: before})
 		}
@@ -83,7 +93,7 @@ func (b *Baseline) CompareFeatures(cases []result.CaseResult) *result.BaselineDe
 		case unanswered(c), limit != nil && limit.Works < least && (limit.Fails == 0 || limit.Fails > least):
 			d.OutOfTime = append(d.OutOfTime, c.ID)
 		case measured && (limit == nil || limit.Works < least):
-			changed(fmt.Sprint(least))
+			changed(fmt.Sprint(listed))
 		case !measured && entryOf(c) != was:
 			changed(was)
 		}

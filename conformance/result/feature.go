@@ -24,8 +24,11 @@ type Feature struct {
 	Place int `json:"place"`
 }
 
-// UnitBytes is the [Feature.Unit] of a size.
-const UnitBytes = "bytes"
+// Values of [Feature.Unit].
+const (
+	UnitBytes    = "bytes"
+	UnitMessages = "messages"
+)
 
 // A Support is what a target does about a [Feature].
 type Support struct {

@@ -51,15 +51,15 @@ var quantities = []quantity{
 		needs: []string{wire.Transactions}, prepare: (*meter).transacts, trial: (*meter).transactions,
 	},
 	{
-		id: usage.InTransaction.ID(), title: "Messages in a transaction", unit: "messages", from: 512, gentle: 128, ceiling: 2048,
+		id: usage.InTransaction.ID(), title: "Messages in a transaction", unit: result.UnitMessages, from: 512, gentle: 128, ceiling: 2048,
 		needs: []string{wire.Transactions}, prepare: (*meter).transacts, trial: (*meter).inTransaction,
 	},
 	{
-		id: usage.Unacknowledged.ID(), title: "Unacknowledged messages of a subscription", unit: "messages", from: 2048, gentle: 128, ceiling: 2048,
+		id: usage.Unacknowledged.ID(), title: "Unacknowledged messages of a subscription", unit: result.UnitMessages, from: 2048, gentle: 128, ceiling: 2048,
 		needs: []string{wire.Acks, wire.Redelivery}, light: true, trial: (*meter).unacknowledged,
 	},
 	{
-		id: "backlog", title: "Backlog of a queue", unit: "messages", from: 12_000, gentle: 256, ceiling: 12_000,
+		id: "backlog", title: "Backlog of a queue", unit: result.UnitMessages, from: 12_000, gentle: 256, ceiling: 12_000,
 		needs: []string{wire.Queues}, trial: (*meter).backlog,
 	},
 	{
