@@ -64,7 +64,26 @@ func (e BaselineEntry) matches(c result.CaseResult) bool {
 	case hasID.MatchString(e.Checks):
 		return byID(c) != "" && e.testedIn(c) == byID(c)
 	}
-	return e.Fingerprint == "" || e.Fingerprint == c.Fingerprint() || e.Checks != "" && e.Checks == byNumber(c)
+	return e.Fingerprint == "" || e.Fingerprint == c.Fingerprint() || e.Checks != "" && e.Checks == byNumber(c) || e.leftToMonitor(c)
+}
+
+// leftToMonitor reports whether only the monitor sees c deviate, and from exactly the laws of e. A scenario leaves checks to the monitor
+// that its case once made itself, under other numbers and in other words.
+func (e BaselineEntry) leftToMonitor(c result.CaseResult) bool {
+	var laws []string
+	for _, f := range c.Findings {
+		if !f.Verdict.Deviation() {
+			continue
+		}
+		if !f.Monitored {
+			return false
+		}
+		laws = append(laws, cmp.Or(f.Checked, f.Law))
+	}
+	listed := e.ListedLaws()
+	slices.Sort(laws)
+	slices.Sort(listed)
+	return laws != nil && !c.InWatch && slices.Equal(slices.Compact(laws), slices.Compact(listed))
 }
 
 // testedIn returns the checks of e, except those that c does not show and whose law it could not test.

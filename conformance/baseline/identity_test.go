@@ -20,6 +20,8 @@ func TestIdentityOfACheck(t *testing.T) {
 		"renumbered":                    {func(f *result.Finding) { f.Step++ }, 1},
 		"another check of the same law": {func(f *result.Finding) { f.Reason, f.Step = "other words", 7 }, 0},
 		"another law":                   {func(f *result.Finding) { f.Law = "STOMP-FRAME-002" }, 0},
+		"left to the monitor":           {func(f *result.Finding) { f.Reason, f.Step, f.Monitored = "other words", 7, true }, 1},
+		"another law of the monitor":    {func(f *result.Finding) { f.Law, f.Monitored = "STOMP-FRAME-002", true }, 0},
 	} {
 		c := deviating("a", result.Fail)
 		tc.change(&c.Findings[0])
