@@ -203,7 +203,8 @@ var variants = map[string]variant{
 		}
 		return f.Command != "SUBSCRIBE" || len(l.notes[f.Get("destination")]) <= 5 || l.refuse()
 	})},
-	"refuses every ACK": {id: "limit/unacknowledged", want: "unsupported: the broker refuses the ACK", limits: broker.Limits{Unacked: 5},
+	"refuses every ACK": {
+		id: "limit/unacknowledged", want: "unsupported: the broker refuses the ACK", limits: broker.Limits{Unacked: 5},
 		change: is(func(l *link, f *wire.Frame) bool {
 			if f.Command == "MESSAGE" && len(f.Body) == 6 {
 				l.notes["counted"] = "yes"
