@@ -283,3 +283,77 @@ entries:
   checks: "STOMP-TX-004#20"
   reason: an ACK in a transaction takes effect at the COMMIT of that transaction only
   link: STOMP-TX-004
+features:
+  stomp/feature/acknowledgement/ack-client: works
+  stomp/feature/acknowledgement/ack-client-individual: works
+  stomp/feature/binary-body: works
+  stomp/feature/cumulative-ack/ack-client: works
+  stomp/feature/delay/amq-scheduled-delay: works
+  stomp/feature/delay/amq-scheduled-time: works
+  stomp/feature/duplicate-detection/amq-dupl-id: works
+  stomp/feature/durable/activemq-subscriptionname: works
+  stomp/feature/durable/durable-subscription-name: works
+  stomp/feature/expiry/expires: works
+  stomp/feature/header-escapes/backslashes: works
+  stomp/feature/header-escapes/colons: works
+  stomp/feature/header-escapes/line-feeds: works
+  stomp/feature/header-text/non-ascii-text: works
+  stomp/feature/heart-beats/heart-beat: works
+  stomp/feature/individual-ack/ack-client-individual: works
+  stomp/feature/message-groups/amq-group-id: works
+  stomp/feature/message-groups/jmsxgroupid: works
+  stomp/feature/message-properties/correlation-id: works
+  stomp/feature/message-properties/reply-to: works
+  stomp/feature/message-properties/type: works
+  stomp/feature/nack: works, does not redeliver
+  stomp/feature/no-local/activemq-nolocal: works
+  stomp/feature/no-local/no-local: works
+  stomp/feature/order: works
+  stomp/feature/own-messages: works
+  stomp/feature/prefetch-one/activemq-prefetchsize-1: works
+  stomp/feature/prefetch-one/consumer-window-size-0: works
+  stomp/feature/priority/priority: works
+  stomp/feature/priority/priority-x-max-priority: works
+  stomp/feature/queues/destination-type-anycast: works
+  stomp/feature/queues/no-prefix: works
+  stomp/feature/queues/queue: works
+  stomp/feature/queues/queue-name: works
+  stomp/feature/receipt-ack/receipt: works
+  stomp/feature/receipt-before-commit/receipt: works
+  stomp/feature/receipt-disconnect/receipt: works
+  stomp/feature/receipt-send/receipt: works
+  stomp/feature/receipt-subscribe/subscribe: works
+  stomp/feature/receipt-subscribe/unsubscribe: works
+  stomp/feature/receipt-transaction/abort: works
+  stomp/feature/receipt-transaction/begin: works
+  stomp/feature/receipt-transaction/commit: works
+  stomp/feature/redelivered-flag: works, redelivered:true
+  stomp/feature/restart-durable/activemq-subscriptionname: works
+  stomp/feature/restart-durable/durable-subscription-name: works
+  stomp/feature/restart-messages/persistent-true: works
+  stomp/feature/selector-number/selector-convert-string-expressions-n-gt-5: works
+  stomp/feature/selector-text/selector: works
+  stomp/feature/shared/name-fqqn-group: works
+  stomp/feature/topics/topic: works
+  stomp/feature/transaction-send/transaction: works
+  stomp/feature/version-1.0: works
+  stomp/feature/version-1.1: works
+  stomp/feature/version-1.2: works
+  stomp/feature/wildcard-level/name-star: works
+  stomp/feature/wildcard-levels/name-hash: works
+  stomp/feature/wildcard-queue-level/name-star: works
+  stomp/feature/wildcard-queue-levels/name-hash: works
+limits:
+  stomp/limit/backlog: 12000
+  stomp/limit/body: 12582912
+  stomp/limit/deliveries-after-leaving: 10
+  stomp/limit/deliveries-after-nack: 1
+  stomp/limit/destination: 16384
+  stomp/limit/header-name: 65536
+  stomp/limit/header-value: 1048576
+  stomp/limit/headers: 4096
+  stomp/limit/subscription-id: 16384
+  stomp/limit/subscriptions: 1500
+  stomp/limit/transaction-messages: 2048
+  stomp/limit/transactions: 1500
+  stomp/limit/unacknowledged: 44

@@ -580,3 +580,51 @@ entries:
   fingerprint: 24cce8e0f1f5
   checks: "STOMP-ERROR-014#5/lax"
   reason: "prerequisite: ABORT is processed: expected ABORT is accepted, seen ERROR message:BEGIN: [BSS4002]: Nested transaction is not allowed: current transaction has id txxvq7h5banx21je9v57x482x5 and new trans… (161 octets) content-length:1746 body \"com.sun.messaging.bridge.api.StompProtocolException: [BSS4002]: Nested transaction is not allowed: current transaction h… (1746 octets)\""
+features:
+  stomp/feature/acknowledgement/ack-client: works
+  stomp/feature/binary-body: works
+  stomp/feature/cumulative-ack/ack-client: works
+  stomp/feature/header-escapes/backslashes: works
+  stomp/feature/header-escapes/colons: works
+  stomp/feature/header-escapes/line-feeds: works
+  stomp/feature/header-text/non-ascii-text: works
+  stomp/feature/message-properties/correlation-id: works
+  stomp/feature/message-properties/reply-to: works
+  stomp/feature/message-properties/type: works
+  stomp/feature/no-local/no-local: works
+  stomp/feature/order: works
+  stomp/feature/own-messages: works
+  stomp/feature/priority/priority: works
+  stomp/feature/queues/queue: works
+  stomp/feature/queues/queue-name: works
+  stomp/feature/receipt-ack/receipt: works
+  stomp/feature/receipt-before-commit/receipt: works
+  stomp/feature/receipt-disconnect/receipt: works
+  stomp/feature/receipt-send/receipt: works
+  stomp/feature/receipt-subscribe/subscribe: works
+  stomp/feature/receipt-subscribe/unsubscribe: works
+  stomp/feature/receipt-transaction/abort: works
+  stomp/feature/receipt-transaction/begin: works
+  stomp/feature/receipt-transaction/commit: works
+  stomp/feature/redelivered-flag: works, redelivered:true
+  stomp/feature/selector-text/selector: works
+  stomp/feature/temporary-queue/reply-to-and-subscribe: works
+  stomp/feature/topics/topic: works
+  stomp/feature/topics/topic-name: works
+  stomp/feature/transaction-send/transaction: works
+  stomp/feature/version-1.0: works
+  stomp/feature/version-1.2: works
+  stomp/feature/wildcard-level/name-star: works
+  stomp/limit/destination: crashes
+limits:
+  stomp/limit/backlog: 12000
+  stomp/limit/body: 10483710
+  stomp/limit/deliveries-after-leaving: 32
+  stomp/limit/header-name: 10236
+  stomp/limit/header-value: 10236
+  stomp/limit/headers: 1000
+  stomp/limit/subscription-id: 10235
+  stomp/limit/subscriptions: 1500
+  stomp/limit/transaction-messages: 1000
+  stomp/limit/transactions: 1
+  stomp/limit/unacknowledged: 2048

@@ -313,3 +313,67 @@ entries:
   checks: "STOMP-SUBSCRIBE-001#3/lax STOMP-SUBSCRIBE-010#3"
   reason: a MESSAGE has a subscription header, whatever subscriptions a server lets be made
   link: STOMP-SUBSCRIBE-010
+features:
+  stomp/feature/acknowledgement/ack-client: works
+  stomp/feature/acknowledgement/ack-client-individual: works
+  stomp/feature/binary-body: works
+  stomp/feature/cumulative-ack/ack-client: works
+  stomp/feature/durable/durable-true-auto-delete-false: works
+  stomp/feature/expiry/expiration: works
+  stomp/feature/header-escapes/backslashes: works
+  stomp/feature/header-escapes/colons: works
+  stomp/feature/header-escapes/line-feeds: works
+  stomp/feature/header-text/non-ascii-text: works
+  stomp/feature/heart-beats/heart-beat: works
+  stomp/feature/individual-ack/ack-client-individual: works
+  stomp/feature/message-properties/correlation-id: works
+  stomp/feature/message-properties/reply-to: works
+  stomp/feature/message-properties/type: works
+  stomp/feature/nack: works, redelivers
+  stomp/feature/nack-discard/requeue-false: works
+  stomp/feature/order: works
+  stomp/feature/own-messages: works
+  stomp/feature/prefetch-one/prefetch-count-1: works
+  stomp/feature/prefetch-several/prefetch-count: works
+  stomp/feature/priority/priority-x-max-priority: works
+  stomp/feature/queues/destination-type-anycast: works
+  stomp/feature/queues/no-prefix: works
+  stomp/feature/queues/queue: works
+  stomp/feature/queues/queue-name: works
+  stomp/feature/receipt-ack/receipt: works
+  stomp/feature/receipt-disconnect/receipt: works
+  stomp/feature/receipt-send/receipt: works
+  stomp/feature/receipt-subscribe/subscribe: works
+  stomp/feature/receipt-subscribe/unsubscribe: works
+  stomp/feature/receipt-transaction/abort: works
+  stomp/feature/receipt-transaction/begin: works
+  stomp/feature/receipt-transaction/commit: works
+  stomp/feature/redelivered-flag: works, redelivered:true
+  stomp/feature/restart-durable/durable-true-auto-delete-false: works
+  stomp/feature/restart-messages/persistent-true: works
+  stomp/feature/shared/x-queue-name: works
+  stomp/feature/temporary-queue/reply-to-alone: works
+  stomp/feature/topics/exchange-amq-topic-name: works
+  stomp/feature/topics/topic: works
+  stomp/feature/topics/topic-name: works
+  stomp/feature/transaction-ack/transaction: works
+  stomp/feature/transaction-send/transaction: works
+  stomp/feature/version-1.0: works
+  stomp/feature/version-1.1: works
+  stomp/feature/version-1.2: works
+  stomp/feature/wildcard-level/name-star: works
+  stomp/feature/wildcard-levels/name-hash: works
+limits:
+  stomp/limit/backlog: 12000
+  stomp/limit/body: 12582912
+  stomp/limit/deliveries-after-leaving: 32
+  stomp/limit/deliveries-after-nack: 32
+  stomp/limit/destination: 16384
+  stomp/limit/header-name: 65536
+  stomp/limit/header-value: 1048576
+  stomp/limit/headers: 4096
+  stomp/limit/subscription-id: 16384
+  stomp/limit/subscriptions: 1500
+  stomp/limit/transaction-messages: 2048
+  stomp/limit/transactions: 1500
+  stomp/limit/unacknowledged: 2048
