@@ -408,6 +408,10 @@ func (l *ledger) judgeHeader(a *arrival, name string) *anomaly {
 	if !sentOne || found.Kind == "" {
 		return nil
 	}
+	// A target that drops the first value of a repeated header has not changed that value.
+	if got, has := a.Lookup(name); has && slices.Contains(a.of.Headers, Header{Name: name, Value: got}) {
+		found.Symptom = monitor.LastHeaderWins
+	}
 	if found.Kind == conformance.SymptomMissing || found.Kind == conformance.SymptomChanged {
 		if broken := l.malformed(a, func(f codec.Fault) bool {
 			return strings.HasPrefix(f.Line, Escape(name, "1.2")+":") || f.Law == "STOMP-HDR-001"
