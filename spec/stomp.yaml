@@ -860,6 +860,54 @@
   source: "MoonSTOMP boundaries: Capacity and clock (estimates row)"
   check: "Report and documentation review: no stated memory, throughput or CPU guarantee is derived from these limits."
   notes: "It binds what documents say: the comments of packages frame and client repeat it where the limits are."
+- id: STOMP-LIMIT-021
+  role: client
+  versions: ["1.0", "1.1", "1.2"]
+  level: MUST
+  basis: assay
+  title: "A stated limit on received frames is exact"
+  statement: "Where its user has stated a limit on lines, headers, bodies or frames, a client or decoder takes a frame of exactly that size and refuses one that is larger, however the bytes are split."
+  source: "decision; background: STOMP 1.1/1.2 spec: Size Limits"
+  check: "Frames at the limit and one over it, whole and cut around the limit, compared with the codec model. A larger frame that is skipped without an error is lax."
+  notes: "Having no limit breaks no law unless one was stated. Whether a CR before the LF counts, and whether a repeated header does, is left open; STOMP-LIMIT-001 and STOMP-LIMIT-003 decide that for MoonSTOMP."
+- id: STOMP-LIMIT-022
+  role: client
+  versions: ["1.0", "1.1", "1.2"]
+  level: MUST
+  basis: assay
+  title: "What is over a stated limit is refused before the rest has come"
+  statement: "A line, a header block or a body that has outgrown its stated limit is refused without waiting for its end, and a content-length over the limit without waiting for the body."
+  source: "decision; background: STOMP 1.1/1.2 spec: Size Limits"
+  check: "The frame goes on past the limit, by the limit and 1 MiB, and does not end; or it stops after its blank line. The client ends the session."
+  notes: "A limit that is checked only on whole frames bounds no memory. The allowance is for a reader that checks once for each buffer."
+- id: STOMP-LIMIT-023
+  role: client
+  versions: ["1.0", "1.1", "1.2"]
+  level: MUST
+  basis: assay
+  title: "A stated limit on what a client sends or holds is exact"
+  statement: "Where its user has stated a limit on what a client sends or holds, exactly that much works and one more is refused or has to wait. A refused call writes nothing and takes no slot, and a freed slot can be used again."
+  source: "decision; background: MoonSTOMP boundaries: Capacity and clock"
+  check: "Calls and deliveries up to the limit and past it, with slots freed in between, compared with the session and transport models."
+  notes: "A client may close the connection when it refuses."
+- id: STOMP-LIMIT-024
+  role: client
+  versions: ["1.0", "1.1", "1.2"]
+  level: MUST
+  basis: assay
+  title: "After a stated limit has ended a session, nothing is delivered and no caller hangs"
+  statement: "A client that closes its connection over a stated limit delivers nothing that came behind the cause, and ends every call that waits."
+  source: "decision; background: MoonSTOMP boundaries: Unsubscribe and failure, failure table (TCP failure row)"
+  check: "A MESSAGE follows the frame that is over the limit. The application does not get it, is told of the end, and its next send returns."
+- id: STOMP-LIMIT-025
+  role: client
+  versions: ["1.0", "1.1", "1.2"]
+  level: SHOULD
+  basis: assay
+  title: "A client should reserve no memory for a length that was only declared"
+  statement: "A client or decoder should not allocate what a content-length announces before the bytes have come, unless a limit bounds it: a frame of a few bytes could exhaust the process."
+  source: "decision; background: STOMP 1.1/1.2 spec: Size Limits"
+  check: "A MESSAGE declares 256 MiB and brings ten bytes. The client refuses it, or its process does not grow by that much."
 # ---- CONNECT
 - id: STOMP-CONNECT-001
   role: client

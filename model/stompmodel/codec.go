@@ -41,6 +41,7 @@ const (
 	RuleHeaderLimit    Rule = "header-limit"
 	RuleBodyLimit      Rule = "body-limit"
 	RuleEventLimit     Rule = "event-limit"
+	RuleFrameLimit     Rule = "frame-limit"
 	RuleNulInLine      Rule = "nul-in-line"
 	RuleBareCR         Rule = "bare-cr"
 	RuleUTF8           Rule = "utf8"
@@ -72,6 +73,8 @@ func (r Rule) Law() string {
 		return "STOMP-LIMIT-004"
 	case RuleEventLimit:
 		return "STOMP-LIMIT-006"
+	case RuleFrameLimit:
+		return "STOMP-LIMIT-021"
 	case RuleNulInLine:
 		return "STOMP-FRAME-009"
 	case RuleBareCR:
@@ -131,6 +134,8 @@ type CodecConfig struct {
 	Body int
 	// Events is the largest number of events of one feed; at least 1.
 	Events int
+	// Frame is the largest number of octets of a frame, from its command to its NUL; 0: there is no such limit.
+	Frame int
 	// OnConnect chooses the rules that follow a CONNECT or STOMP frame, as a server does. Nil, or an unknown version returned, keeps them.
 	OnConnect func(Frame) Version
 	// Pinned keeps Version for good: neither CONNECTED nor OnConnect changes it.
@@ -157,6 +162,8 @@ func (c CodecConfig) Validate() error {
 		return fmt.Errorf("stompmodel: config: Body is %d, want at least 0", c.Body)
 	case c.Events < 1:
 		return fmt.Errorf("stompmodel: config: Events is %d, want at least 1", c.Events)
+	case c.Frame < 0:
+		return fmt.Errorf("stompmodel: config: Frame is %d, want at least 0", c.Frame)
 	}
 	return nil
 }

@@ -39,13 +39,19 @@ func (c Codec) collect(s CodecState, chunk []byte) (CodecState, []byte) {
 		n = min(lengthBefore(chunk, 0), c.cfg.Body-s.body.len())
 	case inCounted:
 		n = min(len(chunk), s.length-1)
-		s.length -= n
+	}
+	if c.cfg.Frame > 0 {
+		n = min(n, c.cfg.Frame-s.size)
 	}
 	if n <= 0 {
 		return s, chunk
 	}
 	*to = (*to).add(chunk[:n]...)
 	s.offset += n
+	s.size += n
+	if s.phase == inCounted {
+		s.length -= n
+	}
 	return s, chunk[n:]
 }
 

@@ -45,6 +45,7 @@ type CodecState struct {
 	offset  int
 	feed    int
 	events  int // completed in this feed
+	size    int // octets since the last event
 
 	line    *octets
 	command string
@@ -114,6 +115,11 @@ func (c Codec) Step(s CodecState, b byte) (CodecState, *Event, *CodecError) {
 }
 
 func (c Codec) step(s CodecState, b byte) (CodecState, *Event, Rule) {
+	// STOMP-LIMIT-021
+	if c.cfg.Frame > 0 && s.size == c.cfg.Frame {
+		return s, nil, RuleFrameLimit
+	}
+	s.size++
 	// STOMP-FRAME-001: command line, header lines, blank line, body, NUL, in this order.
 	switch s.phase {
 	case inCommand, inHeaders:
@@ -258,5 +264,6 @@ func (c Codec) emit(s CodecState, e *Event) (CodecState, *Event, Rule) {
 		return s, nil, RuleEventLimit
 	}
 	s.events++
+	s.size = 0
 	return s, e, ""
 }

@@ -16,12 +16,22 @@ func DefaultSessionLimits() SessionLimits { return SessionLimits{256, 256, 256, 
 // SmallSessionLimits returns limits that a small scope reaches: 2, 2, 2 and 3.
 func SmallSessionLimits() SessionLimits { return SessionLimits{2, 2, 2, 3} }
 
-// The outbound limits of STOMP-LIMIT-009, STOMP-LIMIT-010 and STOMP-LIMIT-011.
+// The default outbound limits of STOMP-LIMIT-009, STOMP-LIMIT-010 and STOMP-LIMIT-011.
 const (
 	maxSentPair    = 2047
 	maxSentHeaders = 128
 	maxSentBody    = 1 << 20
 )
+
+// SendLimits bound a frame that a client session sends.
+type SendLimits struct {
+	Pair    int // octets of a header's name and value, before escaping (STOMP-LIMIT-009)
+	Headers int // header lines on the wire (STOMP-LIMIT-010)
+	Body    int // STOMP-LIMIT-011
+}
+
+// DefaultSendLimits returns the limits that the laws give by default: 2047, 128 and 1048576.
+func DefaultSendLimits() SendLimits { return SendLimits{maxSentPair, maxSentHeaders, maxSentBody} }
 
 // SessionConfig fixes the profile, the limits and the scope of a client session. Its zero value is meant for exploration.
 type SessionConfig struct {
@@ -29,6 +39,10 @@ type SessionConfig struct {
 	MultiVersion bool
 	// Limits are the capacities; the zero value means SmallSessionLimits.
 	Limits SessionLimits
+	// Send bounds what is sent; the zero value means DefaultSendLimits.
+	Send SendLimits
+	// Decoder bounds what is received; nil means DefaultCodecConfig.
+	Decoder *CodecConfig
 	// Tolerance is how many milliseconds beyond its interval the peer has, 0 to 2147483647; 0 means 100.
 	Tolerance int64
 	// Scope holds the actions that Actions offers in every state. In it, Now is how much later than the last accepted time the action happens, and
@@ -52,6 +66,14 @@ func (c SessionConfig) Validate() error {
 			if l.n < 1 {
 				return fmt.Errorf("stompmodel: config: Limits.%s is %d, want at least 1", l.name, l.n)
 			}
+		}
+	}
+	if min(c.Send.Pair, c.Send.Headers, c.Send.Body) < 0 {
+		return fmt.Errorf("stompmodel: config: Send is %+v, want no number below 0", c.Send)
+	}
+	if c.Decoder != nil {
+		if err := c.Decoder.Validate(); err != nil {
+			return err
 		}
 	}
 	// STOMP-HEARTBEAT-012
@@ -91,8 +113,15 @@ func NewSession(cfg SessionConfig) (*Session, error) {
 	if cfg.Scope == nil {
 		cfg.Scope = smallSessionScope()
 	}
-	// STOMP-LIMIT-008: always the default limits.
-	codec, err := NewCodec(DefaultCodecConfig(V12))
+	if cfg.Send == (SendLimits{}) {
+		cfg.Send = DefaultSendLimits()
+	}
+	// STOMP-LIMIT-008: the capacities do not change the decoder's limits.
+	decoder := DefaultCodecConfig(V12)
+	if cfg.Decoder != nil {
+		decoder = *cfg.Decoder
+	}
+	codec, err := NewCodec(decoder)
 	if err != nil {
 		return nil, err
 	}

@@ -100,14 +100,14 @@ func (m *Session) sendable(s SessionState, f Frame) (string, *breach) {
 	if _, declared := f.Get("content-length"); !declared && len(f.Body) > 0 {
 		wire++
 	}
-	if wire > maxSentHeaders {
+	if wire > m.cfg.Send.Headers {
 		return "", because(HeaderCount, "STOMP-LIMIT-010")
 	}
-	if len(f.Body) > maxSentBody {
+	if len(f.Body) > m.cfg.Send.Body {
 		return "", because(BodySize, "STOMP-LIMIT-011")
 	}
 	for _, h := range f.Headers {
-		if len(h.Name)+len(h.Value) > maxSentPair {
+		if len(h.Name)+len(h.Value) > m.cfg.Send.Pair {
 			return "", because(HeaderPair, "STOMP-LIMIT-009")
 		}
 	}
