@@ -2059,7 +2059,8 @@
     event is delivered whole or not at all: what is cut short is not delivered as if it were complete.'
   source: 'HTML standard: 2.1.8 Conformance classes; HTML standard: 9.2.6 Interpreting an event stream'
   check: 'One data line of 64 KiB, 1 MiB and 8 MiB, and 10000 data lines: delivered whole, or not delivered and told.
-    A shortened one breaks the law of the data lines.'
+    A shortened one breaks the law of the data lines. A limit that the user of a parser states has to be exact, and to
+    hold before the rest of the event has come.'
   notes: 'Section numbers are those of 2025; SSE-015 bounds the seed''s own client at 16 Mi units.'
 - id: EVENTBUS-WHATWG-039
   role: sse-client

@@ -25,7 +25,8 @@ func FuzzParser(f *testing.F, parse func(t *testing.T, body []byte) []eventbusmo
 }
 
 // FuzzParserWithin is [FuzzParser] for a parser with size limits. An event that exceeds a limit may be rejected, but must not be
-// truncated. Events at and just over each limit are added to the seed corpus, up to 16 MiB.
+// truncated. Events at and just over each limit are added to the seed corpus, up to 16 MiB. To demand that the limits are enforced, use
+// [FuzzStreamParser].
 func FuzzParserWithin(f *testing.F, limits ParserLimits, parse func(t *testing.T, body []byte) []eventbusmodel.StreamEvent) {
 	f.Helper()
 	if min(limits.Line, limits.Event) < 0 {
@@ -34,7 +35,7 @@ func FuzzParserWithin(f *testing.F, limits ParserLimits, parse func(t *testing.T
 	if parse == nil {
 		f.Fatal("parse is nil")
 	}
-	l := parsecheck.Limits(limits)
+	l := parsecheck.Limits{Line: limits.Line, Event: limits.Event}
 	parsefuzz.Run(f, "sse", l.Seeds(), func(t *testing.T, input []byte) (int, *parsefuzz.Difference) {
 		return parsecheck.Check(input, l, func(body []byte) []eventbusmodel.StreamEvent { return parse(t, body) })
 	})

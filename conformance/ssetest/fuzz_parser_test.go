@@ -2,6 +2,7 @@ package ssetest_test
 
 import (
 	"bytes"
+	"io"
 	"testing"
 
 	"github.com/tmaxmax/go-sse"
@@ -9,6 +10,7 @@ import (
 	"github.com/assay/assay/conformance/ssetest"
 	reference "github.com/assay/assay/impl/eventbus/sse"
 	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/spec/testtier"
 )
 
 func FuzzGoSSE(f *testing.F) {
@@ -38,4 +40,23 @@ func FuzzReferenceParser(f *testing.F) {
 		}
 		return events
 	})
+}
+
+func readWithReference(_ *testing.T, r io.Reader) (events []eventbusmodel.StreamEvent) {
+	var p reference.Parser
+	for buffer := make([]byte, 4096); ; {
+		n, err := r.Read(buffer)
+		p.Feed(buffer[:n])
+		for m, ok := p.Next(); ok; m, ok = p.Next() {
+			events = append(events, eventbusmodel.StreamEvent{Type: m.Type, Data: string(m.Data), LastEventID: m.ID})
+		}
+		if err != nil {
+			return events
+		}
+	}
+}
+
+func FuzzReferenceStream(f *testing.F) {
+	testtier.Slow(f)
+	ssetest.FuzzStreamParser(f, ssetest.StreamLimits{}, readWithReference)
 }

@@ -29,7 +29,8 @@ func FuzzDecoder(f *testing.F, decode func(t *testing.T, stream []byte) []stompm
 }
 
 // FuzzDecoderWithin is [FuzzDecoder] for a decoder with size limits. A frame that exceeds a limit may be rejected, but must not be
-// truncated. Frames at and just over each limit are added to the seed corpus, up to 16 MiB and 4096 headers.
+// truncated. Frames at and just over each limit are added to the seed corpus, up to 16 MiB and 4096 headers. To demand that the limits are
+// enforced, use [FuzzStreamDecoder].
 func FuzzDecoderWithin(f *testing.F, limits DecoderLimits, decode func(t *testing.T, stream []byte) []stompmodel.Frame) {
 	f.Helper()
 	if min(limits.Line, limits.Headers, limits.Body, limits.Frame) < 0 {
@@ -39,7 +40,8 @@ func FuzzDecoderWithin(f *testing.F, limits DecoderLimits, decode func(t *testin
 		f.Fatal("decode is nil")
 	}
 	l := decodecheck.Limits(limits)
+	guard := &decodecheck.Guard{Lax: parsefuzz.Lax(f, "")}
 	parsefuzz.Run(f, "stomp", l.Seeds(), func(t *testing.T, input []byte) (int, *parsefuzz.Difference) {
-		return decodecheck.Check(input, l, func(stream []byte) []stompmodel.Frame { return decode(t, stream) }, t.Log)
+		return decodecheck.Check(input, l, guard, func(stream []byte) []stompmodel.Frame { return decode(t, stream) }, t.Log)
 	})
 }

@@ -2,7 +2,9 @@ package stomptest_test
 
 import (
 	"bytes"
-	"regexp"
+	"errors"
+	"io"
+	"os"
 	"slices"
 	"testing"
 
@@ -14,9 +16,9 @@ import (
 	"github.com/assay/assay/spec/testtier"
 )
 
-func readWithGoStomp(stream []byte) (frames []stompmodel.Frame) {
-	for r := gostomp.NewReader(bytes.NewReader(stream)); ; {
-		f, err := r.Read()
+func readWithGoStomp(_ *testing.T, r io.Reader) (frames []stompmodel.Frame) {
+	for reader := gostomp.NewReader(r); ; {
+		f, err := reader.Read()
 		if err != nil {
 			return frames
 		}
@@ -32,42 +34,67 @@ func readWithGoStomp(stream []byte) (frames []stompmodel.Frame) {
 	}
 }
 
+func readWithReference(t *testing.T, r io.Reader) (frames []stompmodel.Frame) {
+	d, err := frame.NewDecoder(frame.DecoderConfig{Version: frame.V12})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for buffer := make([]byte, 4096); err == nil; {
+		var n int
+		n, err = r.Read(buffer)
+		events, refusal := d.Feed(buffer[:n])
+		for _, e := range events {
+			if e.Frame == nil {
+				continue
+			}
+			one := stompmodel.Frame{Command: e.Frame.Command.String(), Body: e.Frame.Body}
+			for _, h := range e.Frame.Headers {
+				one.Headers = append(one.Headers, stompmodel.Header(h))
+			}
+			frames = append(frames, one)
+		}
+		err = errors.Join(err, refusal)
+	}
+	return frames
+}
+
 func FuzzGoStompReader(f *testing.F) {
 	testtier.Slow(f)
-	hugeLength := regexp.MustCompile(`content-length:0*[1-9]\d{7}`)
 	stomptest.FuzzDecoder(f, func(t *testing.T, stream []byte) []stompmodel.Frame {
-		if hugeLength.Match(stream) {
-			t.Skip("known: it allocates whatever content-length says")
-		}
-		return readWithGoStomp(stream)
+		return readWithGoStomp(t, bytes.NewReader(stream))
 	})
+}
+
+func FuzzGoStompStream(f *testing.F) {
+	testtier.Slow(f)
+	stomptest.FuzzStreamDecoder(f, stomptest.Limits{}, readWithGoStomp)
 }
 
 func FuzzReferenceDecoder(f *testing.F) {
 	testtier.Slow(f)
 	limits := frame.DefaultLimits()
 	within := stomptest.DecoderLimits{Line: limits.Line, Headers: limits.Headers, Body: limits.Body}
-	stomptest.FuzzDecoderWithin(f, within, func(t *testing.T, stream []byte) (frames []stompmodel.Frame) {
-		d, err := frame.NewDecoder(frame.DecoderConfig{Version: frame.V12})
-		if err != nil {
-			t.Fatal(err)
-		}
+	stomptest.FuzzDecoderWithin(f, within, func(t *testing.T, stream []byte) []stompmodel.Frame {
+		// Smaller reads complete no more events than one feed may.
+		var reads []io.Reader
 		for chunk := range slices.Chunk(stream, limits.Events) {
-			events, err := d.Feed(chunk)
-			if err != nil {
-				break
-			}
-			for _, e := range events {
-				if e.Frame == nil {
-					continue
-				}
-				one := stompmodel.Frame{Command: e.Frame.Command.String(), Body: e.Frame.Body}
-				for _, h := range e.Frame.Headers {
-					one.Headers = append(one.Headers, stompmodel.Header(h))
-				}
-				frames = append(frames, one)
-			}
+			reads = append(reads, bytes.NewReader(chunk))
 		}
-		return frames
+		return readWithReference(t, io.MultiReader(reads...))
+	})
+}
+
+func FuzzReferenceStream(f *testing.F) {
+	testtier.Slow(f)
+	stomptest.FuzzStreamDecoder(f, stomptest.MoonSTOMPLimits(), readWithReference)
+}
+
+// The two differ on invalid input, which ASSAY_ALL_DIFFERENCES=1 shows.
+func FuzzGoStompAgainstReference(f *testing.F) {
+	testtier.Slow(f)
+	stomptest.FuzzDecoderDiff(f, stomptest.DecoderDiff{
+		A:           stomptest.Decoder{Name: "go-stomp", Decode: readWithGoStomp},
+		B:           stomptest.Decoder{Name: "Assay", Decode: readWithReference, Limits: stomptest.MoonSTOMPLimits()},
+		OnlyDecided: os.Getenv("ASSAY_ALL_DIFFERENCES") == "",
 	})
 }

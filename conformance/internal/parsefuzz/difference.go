@@ -34,6 +34,9 @@ func (d *Difference) Headline() string {
 	return fmt.Sprintf("%s %s (%s)", subject, d.Problem, d.Law)
 }
 
+// kind is the same for the differences that one defect causes.
+func (d *Difference) kind() string { return d.Field + d.Law + d.Problem + d.features }
+
 // String is the whole failure. Its length does not depend on that of the input.
 func (d *Difference) String() string {
 	lines := []string{d.Headline()}

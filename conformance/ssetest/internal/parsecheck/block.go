@@ -16,8 +16,21 @@ type block struct {
 	longestLine int
 	ids         []string // the values of its id fields
 	hasData     bool
-	finished    bool // it has its blank line
-	beyond      bool // it exceeds a limit
+	data        []dataLine // only if a limit is stated
+	finished    bool       // it has its blank line
+	beyond      bool       // it exceeds a limit
+}
+
+// A dataLine has the bytes of a data field as written, without its ending, and those of its value.
+type dataLine struct{ line, value int }
+
+// joinedSize returns the length of an event's data.
+func joinedSize(data []dataLine) int {
+	size := len(data) - 1
+	for _, l := range data {
+		size += l.value
+	}
+	return size
 }
 
 func split(body []byte, limits Limits) (blocks []block) {
@@ -38,6 +51,9 @@ func split(body []byte, limits Limits) (blocks []block) {
 		switch field, value, _ := bytes.Cut(line, []byte(":")); {
 		case string(field) == "data":
 			b.hasData = true
+			if limits != (Limits{}) {
+				b.data = append(b.data, dataLine{len(line), len(bytes.TrimPrefix(value, []byte(" ")))})
+			}
 		case string(field) == "id" && bytes.IndexByte(value, 0) < 0:
 			b.ids = append(b.ids, string(bytes.TrimPrefix(value, []byte(" "))))
 		}
@@ -45,7 +61,8 @@ func split(body []byte, limits Limits) (blocks []block) {
 		begun = begun || len(line) > 0
 		if b.finished || at == len(body) {
 			b.wire = body[b.start:at]
-			b.beyond = parsefuzz.Beyond(b.longestLine, limits.Line) || parsefuzz.Beyond(len(b.wire)+lookahead, limits.Event)
+			b.beyond = parsefuzz.Beyond(b.longestLine, limits.Line) || parsefuzz.Beyond(len(b.wire)+lookahead, limits.Event) ||
+				parsefuzz.Beyond(joinedSize(b.data), limits.Data)
 			blocks, b, begun = append(blocks, b), block{start: at}, false
 		}
 	}

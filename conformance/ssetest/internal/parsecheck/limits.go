@@ -6,8 +6,8 @@ import (
 	"github.com/assay/assay/conformance/internal/parsefuzz"
 )
 
-// Limits are eventbustest.ParserLimits.
-type Limits struct{ Line, Event int }
+// Limits are the sizes beyond which a parser may refuse: those of ssetest.ParserLimits, and the bytes of an event's data.
+type Limits struct{ Line, Event, Data int }
 
 // Seeds returns bodies with a line or an event at or just beyond a limit, and a small event behind it.
 func (l Limits) Seeds() (seeds [][]byte) {

@@ -52,6 +52,8 @@ func noteFeatures(d *parsefuzz.Difference) {
 	)
 }
 
+const stateItsLimit = "If the parser refuses such a size on purpose, state its limit with ssetest.FuzzParserWithin."
+
 func (r reporter) missing(i int) *parsefuzz.Difference {
 	d := r.about(i)
 	d.Problem, d.Law, d.Expected = "was not returned", "EVENTBUS-WHATWG-009", describe(r.events[i].StreamEvent)
@@ -64,8 +66,7 @@ func (r reporter) missing(i int) *parsefuzz.Difference {
 		line, size = max(line, b.longestLine), max(size, len(b.wire))
 	}
 	if size > parsefuzz.SmallItem {
-		d.Notes = append(d.Notes, fmt.Sprintf("Its sizes are Line: %d, Event: %d.", line, size),
-			"If the parser refuses such a size on purpose, state its limit with eventbustest.FuzzParserWithin.")
+		d.Notes = append(d.Notes, fmt.Sprintf("Its sizes are Line: %d, Event: %d.", line, size), stateItsLimit)
 	}
 	return d
 }

@@ -9,10 +9,22 @@ import (
 	"github.com/assay/assay/model/stompmodel"
 )
 
+// A Decode returns the frames that the decoder under test reads from a stream.
+type Decode func(stream []byte) []stompmodel.Frame
+
 // Check returns how many frames of the input the decoder had to return, and its first difference from the model. log is told of
 // readings that the laws call lax.
-func Check(input []byte, limits Limits, decode func([]byte) []stompmodel.Frame, log func(...any)) (int, *parsefuzz.Difference) {
+func Check(input []byte, limits Limits, guard *Guard, decode Decode, log func(...any)) (int, *parsefuzz.Difference) {
 	all, end := validFrames(input)
+	required, d := checkValid(input[:end], all, limits, decode, log)
+	if d == nil && (end < len(input) || end == 0) {
+		decode(slices.Clone(guard.harmless(input, end, decode)))
+	}
+	return required, d
+}
+
+// checkValid is [Check] for the valid frames at the start of an input.
+func checkValid(valid []byte, all []frame, limits Limits, decode Decode, log func(...any)) (int, *parsefuzz.Difference) {
 	// The frames that may not be refused get a stream of their own, where no refusal can excuse their absence.
 	var required []frame
 	var stream []byte
@@ -28,8 +40,8 @@ func Check(input []byte, limits Limits, decode func([]byte) []stompmodel.Frame, 
 		}
 	}
 	// This also leaves a decoder free to refuse an EOL before the first frame (STOMP-FRAME-011).
-	if end > len(stream) {
-		got := decode(slices.Clone(input[:end]))
+	if len(valid) > len(stream) {
+		got := decode(slices.Clone(valid))
 		if d := list(all, limits).WholeOrAbsent(got); d != nil {
 			return len(required), d
 		}
@@ -39,9 +51,6 @@ func Check(input []byte, limits Limits, decode func([]byte) []stompmodel.Frame, 
 				break
 			}
 		}
-	}
-	if end < len(input) || end == 0 {
-		decode(slices.Clone(input))
 	}
 	return len(required), nil
 }

@@ -25,7 +25,7 @@ func firstDifference(t *testing.T, d decoder, stated Limits) (compared int, diff
 		t.Fatal(err)
 	}
 	for _, seed := range slices.Concat(seeds, stated.Seeds()) {
-		n, diff := Check(seed, stated, d.decode, func(...any) {})
+		n, diff := Check(seed, stated, &Guard{}, d.decode, func(...any) {})
 		compared += n
 		if diff != nil {
 			return compared, diff
@@ -142,7 +142,7 @@ func TestWhatIsRequired(t *testing.T) {
 		// A frame that may be refused excuses no other.
 		"CONNECT\naccept-version:1.2\nlogin:\\t\n\n\x00" + send: 1,
 	} {
-		if got, d := Check([]byte(input), Limits{}, decoder{}.decode, t.Log); got != want || d != nil {
+		if got, d := Check([]byte(input), Limits{}, &Guard{}, decoder{}.decode, t.Log); got != want || d != nil {
 			t.Errorf("%.80q: %d frames are required, want %d; difference: %v", input, got, want, d)
 		}
 	}
@@ -155,14 +155,14 @@ func TestAnEOLAtTheStartMayBeRefused(t *testing.T) {
 		}
 		return decoder{}.decode(stream)
 	}
-	if n, d := Check([]byte("\nSEND\n\n\x00"), Limits{}, strict, t.Log); n != 1 || d != nil {
+	if n, d := Check([]byte("\nSEND\n\n\x00"), Limits{}, &Guard{}, strict, t.Log); n != 1 || d != nil {
 		t.Errorf("%d frames were compared; difference: %v", n, d)
 	}
 }
 
 func TestAnUnescapedConnectIsLoggedAsLax(t *testing.T) {
 	var logged string
-	_, d := Check([]byte("CONNECT\nlogin:a\\cb\n\n\x00"), Limits{}, decoder{verbatim: []string{}}.decode, func(args ...any) { logged = fmt.Sprint(args...) })
+	_, d := Check([]byte("CONNECT\nlogin:a\\cb\n\n\x00"), Limits{}, &Guard{}, decoder{verbatim: []string{}}.decode, func(args ...any) { logged = fmt.Sprint(args...) })
 	if d != nil || !strings.Contains(logged, "STOMP-ESC-007") {
 		t.Errorf("logged %q; difference: %v", logged, d)
 	}
@@ -170,7 +170,7 @@ func TestAnUnescapedConnectIsLoggedAsLax(t *testing.T) {
 
 func TestFailureNamesFrameFieldAndLaw(t *testing.T) {
 	input := "SEND\n\n\x00MESSAGE\n\n" + strings.Repeat("0123456789", 7000) + "\x00"
-	_, d := Check([]byte(input), Limits{}, cutsBodies(4096).decode, t.Log)
+	_, d := Check([]byte(input), Limits{}, &Guard{}, cutsBodies(4096).decode, t.Log)
 	want := `frame 2 of 2 (MESSAGE): body is cut short (STOMP-BODY-005)
 expected: …"234567890123456789012345678901234567890123456789"… (70000 bytes)
 seen:     …"234567890123456789012345" (4096 bytes)
@@ -185,7 +185,7 @@ func FuzzLegalDecoderIsNeverAccused(f *testing.F) {
 	f.Add([]byte("\nSTOMP\naccept-version:1.2\na:\\c\n\n\x00\r\nSEND\ncontent-length:02\n\n\x00a\x00SEND\r\n\r\nabc\x00"), uint8(20), uint8(2), true)
 	f.Fuzz(func(t *testing.T, input []byte, line, body uint8, skips bool) {
 		d := decoder{limits: Limits{Line: int(line), Body: int(body)}, skipsRefused: skips, verbatim: []string{"STOMP"}}
-		if _, diff := Check(input, d.limits, d.decode, func(...any) {}); diff != nil {
+		if _, diff := Check(input, d.limits, &Guard{}, d.decode, func(...any) {}); diff != nil {
 			t.Fatal(diff)
 		}
 	})

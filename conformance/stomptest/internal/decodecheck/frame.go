@@ -17,10 +17,12 @@ type frame struct {
 	afterEOL bool
 }
 
+var unlimited = stompmodel.CodecConfig{Version: stompmodel.V12, Pinned: true, Line: math.MaxInt, Headers: math.MaxInt, Body: math.MaxInt, Events: math.MaxInt}
+
 // validFrames returns the frames before the first invalid byte or change of version, and where they and their EOLs end.
 func validFrames(input []byte) (frames []frame, end int) {
 	// The model's own limits would end the comparison at the first large frame.
-	cfg := stompmodel.CodecConfig{Version: stompmodel.V12, Pinned: true, Line: math.MaxInt, Headers: math.MaxInt, Body: math.MaxInt, Events: math.MaxInt}
+	cfg := unlimited
 	decoded, err := stompmodel.Decode(cfg, [][]byte{input}, false)
 	if err == nil && decoded.Err != nil {
 		// An error discards the frames before it (STOMP-FRAME-017).

@@ -42,10 +42,14 @@ func (r reporter) missing(i int) *parsefuzz.Difference {
 	)
 	if len(f.wire) > parsefuzz.SmallItem {
 		d.Notes = append(d.Notes,
-			fmt.Sprintf("Its sizes are Line: %d, Headers: %d, Body: %d, Frame: %d.", f.longestLine(), len(f.Headers), len(f.Body), len(f.wire)),
+			f.sizes(f.longestLine()),
 			"If the decoder refuses such a size on purpose, state its limit with stomptest.FuzzDecoderWithin.")
 	}
 	return d
+}
+
+func (f frame) sizes(line int) string {
+	return fmt.Sprintf("Its sizes are Line: %d, Headers: %d, Body: %d, Frame: %d.", line, len(f.Headers), len(f.Body), len(f.wire))
 }
 
 func (r reporter) extra(i int, got stompmodel.Frame) *parsefuzz.Difference {

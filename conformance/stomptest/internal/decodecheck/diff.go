@@ -1,0 +1,89 @@
+package decodecheck
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/assay/assay/conformance/internal/parsefuzz"
+	"github.com/assay/assay/conformance/stomptest/internal/stated"
+	"github.com/assay/assay/model/stompmodel"
+)
+
+// A Side is one of two decoders that are compared.
+type Side struct {
+	Stream *Stream
+	Read   func(*testing.T, io.Reader) []stompmodel.Frame
+}
+
+func (s Side) play(t *testing.T, pieces parsefuzz.Pieces) play {
+	return play{s.Stream, pieces, func(r io.Reader) []stompmodel.Frame { return s.Read(t, r) }}
+}
+
+// Diff returns the comparison of two decoders. It leaves out what is over a limit of either, since the user knows of that difference.
+func Diff(sides [2]Side) parsefuzz.Diff[stompmodel.Frame] {
+	return parsefuzz.Diff[stompmodel.Frame]{
+		Protocol: "stomp", Same: same, Describe: describe, Model: modelled,
+		Read: func(t *testing.T, input []byte, pieces parsefuzz.Pieces) (both [2][]stompmodel.Frame, ok bool) {
+			if sides[0].Stream.overLimit(input) || sides[1].Stream.overLimit(input) {
+				return both, false
+			}
+			if dangerousLength(input) >= 0 {
+				_, end := validFrames(input)
+				for _, s := range sides {
+					input = s.Stream.guard.harmless(input, end, s.play(t, pieces).decode)
+				}
+			}
+			return [2][]stompmodel.Frame{sides[0].play(t, pieces).decode(input), sides[1].play(t, pieces).decode(input)}, true
+		},
+		Judge: func(t *testing.T, side int, input []byte, pieces parsefuzz.Pieces) *parsefuzz.Difference {
+			all, end := validFrames(input)
+			p := sides[side].play(t, pieces)
+			_, d := checkValid(input[:end], all, p.within, p.decode, func(...any) {})
+			if d != nil {
+				return p.explain(d, all)
+			}
+			return nil
+		},
+	}
+}
+
+func (s *Stream) overLimit(input []byte) bool {
+	if s.within == (Limits{}) {
+		return false
+	}
+	fault := s.fault(input)
+	return fault != nil && stated.ByRule[fault.Rule] != ""
+}
+
+func modelled(input []byte) (frames []stompmodel.Frame, fault string) {
+	all, end := validFrames(input)
+	for _, f := range all {
+		frames = append(frames, f.Frame)
+	}
+	decoded, _ := stompmodel.Decode(unlimited, [][]byte{input}, true) // the settings are constant
+	switch e := decoded.Err; {
+	case bytes.HasPrefix(input[end:], []byte("CONNECTED")), len(all) > 0 && end < len(input) && asksForOlderVersion(all[len(all)-1].Frame):
+		fault = "a handshake is not for version 1.2"
+	case e != nil:
+		fault = fmt.Sprintf("the input is invalid (%s, %s)", e.Rule, e.Rule.Law())
+	case slices.ContainsFunc(all, func(f frame) bool { return f.refusable() || len(f.readings()) > 1 }):
+		fault = "a decoder has a choice here"
+	}
+	return frames, fault
+}
+
+func describe(f stompmodel.Frame) string {
+	const most = 6
+	parts := []string{parsefuzz.Clip(f.Command, 0)}
+	for _, h := range f.Headers[:min(len(f.Headers), most)] {
+		parts = append(parts, parsefuzz.Clip(h.Name, 0)+":"+parsefuzz.Clip(h.Value, 0))
+	}
+	if n := len(f.Headers) - most; n > 0 {
+		parts = append(parts, fmt.Sprintf("and %d headers more", n))
+	}
+	return strings.Join(append(parts, "body "+parsefuzz.Clip(string(f.Body), 0)), ", ")
+}

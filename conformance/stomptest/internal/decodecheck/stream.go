@@ -1,0 +1,146 @@
+package decodecheck
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/assay/assay/conformance/internal/parsefuzz"
+	"github.com/assay/assay/conformance/stomptest/internal/stated"
+	"github.com/assay/assay/model/stompmodel"
+)
+
+// A Read returns the frames that the decoder under test reads from r.
+type Read func(r io.Reader) []stompmodel.Frame
+
+// A Stream checks a decoder that reads a stream and must enforce its limits. It serves all inputs of that decoder.
+type Stream struct {
+	limits stated.Limits
+	within Limits
+	guard  Guard
+	lax    func(*parsefuzz.Difference)
+}
+
+// NewStream returns the check, or an error for limits that it cannot try. lax is told of what fails no test.
+func NewStream(l stated.Limits, lax func(*parsefuzz.Difference)) (*Stream, error) {
+	if err := l.Validate(); err != nil {
+		return nil, err
+	}
+	if max(l.Line, l.Body, l.Frame, l.Events) > parsefuzz.MostBytes || l.Headers > mostHeaders {
+		return nil, fmt.Errorf("limits can be tried up to %d bytes and %d headers; give the decoder lower ones for this test", parsefuzz.MostBytes, mostHeaders)
+	}
+	s := &Stream{limits: l, within: Limits{Line: l.Line, Headers: l.Headers, Body: l.Body, Frame: l.Frame}, lax: lax}
+	if l.Line > 0 {
+		s.within.Line += len("\n")
+	}
+	if !s.boundsBodies() {
+		s.guard.Lax = lax
+	}
+	return s, nil
+}
+
+func (s *Stream) boundsBodies() bool { return s.limits.Body > 0 || s.limits.Frame > 0 }
+
+// marker is a frame within any limit that lets a SEND through.
+const marker = "ACK\n\n\x00"
+
+func isMarker(f stompmodel.Frame) bool { return same(stompmodel.Frame{Command: "ACK"}, f) }
+
+// Seeds returns streams with a frame at a limit, and with one just beyond it.
+func (s *Stream) Seeds() (seeds [][]byte) {
+	for _, name := range stated.Received {
+		if s.limits.Of(name) == 0 {
+			continue
+		}
+		for _, form := range s.limits.Forms(name) {
+			taken, refused := s.limits.Around(name, form)
+			seeds = append(seeds, append(taken.Bytes("SEND"), marker...), append(refused.Bytes("SEND"), marker...))
+		}
+	}
+	if s.limits.Events > 0 {
+		seeds = append(seeds, eventsInARow(s.limits.Events+1))
+	}
+	return seeds
+}
+
+// Check returns how many frames of the input the decoder had to return, and its first difference from the model.
+func (s *Stream) Check(input []byte, pieces parsefuzz.Pieces, read Read, log func(...any)) (int, *parsefuzz.Difference) {
+	p := play{s, pieces, read}
+	all, end := validFrames(input)
+	required, d := checkValid(input[:end], all, s.within, p.decode, log)
+	if d != nil {
+		return required, p.explain(d, all)
+	}
+	if end < len(input) || end == 0 {
+		p.decode(s.guard.harmless(input, end, p.decode))
+	}
+	if reserves := s.guard.reserves; reserves != nil && s.boundsBodies() && dangerousLength(input[end:]) >= 0 {
+		d := *reserves
+		d.Problem, d.Law = "allocates a declared length that is over its limit Body or Frame", earlyLaw
+		return required, &d
+	}
+	if n := s.limits.Events; n > 0 && len(all) > 0 && bytes.Count(input, []byte{'\n'}) >= n {
+		if d := p.checkEvents(); d != nil {
+			return required, d
+		}
+	}
+	// A decoder may stop at the first frame that is over a limit.
+	if i := slices.IndexFunc(all, s.within.exceededBy); i >= 0 {
+		return required, p.checkRefusal(all[i].wire, true)
+	}
+	return required, p.checkRefusal(input[end:], false)
+}
+
+// A play is one input on a decoder.
+type play struct {
+	*Stream
+	pieces parsefuzz.Pieces
+	read   Read
+}
+
+// decode completes no more events in one read than the decoder takes.
+func (p play) decode(input []byte) (frames []stompmodel.Frame) {
+	p.guard.excess(input, func() {
+		stream := p.pieces.Stream(input)
+		stream.Ends = p.limits.Events
+		frames = p.read(stream)
+	})
+	return frames
+}
+
+// explain names the limit, if a frame is missing for its size.
+func (p play) explain(d *parsefuzz.Difference, all []frame) *parsefuzz.Difference {
+	i := slices.IndexFunc(all, func(f frame) bool { return bytes.Equal(f.wire, d.Input) })
+	if d.Field != "" || i < 0 {
+		return d
+	}
+	f := all[i]
+	sizes := map[stated.Name]int{
+		stated.Line: f.longestLine() - len("\n"), stated.Headers: len(f.Headers), stated.Body: len(f.Body), stated.Frame: len(f.wire),
+	}
+	for _, name := range stated.Received {
+		if size := sizes[name]; size <= p.limits.Of(name) && p.refusesForSize(name, size) {
+			return &parsefuzz.Difference{
+				Item: "a frame", Problem: "within the limit " + field(name) + " is refused", Law: exactLaw, Input: f.wire,
+				Expected: fmt.Sprintf("%s of up to %d", field(name), p.limits.Of(name)), Seen: fmt.Sprintf("%d is refused", size),
+			}
+		}
+	}
+	if at := slices.Index(d.Notes, f.sizes(f.longestLine())); at >= 0 {
+		d.Notes = append(d.Notes[:at], f.sizes(sizes[stated.Line]), "If the decoder refuses such a size on purpose, state its limit.")
+	}
+	return d
+}
+
+// refusesForSize reports whether the decoder refuses a frame of that size that is within the limits, and takes a smaller one of its form.
+func (p play) refusesForSize(name stated.Name, size int) bool {
+	return slices.ContainsFunc(p.limits.Forms(name), func(form stated.Form) bool {
+		large, small := stated.Shape{Part: name, Form: form, Size: size}.Bytes("SEND"), stated.Shape{Part: name, Form: form}.Bytes("SEND")
+		return p.fault(large) == nil && len(p.decode(large)) == 0 && len(p.decode(small)) > 0
+	})
+}
+
+// field returns the name of a limit in Go.
+func field(name stated.Name) string { return strings.ToUpper(string(name[:1])) + string(name[1:]) }
