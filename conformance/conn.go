@@ -91,7 +91,7 @@ func (c *Conn) endedByTarget() bool {
 // Hold stops reading until Release, to simulate a slow peer; a read in progress still completes. Data that the target sends meanwhile
 // fills the socket buffers. The end of the connection is noticed only after Release.
 func (c *Conn) Hold() {
-	c.log.Event("held: nothing is read")
+	c.log.Event(transport.EventHeld)
 	c.reader.Hold(true)
 }
 
@@ -121,6 +121,10 @@ func (c *Conn) WriteWithin(p []byte, timeout time.Duration) (int, error) {
 // Unread returns how many written bytes wait for the target to read them. At 0, the next write reaches it in another read. It is known
 // only on Linux, for a peer in the same network namespace that is no WebSocket server.
 func (c *Conn) Unread() (n int, known bool) { return transport.Unread(c.stream) }
+
+// InTransit returns how many bytes the target has written that wait in the kernel, as they do after [Conn.Hold]. It is known where
+// [Conn.Unread] is.
+func (c *Conn) InTransit() (n int, known bool) { return transport.InTransit(c.stream) }
 
 // Next returns the next bytes that arrived. ok is false if nothing arrived by the deadline or the connection has ended;
 // [Conn.Ending] tells which.

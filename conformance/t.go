@@ -169,6 +169,7 @@ func newT(ctx context.Context, env *environment, a attempt) *T {
 		DialAt:        t.dialAt,
 		Attach:        t.attach,
 		Target:        env.cfg.targetProcess(),
+		Client:        t.clientProcess,
 		OnAdapterExit: func(handle func(string)) { t.onAdapterExit = handle },
 		Restart:       func() bool { return env.restart != nil && env.restart() },
 		SetOutput:     func(output string) { t.output = output },

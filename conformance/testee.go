@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/assay/assay/conformance/child"
 	"github.com/assay/assay/conformance/internal/transcript"
 
 	"github.com/assay/assay/conformance/internal/shell"
@@ -154,6 +155,17 @@ func (x *Testee) Output() string {
 		return ""
 	}
 	return x.proc.Output()
+}
+
+// clientProcess returns that of the case's testee or adapter; nil if it has none.
+func (t *T) clientProcess() *child.Process {
+	switch {
+	case t.testee != nil && t.testee.proc != nil:
+		return t.testee.proc.Process
+	case t.adapted != nil && t.adapted.proc != nil:
+		return t.adapted.proc.Process
+	}
+	return nil
 }
 
 // lastLines returns the end of the output of a process that has exited by itself.

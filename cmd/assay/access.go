@@ -120,15 +120,27 @@ func loadProfile(name string) (conformance.Profile, error) {
 	if namesFile(name) {
 		return conformance.LoadProfile(name, suites.Sections()...)
 	}
+	if name == moonSTOMP {
+		p := conformance.Profile{File: name, Sections: suites.Sections()}
+		at := slices.IndexFunc(p.Sections, func(s conformance.Section) bool {
+			_, is := s.(stomptest.ClientSection)
+			return is
+		})
+		p.Sections[at] = stomptest.ClientSection{Limits: stomptest.MoonSTOMPLimits()}
+		return p, nil
+	}
 	b, err := lab.Find(name)
 	if err != nil {
-		return conformance.Profile{}, fmt.Errorf("profile: there is no such file, and %w", err)
+		return conformance.Profile{}, fmt.Errorf("profile: there is no such file, it is not %s, and %w", moonSTOMP, err)
 	}
 	p, err := b.Profile()
 	// Title, versions and baseline describe the lab's installation, not the user's.
 	p.File, p.Title, p.Versions, p.Baseline = name, "", nil, ""
 	return p, err
 }
+
+// moonSTOMP is the built-in profile that states the limits of that library.
+const moonSTOMP = "moonstomp"
 
 // namesFile reports whether the value of --profile is a file, and not the name of a built-in profile.
 func namesFile(profile string) bool {

@@ -19,11 +19,11 @@ import (
 )
 
 type diffCommand struct {
-	Suite string `arg:"" enum:"stomp" help:"Only stomp."`
-	A     string `arg:"" help:"One broker: as in assay test, or lab:NAME."`
+	Suite string `arg:"" enum:"stomp,stomp-client,sse-client" help:"stomp, stomp-client or sse-client."`
+	A     string `arg:"" help:"One target: a broker as in assay test, the command of a testee or adapter in quotes, or lab:NAME."`
 	B     string `arg:"" help:"The other."`
 
-	For       *time.Duration `help:"How long to compare generated sessions (default 30s; with --only or --scenarios, 0s)." placeholder:"D"`
+	For       *time.Duration `help:"Brokers: how long to compare generated sessions (default 30s; with --only or --scenarios, 0s)." placeholder:"D"`
 	ProfileA  string         `help:"Profile of the first." placeholder:"FILE"`
 	ProfileB  string         `help:"Profile of the second." placeholder:"FILE"`
 	Version   string         `help:"Only this protocol version." placeholder:"V"`
@@ -41,7 +41,8 @@ type diffCommand struct {
 
 // Help is shown below the flags.
 func (diffCommand) Help() string {
-	return `Example:
+	return `Examples:
+  assay diff stomp-client 'old/bin/python testee.py' 'new/bin/python testee.py'
   assay diff stomp tcp://127.0.0.1:61613 tcp://127.0.0.1:61614 --profile-a activemq-classic --profile-b artemis
 
 Exit status: 0 no difference; 1 some; 2 a run ended early, nothing was comparable, or a case was decided on only one; 64 usage.`
@@ -74,7 +75,13 @@ func (c *diffCommand) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return exit.Usage(err)
 	}
-	suite := stomptest.Server()
+	suite, err := findSuite("test", c.Suite)
+	if err != nil {
+		return err
+	}
+	if suite.Clients && c.For != nil && *c.For > 0 {
+		return exit.Usage(errors.New("--for: generated sessions compare brokers only"))
+	}
 	if suite, c.Only, err = withScenarios(suite, c.Scenarios, c.Only); err != nil {
 		return err
 	}
@@ -87,17 +94,20 @@ func (c *diffCommand) Run(ctx context.Context, s streams) error {
 	bar := newProgress(s, "diff")
 	d := brokerdiff.Diff{Suite: suite, Report: c.Campaign.writeReports}
 	if c.Only == nil && c.Skip == nil {
-		if d.Features, err = stomptest.Features(stomptest.FeatureOptions{}); err != nil {
+		if d.Features, err = (&featuresCommand{Suite: c.Suite}).suite(stomptest.FeatureOptions{}); err != nil {
 			return err
 		}
 	}
 	for i, side := range [][3]string{{c.A, c.ProfileA, "a"}, {c.B, c.ProfileB, "b"}} {
+		if suite.Clients && !namesClient(side[0]) && !names(side[0]) {
+			side[0] = "exec:" + side[0]
+		}
 		o := &runFlags{
 			Protocol: c.Suite, Target: side[0], Profile: side[1], Out: filepath.Join(c.Campaign.Out, side[2]),
 			Only: c.Only, Skip: c.Skip, Version: c.Version, Launch: launches[i], Scenarios: c.Scenarios,
 		}
 		if name, inLab := strings.CutPrefix(side[0], "lab:"); inLab {
-			if broker, err := labrun.ForFeatures(name); err == nil {
+			if broker, err := labrun.ForFeatures(c.Suite, name); err == nil {
 				o.Title = broker.Label(ctx)
 			}
 		}
@@ -117,7 +127,7 @@ func (c *diffCommand) Run(ctx context.Context, s streams) error {
 	}}
 	if c.For != nil {
 		d.Sessions.For = *c.For
-	} else if c.Only == nil {
+	} else if c.Only == nil && !suite.Clients {
 		d.Sessions.For = 30 * time.Second
 	}
 	d.SaveReplay = func(version string, n int, found stomptest.SessionDifference) (string, error) {
@@ -148,7 +158,7 @@ func (c *diffCommand) print(s streams, out *report.Comparison, features []*confo
 		files, err = "diff.html, diff.md, "+files, errors.Join(err, report.Terminal(s.out, o, features...), out.WritePage(c.Campaign.Out, o, features...))
 	}
 	if err == nil {
-		fmt.Fprintf(s.out, "written: %s and each broker's report, in %s\n", files, c.Campaign.Out)
+		fmt.Fprintf(s.out, "written: %s and each target's report, in %s\n", files, c.Campaign.Out)
 	}
 	return err
 }

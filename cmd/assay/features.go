@@ -21,8 +21,8 @@ import (
 )
 
 type featuresCommand struct {
-	Suite   string   `arg:"" enum:"stomp" help:"Only stomp."`
-	Targets []string `arg:"" help:"Brokers: as in assay test, lab:NAME, or ref."`
+	Suite   string   `arg:"" enum:"stomp,stomp-client,sse-client" help:"stomp for brokers; stomp-client or sse-client for the limits of client libraries."`
+	Targets []string `arg:"" help:"Brokers: as in assay test, lab:NAME, or ref. Clients: -- COMMAND… for one; exec:'COMMAND', lab:NAME or ref for each of several."`
 
 	App       []string `help:"Result of assay watch on your application, or its folder. The report then opens with what would break; may be repeated." placeholder:"FILE" sep:"none"`
 	Profile   []string `help:"As in assay test; once for all brokers, or once for each." placeholder:"FILE" sep:"none"`
@@ -53,14 +53,18 @@ func (featuresCommand) Help() string {
   assay features stomp tcp://127.0.0.1:61613 --profile rabbitmq
   assay features stomp tcp://127.0.0.1:61613 tcp://127.0.0.1:61614 --profile activemq-classic --profile artemis
   assay features stomp tcp://127.0.0.1:61614 --app assay-report/result.jsonl
+  assay features stomp-client -- python3 testee.py
 
-Exit status: 0 done, since a missing feature is no defect; 1 the application would break, something of the baseline is lost, or the broker crashed; 2 something is undecided; 3 the baseline is stale; 64 usage.`
+Exit status: 0 done, since a missing feature is no defect; 1 the application would break, something of the baseline is lost, or the target crashed; 2 something is undecided; 3 the baseline is stale; 64 usage.`
 }
 
 var featureFormats = []string{"terminal", "md", "html", "json"}
 
 // Run executes the command.
 func (c *featuresCommand) Run(ctx context.Context, s streams) error {
+	if err := c.takeClients(); err != nil {
+		return exit.Usage(err)
+	}
 	brokers, err := c.brokers()
 	if err != nil {
 		return exit.Usage(err)
@@ -135,7 +139,7 @@ func (c *featuresCommand) brokers() (all []runFlags, err error) {
 	starts := c.Start
 	for i, target := range c.Targets {
 		b := runFlags{
-			Protocol: c.Suite, Target: target, Out: c.Out, Only: featureGlobs(c.Only), Skip: featureGlobs(c.Skip), Access: c.Access,
+			Protocol: c.Suite, Target: target, Out: c.Out, Only: c.globs(c.Only), Skip: c.globs(c.Skip), Access: c.Access,
 			Baseline: c.Baseline, WriteBaseline: c.WriteBaseline, Scenarios: c.Scenarios, unexcused: true,
 		}
 		if len(c.Targets) > 1 {
@@ -157,10 +161,12 @@ func (c *featuresCommand) brokers() (all []runFlags, err error) {
 	return all, nil
 }
 
-// featureGlobs lets a glob leave out the protocol.
-func featureGlobs(globs []string) (whole []string) {
+// globs lets a glob leave out the protocol.
+func (c *featuresCommand) globs(globs []string) (whole []string) {
 	for _, glob := range globs {
-		if stomptest.IsFeatureCase("stomp/" + glob) {
+		if _, ofClient := clientFeatures[c.Suite]; ofClient && !strings.Contains(glob, "/client/") {
+			glob = "*/limit/client/" + strings.TrimPrefix(glob, "limit/")
+		} else if stomptest.IsFeatureCase("stomp/" + glob) {
 			glob = "stomp/" + glob
 		}
 		whole = append(whole, glob)
@@ -169,6 +175,9 @@ func featureGlobs(globs []string) (whole []string) {
 }
 
 func (c *featuresCommand) suite(o stomptest.FeatureOptions) (*conformance.Suite, error) {
+	if suite, ofClient := clientFeatures[c.Suite]; ofClient {
+		return suite(), nil
+	}
 	if c.Scenarios != nil {
 		if o.Scenarios = *c.Scenarios; o.Scenarios == "" {
 			return nil, errors.New("--scenarios names no folder or file")
@@ -180,7 +189,7 @@ func (c *featuresCommand) suite(o stomptest.FeatureOptions) (*conformance.Suite,
 // check returns the configuration of a run, and starts nothing.
 func (c *featuresCommand) check(b runFlags, suite *conformance.Suite) (conformance.Config, error) {
 	if name, inLab := strings.CutPrefix(b.Target, "lab:"); inLab {
-		if _, err := labrun.ForFeatures(name); err != nil {
+		if _, err := labrun.ForFeatures(c.Suite, name); err != nil {
 			return conformance.Config{}, err
 		}
 		b.Target = "ref"
@@ -235,7 +244,7 @@ func (c *featuresCommand) probe(ctx context.Context, s streams, b runFlags) (*co
 		o.Restart = func(ctx context.Context) error { return run.restart(ctx) }
 	}
 	if inLab {
-		broker, _ := labrun.ForFeatures(name) // it has been checked
+		broker, _ := labrun.ForFeatures(c.Suite, name) // it has been checked
 		run.lab.Persistent, b.Title = broker.Stores, cmp.Or(b.Title, broker.Label(ctx))
 	} else if target, err := stomptest.Server().ParseTarget(b.Target); err == nil {
 		o.Gentle = !c.AllowRemote && onLoopback(target.Address) != nil

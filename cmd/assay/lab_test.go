@@ -24,24 +24,24 @@ func TestLabKeepsItsBaselines(t *testing.T) {
 	for _, suite := range suites.Names() {
 		t.Run(suite, func(t *testing.T) {
 			keepBaselines(t, suite)
-			if suite == "stomp" {
-				t.Run("features", keepFeatures)
+			if suite == "stomp" || clientFeatures[suite] != nil {
+				t.Run("features", func(t *testing.T) { keepFeatures(t, suite) })
 			}
 		})
 	}
 }
 
-// keepFeatures runs one broker at a time, since the search for limits is a load. The baselines that list features hold each to them.
-func keepFeatures(t *testing.T) {
-	for _, s := range subjects(t, "stomp") {
-		if strings.HasPrefix(s.name, "spring-") || strings.HasSuffix(s.name, "-auth") {
+// keepFeatures runs one target at a time, since the search for limits is a load. The baselines that list features hold each to them.
+func keepFeatures(t *testing.T, suite string) {
+	for _, s := range subjects(t, suite) {
+		if suite == "stomp" && strings.HasPrefix(s.name, "spring-") || strings.HasSuffix(s.name, "-auth") {
 			continue // another login or setting of a broker that has its column
 		}
 		t.Run(s.name, func(t *testing.T) {
 			if s.missing != nil {
 				t.Skip(s.missing)
 			}
-			args := []string{"features", "stomp", "lab:" + s.name, "--out", filepath.Join(labOut, "features", s.name)}
+			args := []string{"features", suite, "lab:" + s.name, "--out", filepath.Join(labOut, "features", s.name)}
 			file := "../../conformance/lab/baselines/" + s.name + ".yaml"
 			if known, err := conformance.LoadBaseline(file); err == nil && known.Features != nil {
 				args = append(args, "--baseline", file)

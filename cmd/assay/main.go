@@ -24,11 +24,11 @@ import (
 // cli is the command line.
 type cli struct {
 	Test     testCommand     `cmd:"" help:"Run a conformance suite on a target."`
-	Features featuresCommand `cmd:"" help:"Show what brokers support, their limits, and what would break your application."`
+	Features featuresCommand `cmd:"" help:"Show what brokers support and what would break your application, and the limits of brokers and clients."`
 	Fuzz     fuzzCommand     `cmd:"" help:"Run generated sessions on a target and check them against the model."`
 	Stress   stressCommand   `cmd:"" help:"Load a broker and account for every message."`
 	Watch    watchCommand    `cmd:"" help:"Relay the traffic of your own clients, and judge both sides."`
-	Diff     diffCommand     `cmd:"" help:"Show where two brokers behave differently."`
+	Diff     diffCommand     `cmd:"" help:"Show where two brokers or two client libraries behave differently."`
 	Replay   replayCommand   `cmd:"" help:"Repeat a finding from its replay file."`
 	Laws     lawsCommand     `cmd:"" help:"List laws, show one in full, or show what covers them."`
 	Report   reportCommand   `cmd:"" help:"Make reports from result files; several make a matrix."`

@@ -78,7 +78,9 @@ func TestProfilePageSaysWhatTheCodeTakes(t *testing.T) {
 		}
 	}
 	for _, suite := range suites.All() {
-		if diff := cmp.Diff(suite.Options(), tables[suite.Name]); diff != "" {
+		// The options of stated limits are described as keys.
+		options := slices.DeleteFunc(suite.Options(), func(option string) bool { return strings.HasPrefix(option, "limits.") && slices.Contains(all, option) })
+		if diff := cmp.Diff(options, tables[suite.Name]); diff != "" {
 			t.Errorf("options of %s (-code +page):\n%s", suite.Name, diff)
 		}
 	}

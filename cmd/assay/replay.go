@@ -77,7 +77,9 @@ func (c *replayCommand) Run(ctx context.Context, s streams) error {
 	if scenarios == nil && strings.HasPrefix(r.Case, strings.TrimRight(stomptest.ScenarioCases, "*")) {
 		return exit.Usage(errors.New("the replay is of a scenario, which it does not hold; name the folder with --scenarios"))
 	}
-	if stomptest.IsFeatureCase(r.Case) {
+	if measures, ofClient := clientFeatures[suite.Name]; ofClient && strings.Contains(r.Case, "/limit/client/") {
+		suite = measures()
+	} else if stomptest.IsFeatureCase(r.Case) {
 		suite, err = (&featuresCommand{Scenarios: scenarios}).suite(stomptest.FeatureOptions{Restart: restart})
 		if err != nil {
 			return exit.Usage(err)

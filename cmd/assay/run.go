@@ -21,7 +21,7 @@ type runFlags struct {
 	Target   string   `arg:"" optional:"" help:"HOST:PORT, tcp://HOST:PORT, tls://…, ws://…, wss://…; for SSE servers and event buses http://…, https://…; for those, data buses and the substrate exec:COMMAND or -- COMMAND…; for delivery [tcp://BROKER] -- COMMAND…; for clients exec:COMMAND, or -- COMMAND…; default: ref, the embedded reference."`
 	Command  []string `arg:"" optional:"" help:"Arguments of a command."`
 
-	Profile       string   `help:"Profile of the target: credentials, destination names, options, deadlines; its own baseline applies (spec/profile.md). Or the name of a built-in one, such as rabbitmq." placeholder:"FILE"`
+	Profile       string   `help:"Profile of the target: credentials, destination names, options, deadlines; its own baseline applies (spec/profile.md). Or the name of a built-in one, such as rabbitmq, or moonstomp for the limits of a client." placeholder:"FILE"`
 	Version       string   `help:"Only cases of this protocol version; of the event bus: this dialect, seed or later; of the data bus: v010 or fenced." placeholder:"V"`
 	Only          []string `help:"Only cases that match a glob over case ids (** crosses slashes) or law ids, or that show a defect, given by two or more words of its headline; may be repeated." placeholder:"GLOB|LAW" sep:"none"`
 	Skip          []string `help:"Leave out the cases that match, as for --only." placeholder:"GLOB|LAW" sep:"none"`

@@ -32,8 +32,9 @@ func unanswered(c result.CaseResult) bool {
 	return c.Verdict == result.Inconclusive || c.Verdict == result.Blocked || notSetUp && c.Support == nil
 }
 
+// limitOf returns nil for a rough limit, to which no run can be held.
 func limitOf(c result.CaseResult) *result.Limit {
-	if c.Support == nil {
+	if c.Support == nil || c.Support.Limit != nil && c.Support.Limit.Rough {
 		return nil
 	}
 	return c.Support.Limit

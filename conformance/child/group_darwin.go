@@ -37,4 +37,4 @@ func watchExit(pid int) error {
 	return err
 }
 
-func groupRSS(int) (int64, error) { return 0, errors.ErrUnsupported }
+func groupMemory(int, int) (int64, error) { return 0, errors.ErrUnsupported }

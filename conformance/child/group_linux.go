@@ -28,8 +28,8 @@ func awaitExit(pid int) {
 	}
 }
 
-// groupRSS adds up the resident pages of every process whose group is pgid.
-func groupRSS(pgid int) (int64, error) {
+// groupMemory adds up one column of statm for every process whose group is pgid.
+func groupMemory(pgid, column int) (int64, error) {
 	stats, err := filepath.Glob("/proc/[0-9]*/stat")
 	if err != nil {
 		return 0, fmt.Errorf("read /proc: %w", err)
@@ -41,16 +41,20 @@ func groupRSS(pgid int) (int64, error) {
 			continue
 		}
 		if err != nil {
-			return 0, fmt.Errorf("read resident memory: %w", err)
+			return 0, fmt.Errorf("read memory: %w", err)
 		}
 		// The command name is in parentheses and may hold anything; the fields follow the last one.
 		f := bytes.Fields(b[bytes.LastIndexByte(b, ')')+1:])
-		if len(f) < 22 || string(f[2]) != strconv.Itoa(pgid) {
+		if len(f) < 3 || string(f[2]) != strconv.Itoa(pgid) {
 			continue
 		}
-		n, err := strconv.ParseInt(string(f[21]), 10, 64)
+		b, _ = os.ReadFile(path + "m") // it may have ended since
+		if f = bytes.Fields(b); len(f) <= column {
+			continue
+		}
+		n, err := strconv.ParseInt(string(f[column]), 10, 64)
 		if err != nil {
-			return 0, fmt.Errorf("read resident memory from %s: %w", path, err)
+			return 0, fmt.Errorf("read memory from %s: %w", path, err)
 		}
 		pages += n
 	}

@@ -16,4 +16,4 @@ func startGroup(*exec.Cmd, func()) (wait func(), err error) {
 
 func terminate(p *os.Process, _ bool) error { return p.Kill() }
 
-func groupRSS(int) (int64, error) { return 0, errors.ErrUnsupported }
+func groupMemory(int, int) (int64, error) { return 0, errors.ErrUnsupported }

@@ -68,4 +68,4 @@ func resumeIn(job windows.Handle, pid int) error {
 // terminate kills: Windows has no SIGTERM.
 func terminate(p *os.Process, _ bool) error { return p.Kill() }
 
-func groupRSS(int) (int64, error) { return 0, errors.ErrUnsupported }
+func groupMemory(int, int) (int64, error) { return 0, errors.ErrUnsupported }

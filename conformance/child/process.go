@@ -235,9 +235,17 @@ func (p *Process) Kill() {
 }
 
 // RSS returns the resident memory of the process group in bytes; 0 once the process has ended. It needs Linux.
-func (p *Process) RSS() (int64, error) {
+func (p *Process) RSS() (int64, error) { return p.memory(residentColumn) }
+
+// Reserved is like [Process.RSS], and also counts the memory that is allocated and has not been touched.
+func (p *Process) Reserved() (int64, error) { return p.memory(dataColumn) }
+
+// Columns of /proc/PID/statm.
+const residentColumn, dataColumn = 1, 5
+
+func (p *Process) memory(column int) (int64, error) {
 	if !p.Alive() {
 		return 0, nil
 	}
-	return groupRSS(p.PID())
+	return groupMemory(p.PID(), column)
 }

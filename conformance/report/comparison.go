@@ -22,6 +22,8 @@ type Comparison struct {
 	Unsteady    []string     `json:"unsteady,omitempty"`  // cases that differed at first, and then varied on one target
 	Undecided   []string     `json:"undecided,omitempty"` // cases that may differ: they were inconclusive or blocked on only one target
 	Stopped     string       `json:"stopped,omitempty"`   // why it is incomplete
+	// Clients says that the targets are client libraries, whose peer is the server.
+	Clients bool `json:"clients,omitempty"`
 }
 
 // A differenceTable has the differences of one kind.
@@ -31,13 +33,13 @@ type differenceTable struct {
 }
 
 var differenceHeadings = []struct {
-	kind    DifferenceKind
-	heading string
+	kind               DifferenceKind
+	heading, ofClients string
 }{
-	{DifferenceDefect, "Defects that a correct client meets"},
-	{DifferenceChoice, "Choices that STOMP leaves to the broker"},
-	{DifferenceSession, "Generated sessions"},
-	{DifferenceTolerance, "Defects that only a faulty client meets"},
+	{DifferenceDefect, "Defects that a correct client meets", "Defects that show with a correct server"},
+	{DifferenceChoice, "Choices that STOMP leaves to the broker", "Choices that are left to the client"},
+	{DifferenceSession, "Generated sessions", ""},
+	{DifferenceTolerance, "Defects that only a faulty client meets", "Defects that show only with a faulty server"},
 }
 
 // tables has each difference once for all versions that share it, and a defect once for all cases that show it. The page has the
@@ -45,6 +47,9 @@ var differenceHeadings = []struct {
 func (c Comparison) tables() (tables []differenceTable) {
 	for _, of := range differenceHeadings {
 		t := differenceTable{Heading: of.heading}
+		if c.Clients {
+			t.Heading = of.ofClients
+		}
 		for _, d := range c.Differences {
 			if d.kind() != of.kind {
 				continue
@@ -102,6 +107,9 @@ func (c Comparison) Text(verbose bool) string {
 
 func (c Comparison) totals(verbose bool) []string {
 	lines := []string{fmt.Sprintf("%s in %s and %s.", count(len(c.Differences), "difference"), count(c.Cases, "comparable case"), count(c.Sessions, "generated session"))}
+	if c.Clients {
+		lines[0] = fmt.Sprintf("%s in %s.", count(len(c.Differences), "difference"), count(c.Cases, "comparable case"))
+	}
 	for _, id := range c.Unsteady {
 		lines = append(lines, "Not counted, because it varies between runs: "+id)
 	}

@@ -167,7 +167,7 @@ func (c *Compatibility) addRows() {
 				row = &FeatureRow{ID: f.ID, Title: f.Title, Unit: f.Unit, place: f.Place, laws: f.Laws}
 				rows[[2]string{f.ID, f.Unit}], all = row, append(all, row)
 			}
-			row.spelling(one, len(c.Brokers)).Cells[at] = cellOf(one)
+			row.spelling(one, len(c.Brokers)).Cells[at] = cellOf(one, c.ofClients())
 		}
 	}
 	for _, row := range all {

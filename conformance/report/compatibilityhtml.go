@@ -53,7 +53,7 @@ type cellView struct {
 }
 
 func newCompatibilityView(c *Compatibility) compatibilityView {
-	v := compatibilityView{Compatibility: c, Narrow: c.narrow(), Scope: featureScope}
+	v := compatibilityView{Compatibility: c, Narrow: c.narrow(), Scope: c.scope()}
 	var columns []string
 	for _, b := range c.Brokers {
 		columns, v.Problems = append(columns, b.Label), append(v.Problems, b.problems()...)
@@ -110,7 +110,7 @@ func (c *Compatibility) lineViews(row *FeatureRow) (lines []lineView) {
 			if c.narrow() {
 				v.Head = cell.brief(row.Unit)
 			}
-			if c.narrow() && (cell.Limit == nil || cell.Limit.Fails == 0) {
+			if c.narrow() && (cell.Limit == nil || cell.Limit.Fails == 0 && cell.Growth == nil) {
 				v.More = ""
 			}
 			line.Cells = append(line.Cells, v)

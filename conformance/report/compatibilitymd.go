@@ -11,7 +11,7 @@ func (md *markdown) compatibility(c *Compatibility, withExchanges bool) {
 	if c.Application != nil {
 		md.application(c.Application)
 	}
-	md.printf("%s %s\n\n", c.opening(), featureScope)
+	md.printf("%s %s\n\n", c.opening(), c.scope())
 	for _, b := range c.Brokers {
 		for _, line := range b.problems() {
 			md.printf("**%s**\n\n", mdEscape(line))
@@ -33,7 +33,7 @@ func (md *markdown) compatibility(c *Compatibility, withExchanges bool) {
 	if withExchanges {
 		md.featureExchanges(c)
 	}
-	md.printf("## Runs\n\n| broker | calls itself | run |\n|---|---|---|\n")
+	md.printf("## Runs\n\n| %s | calls itself | run |\n|---|---|---|\n", c.noun())
 	for _, b := range c.Brokers {
 		run := b.run.Header.Started.UTC().Format(time.DateOnly)
 		if b.Command != "" {

@@ -99,6 +99,9 @@ func (p *terminal) legend(c *Compatibility) {
 	for _, status := range []Status{StatusWorks, StatusIgnored, StatusRefused, StatusOther, StatusUntested, StatusUndecided, StatusCrashes} {
 		symbols = append(symbols, looks[status].symbol+" "+looks[status].words)
 	}
+	if len(c.Features) == 0 {
+		symbols = nil
+	}
 	for _, items := range [][]string{columns, symbols} {
 		line := ""
 		for _, item := range items {
@@ -289,7 +292,7 @@ func (p *terminal) exchanges(c *Compatibility) {
 
 // facts returns what stands above the exchange of a cell.
 func (c FeatureCell) facts(s Spelling) (lines []string) {
-	for _, fact := range [][2]string{{"the broker: ", c.Answer}, {"without the feature: ", c.Control}, {"source: ", s.Source}, {"again: ", c.Command}} {
+	for _, fact := range [][2]string{{"it says: ", c.Answer}, {"without the feature: ", c.Control}, {"source: ", s.Source}, {"again: ", c.Command}} {
 		if fact[1] != "" {
 			lines = append(lines, fact[0]+fact[1])
 		}

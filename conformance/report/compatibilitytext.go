@@ -15,15 +15,32 @@ const wideColumns = 3
 
 func (c *Compatibility) narrow() bool { return len(c.Brokers) > wideColumns }
 
+// ofClients reports whether the columns are client libraries. They have limits and no features.
+func (c *Compatibility) ofClients() bool { return isClientSuite(c.Brokers[0].run.Header.Suite) }
+
+func isClientSuite(name string) bool { return strings.HasSuffix(name, "-client") }
+
+// noun is what a column is.
+func (c *Compatibility) noun() string {
+	if c.ofClients() {
+		return "client"
+	}
+	return "broker"
+}
+
 func (c *Compatibility) title() string {
+	subject := "Features and limits"
+	if c.ofClients() {
+		subject = "Limits"
+	}
 	if c.narrow() {
-		return fmt.Sprintf("Features and limits of %d brokers", len(c.Brokers))
+		return fmt.Sprintf("%s of %d %ss", subject, len(c.Brokers), c.noun())
 	}
 	var labels []string
 	for _, b := range c.Brokers {
 		labels = append(labels, b.Label)
 	}
-	return "Features and limits of " + english.OxfordWordSeries(labels, "and")
+	return subject + " of " + english.OxfordWordSeries(labels, "and")
 }
 
 // opening counts the rows.
@@ -42,6 +59,14 @@ func (c *Compatibility) opening() string {
 	}
 	if len(c.Features) == 0 && len(c.Brokers) == 1 {
 		text = "No feature was tried."
+	}
+	if c.ofClients() {
+		text = fmt.Sprintf("They differ in %d of %s.", with(c.Limits, having(StandingDiffers)), count(len(c.Limits), "limit"))
+	}
+	if c.ofClients() && len(c.Brokers) == 1 {
+		bounded := func(r *FeatureRow) bool { l := r.Spellings[0].Cells[0].Limit; return l != nil && l.Fails > 0 }
+		text = fmt.Sprintf("It has a bound in %d of %s that were measured.", with(c.Limits, bounded),
+			count(with(c.Limits, func(r *FeatureRow) bool { return r.has(StatusMeasured) }), "row"))
 	}
 	if n := with(slices.Concat(c.Features, c.Limits), func(r *FeatureRow) bool { return r.has(StatusUndecided) }); n > 0 {
 		text += fmt.Sprintf(" %s undecided.", english.Plural(n, "row is", "rows are"))
@@ -101,13 +126,16 @@ func (c *Compatibility) exitText() string {
 	some := func(holds func(*Broker) bool) bool { return slices.ContainsFunc(c.Brokers, holds) }
 	compared := some(func(b *Broker) bool { return b.run.Baseline != nil })
 	reason := "a missing feature is no defect"
+	if c.ofClients() {
+		reason = "a limit is no defect, nor is having none"
+	}
 	switch {
 	case c.Application != nil && c.Application.exit() == conformance.ExitBroken:
 		reason = "the application would break"
 	case c.Exit == conformance.ExitBroken && compared:
 		reason = "something has changed for the worse since the baseline"
 	case c.Exit == conformance.ExitBroken:
-		reason = "a broker has crashed"
+		reason = "a " + c.noun() + " has crashed"
 	case c.Exit == conformance.ExitInconclusive && some(func(b *Broker) bool { return b.Stopped != "" }):
 		reason = "a run ended early"
 	case c.Exit != conformance.ExitHeld:
@@ -131,5 +159,12 @@ func (b *Broker) problems() (lines []string) {
 	return lines
 }
 
-const featureScope = "Each cell is the effect that was seen, with this broker's settings. \"Silently ignored\" means that the same happens " +
-	"without the feature, and that the broker does not object."
+// scope says how to read the cells.
+func (c *Compatibility) scope() string {
+	if c.ofClients() {
+		return "Each cell is what was seen with the settings that the testee gives its library. Memory is how much the whole process has grown, " +
+			"with the testee's own copies. \"About\" marks a number that depends on buffers."
+	}
+	return "Each cell is the effect that was seen, with this broker's settings. \"Silently ignored\" means that the same happens " +
+		"without the feature, and that the broker does not object."
+}

@@ -72,6 +72,9 @@ func (d Difference) repeats(other Difference) bool {
 // sideOf words a case by its defect, or else by the choices that the other target has not made.
 func sideOf(own, other Case) (s side, kind DifferenceKind) {
 	s, kind = side{verdict: own.Verdict, text: "as STOMP demands"}, DifferenceChoice
+	if !strings.HasPrefix(own.ID, "stomp/") {
+		s.text = "as the standard demands"
+	}
 	shown := Deviation{Case: own}
 	unshared := slices.DeleteFunc(slices.Clone(own.Findings), func(f conformance.Finding) bool {
 		return f.Verdict != own.Verdict || slices.ContainsFunc(other.Findings, func(g conformance.Finding) bool {

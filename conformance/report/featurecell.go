@@ -20,6 +20,7 @@ type FeatureCell struct {
 	Answer   string        `json:"answer,omitempty"`   // in the broker's words
 	Control  string        `json:"control,omitempty"`  // what happens without the feature
 	Limit    *result.Limit `json:"limit,omitempty"`
+	Growth   *int64        `json:"growth,omitempty"`   // of a client's memory, in bytes
 	Exchange []Step        `json:"exchange,omitempty"` // set in a [Summary]
 	Command  string        `json:"command,omitempty"`  // tries it again
 
@@ -61,7 +62,7 @@ var looks = map[Status]look{
 
 var beyondWords = map[result.Beyond]string{
 	result.BeyondError: "ERROR", result.BeyondClose: "closes", result.BeyondWaiting: "waits", result.BeyondLoss: "silent loss",
-	result.BeyondChange: "silent change", result.BeyondRemoval: "no more",
+	result.BeyondChange: "silent change", result.BeyondRemoval: "no more", result.BeyondRefusal: "refuses", result.BeyondExit: "its process ends",
 }
 
 // lacking words the options that the probe of a broker can find absent.
@@ -72,7 +73,7 @@ var lacking = map[string]string{
 
 const maxFeatureSteps = 40
 
-func cellOf(c Case) FeatureCell {
+func cellOf(c Case, ofClient bool) FeatureCell {
 	cell := FeatureCell{Status: StatusUndecided, Detail: short(c.Reason, maxHeadline), Command: c.Command, of: &c}
 	switch s := c.Support; {
 	case c.Verdict == conformance.Fail:
@@ -80,6 +81,8 @@ func cellOf(c Case) FeatureCell {
 		if len(c.Findings) > 0 {
 			cell.Detail = c.Findings[0].Headline
 		}
+	case c.Absent != "" && ofClient:
+		cell.Status, cell.Detail, cell.ofSettings = StatusUntested, "it lacks the option "+c.Absent, true
 	case c.Absent != "":
 		cell.Status, cell.Detail = StatusUntested, cmp.Or(lacking[c.Absent], "the broker has no "+c.Absent)
 	case c.Verdict == conformance.Unsupported:
@@ -87,7 +90,7 @@ func cellOf(c Case) FeatureCell {
 		cell.ofSettings = slices.ContainsFunc(c.Notes, func(n conformance.Note) bool { return n.Key == result.NoteNotSetUp })
 	case s != nil && c.Verdict.Decided() && looks[Status(s.Status)] != (look{}) && (s.Limit != nil) == (s.Status == result.SupportMeasured):
 		cell.Status, cell.Spelling, cell.Detail, cell.Answer, cell.Control, cell.Limit = Status(s.Status), s.Spelling, s.Detail, s.Answer, s.Control, s.Limit
-		cell.Answer = newAbbreviator(nil).text(cell.Answer)
+		cell.Answer, cell.Growth = newAbbreviator(nil).text(cell.Answer), s.Growth
 	}
 	return cell
 }
@@ -127,6 +130,9 @@ func (c FeatureCell) answered() bool {
 
 // like leaves out how a broker words a refusal.
 func (c FeatureCell) like(other FeatureCell) bool {
+	if c.Limit != nil && other.Limit != nil && c.Limit.Rough && other.Limit.Rough {
+		return c.Limit.Beyond == other.Limit.Beyond
+	}
 	if c.Limit != nil && other.Limit != nil {
 		return *c.Limit == *other.Limit || c.Limit.Fails == 0 && other.Limit.Fails == 0
 	}
@@ -138,8 +144,14 @@ func (c FeatureCell) head(unit string) string {
 	switch l := c.Limit; {
 	case l == nil:
 		return looks[c.Status].words
+	case l.Fails == 0 && l.Rough:
+		return "none up to " + roughly(l.Works, unit)
 	case l.Fails == 0:
 		return "none up to " + amount(l.Works, unit)
+	case l.Rough && roughly(l.Works, unit) == "0":
+		return "nothing held"
+	case l.Rough:
+		return "about " + roughly(l.Works, unit)
 	case l.Fails > l.Works+1:
 		return fmt.Sprintf("between %s and %s", amount(l.Works, unit), amount(l.Fails, unit))
 	default:
@@ -152,6 +164,10 @@ func (c FeatureCell) brief(unit string) string {
 	switch l := c.Limit; {
 	case l == nil:
 		return looks[c.Status].word
+	case l.Rough && l.Fails == 0:
+		return "≥ " + roughly(l.Works, unit)
+	case l.Rough:
+		return "≈ " + roughly(l.Works, unit)
 	case l.Fails != l.Works+1:
 		return "≥ " + amount(l.Works, unit)
 	case unit == result.UnitBytes && l.Works >= 100<<10:
@@ -166,6 +182,8 @@ func (c FeatureCell) more() string {
 	switch {
 	case c.Limit != nil && c.Limit.Fails > 0:
 		return "then " + cmp.Or(beyondWords[c.Limit.Beyond], "something else")
+	case c.Growth != nil:
+		return fmt.Sprintf("memory +%d MiB", (*c.Growth+1<<19)>>20)
 	case c.Status == StatusWorks && c.Spelling != "":
 		return strings.TrimSuffix(c.Spelling+", "+c.Detail, ", ")
 	}
@@ -186,9 +204,11 @@ func (c FeatureCell) colour() conformance.Verdict {
 	switch l := c.Limit; {
 	case l == nil:
 		return looks[c.Status].colour
+	case l.Fails == 0 && c.Growth != nil:
+		return conformance.NotRun // for a client, having no bound is nothing good
 	case l.Fails == 0:
 		return conformance.Pass
-	case l.Beyond == result.BeyondLoss || l.Beyond == result.BeyondChange:
+	case l.Beyond == result.BeyondLoss || l.Beyond == result.BeyondChange || l.Beyond == result.BeyondExit:
 		return conformance.Fail
 	}
 	return conformance.Info
@@ -205,6 +225,18 @@ func amount(n int, unit string) string {
 		return fmt.Sprint(n>>10, " KiB")
 	}
 	return humanize.Comma(int64(n)) + " bytes"
+}
+
+// roughly writes a number with two digits.
+func roughly(n int, unit string) string {
+	if unit == result.UnitBytes && n > 0 {
+		return strings.Replace(humanize.IBytes(uint64(n)), ".0 ", " ", 1)
+	}
+	step := 1
+	for n/step >= 100 {
+		step *= 10
+	}
+	return humanize.Comma(int64((n + step/2) / step * step))
 }
 
 // exchangeLines returns an exchange as plain text, a line for each frame.

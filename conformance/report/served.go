@@ -56,6 +56,8 @@ func servingScript(protocol repro.Protocol, d Deviation, h repro.Heading) (strin
 				m.Kind, m.Raw = repro.Chunked, chunks[0]
 			}
 			chunked[r.Conn] = chunked[r.Conn] || repro.AnnouncesChunks(m.Raw)
+		case r.Text == transport.EventHeld:
+			return "", errNoProgram // a script reads all that comes
 		default:
 			m.Kind = servedEvents[r.Text]
 		}

@@ -42,6 +42,8 @@ type Support struct {
 	// Control says what has happened without the feature.
 	Control string `json:"control,omitempty"`
 	Limit   *Limit `json:"limit,omitempty"`
+	// Growth is how many bytes the resident memory of a client's process has grown while it showed no limit; nil: unknown.
+	Growth *int64 `json:"growth,omitempty"`
 }
 
 // A SupportStatus classifies a [Support].
@@ -63,6 +65,8 @@ type Limit struct {
 	// Fails is the least that has not: Works+1, or more if the search ran out of time. It is 0 if Works is the ceiling of the search.
 	Fails  int    `json:"fails,omitempty"`
 	Beyond Beyond `json:"beyond,omitempty"` // what happens at Fails
+	// Rough says that the numbers depend on buffers or on time, and so differ from run to run.
+	Rough bool `json:"rough,omitempty"`
 }
 
 // Beyond is what a target does with more than its limit.
@@ -72,6 +76,8 @@ type Beyond string
 const (
 	BeyondError   Beyond = "error"
 	BeyondClose   Beyond = "close"
+	BeyondRefusal Beyond = "refusal" // a client fails the call or reports an error, and its session goes on
+	BeyondExit    Beyond = "exit"    // a client's process ends
 	BeyondWaiting Beyond = "waiting"
 	BeyondLoss    Beyond = "loss"    // without a word
 	BeyondChange  Beyond = "change"  // it arrives, but not as it was sent

@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/limit"
+	"github.com/assay/assay/conformance/stomptest/internal/client/limits"
 	"github.com/assay/assay/conformance/stomptest/internal/features"
 )
 
@@ -24,7 +26,11 @@ func Features(o FeatureOptions) (*conformance.Suite, error) {
 	return features.Suite(features.Options(o))
 }
 
-// IsFeatureCase reports whether a case with that id belongs to [Features].
+// IsFeatureCase reports whether a case with that id belongs to [Features] or [ClientFeatures].
 func IsFeatureCase(id string) bool {
 	return strings.HasPrefix(id, features.FeaturePrefix) || strings.HasPrefix(id, features.LimitPrefix)
 }
+
+// ClientFeatures returns a suite that measures the limits of a client, through the same testee as [Client]. The answer of each case is
+// its [conformance.CaseResult.Support].
+func ClientFeatures() *conformance.Suite { return limit.ClientSuite(Client(), limits.Quantities()) }

@@ -64,7 +64,7 @@ func Named(name string) (*conformance.Suite, bool) {
 func Sections() []conformance.Section {
 	// They are listed here because making every suite takes longer than a short run.
 	return []conformance.Section{
-		deliverytest.Section{}, eventbustest.Section{}, ssetest.ClientSection{}, stomptest.Section{}, substratetest.Section{},
+		deliverytest.Section{}, eventbustest.Section{}, ssetest.ClientSection{}, stomptest.Section{}, stomptest.ClientSection{}, substratetest.Section{},
 	}
 }
 

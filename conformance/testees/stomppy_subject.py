@@ -25,6 +25,7 @@ class Subject(stomp.ConnectionListener):
         self.events, self.messages = queue.Queue(), []
         self.settled, self.gone = threading.Event(), threading.Event()
         self.reactions: dict[str, dict[str, Any]] = {}  # orders, by the kind of event that they wait for
+        self.asked: threading.Semaphore | None = None  # for a message, if the subscription is unread
 
     def tell(self, event: dict[str, Any]) -> None:
         """Keeps an event, and carries out the order that waits for it in the library's own thread."""
@@ -47,6 +48,8 @@ class Subject(stomp.ConnectionListener):
 
     def on_message(self, *told):
         headers, body = parts(told)
+        if self.asked is not None:
+            self.asked.acquire()
         self.messages.append(headers)
         self.tell({"event": "message", "message": len(self.messages), **content(headers, body)})
 
@@ -85,6 +88,8 @@ class Subject(stomp.ConnectionListener):
 def carry_out(s, o):
     do, tx, receipt = o["do"], o.get("transaction"), {"receipt": "receipt-%d" % o["n"]} if o.get("receipt") else {}
     if do == "receive":
+        if s.asked is not None:
+            s.asked.release()
         return s.events.get(timeout=o["wait"])
     if do == "reconnect":
         return s.open_session(o["wait"])
@@ -97,6 +102,7 @@ def carry_out(s, o):
         headers = {**o.get("headers", {}), **receipt, **({"transaction": tx} if tx else {})}
         s.conn.send(o["destination"], body.decode() if o.get("text") else body, headers=headers)
     elif do == "subscribe":
+        s.asked = threading.Semaphore(0) if o.get("unread") else None
         s.conn.subscribe(o["destination"], o["id"], o.get("ack", "auto"), headers=receipt)
     elif do == "unsubscribe":
         s.conn.unsubscribe(id=o["id"], headers=receipt)

@@ -5,6 +5,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/assay/assay/conformance/child"
 	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/conformance/internal/repro"
 	"github.com/assay/assay/conformance/internal/transport"
@@ -60,6 +61,8 @@ type Values struct {
 	DialAt func(url string) (restore func(), err error)
 	// Target controls the process of the target.
 	Target Target
+	// Client returns the process of the case's testee or adapter; nil if it has none.
+	Client func() *child.Process
 	// OnAdapterExit sets a function that is called with the last error of an adapter whose process has exited. If it returns, the case
 	// ends as inconclusive.
 	OnAdapterExit func(func(lastError string))

@@ -27,6 +27,8 @@ type Range struct {
 	Ceiling int
 	// Until ends the bisection, so that the limit may be known only roughly.
 	Until time.Time
+	// Slow, if not 0, ends the doubling at a trial that works and takes longer. Twice the number may take a parser four times as long.
+	Slow time.Duration
 }
 
 // Why a search has no result.
@@ -91,7 +93,11 @@ func narrow(r Range, works int, try Trial, careful bool) (found result.Limit, fa
 		case hints && failure.Reached > found.Works && failure.Reached < found.Fails:
 			n = failure.Reached
 		}
+		began := time.Now()
 		o := try(n, careful)
+		if o.Beyond == "" && found.Fails == 0 && r.Slow > 0 && time.Since(began) > r.Slow {
+			r.Ceiling = n
+		}
 		// A bisection below a trial that was only slow would take long, and find nothing.
 		if o.Beyond == result.BeyondWaiting && o.Reached == 0 && found.Fails == 0 && !careful {
 			o = try(n, true)

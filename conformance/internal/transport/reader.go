@@ -32,6 +32,7 @@ func (e Ending) String() string {
 const (
 	EventConnected = "connected"
 	EventReset     = "reset by us"
+	EventHeld      = "held: nothing is read"
 )
 
 // A Chunk is what one read brought.

@@ -59,20 +59,45 @@ func (s tlsStream) Reset() error { return network.Reset(s.NetConn().(network.Con
 // Unread returns how many bytes have reached the peer of a stream and wait for it to read them. That is known only on Linux, for a
 // peer in the same network namespace, and not for a WebSocket that Assay has dialled.
 func Unread(s io.Writer) (n int, known bool) {
-	if ws, ok := s.(*WebSocket); ok && ws.below != nil {
-		s = ws.below
-	}
-	c := socketOf(s)
+	c := socketBelow(s)
 	if inMemory, ok := c.(interface{ Unread() int }); ok {
 		return inMemory.Unread(), true
 	}
-	if c == nil {
+	peer, own := endsOf(c)
+	if peer == nil || own == nil {
 		return 0, false
 	}
-	peer, isTCP := c.RemoteAddr().(*net.TCPAddr)
-	own, _ := c.LocalAddr().(*net.TCPAddr)
-	if !isTCP || own == nil {
+	q, known := queuesAt(peer, own)
+	return q.unread, known
+}
+
+// InTransit returns how many bytes the peer of a stream has written that have not been read from it. Those that have arrived and are
+// not yet acknowledged count twice.
+func InTransit(s io.Writer) (n int, known bool) {
+	peer, own := endsOf(socketBelow(s))
+	if peer == nil || own == nil {
 		return 0, false
 	}
-	return unreadAt(peer, own)
+	there, known := queuesAt(peer, own)
+	here, alsoKnown := queuesAt(own, peer)
+	return there.unsent + here.unread, known && alsoKnown
+}
+
+// queues are the bytes that the kernel holds for one socket.
+type queues struct{ unread, unsent int }
+
+func socketBelow(s io.Writer) net.Conn {
+	if ws, ok := s.(*WebSocket); ok && ws.below != nil {
+		s = ws.below
+	}
+	return socketOf(s)
+}
+
+// endsOf returns nil for what is no TCP connection.
+func endsOf(c net.Conn) (peer, own *net.TCPAddr) {
+	if c != nil {
+		peer, _ = c.RemoteAddr().(*net.TCPAddr)
+		own, _ = c.LocalAddr().(*net.TCPAddr)
+	}
+	return peer, own
 }

@@ -26,11 +26,11 @@ type diagReply struct {
 	unix.NlMsghdr
 	Family, State, Timer, Retransmits uint8
 	ID                                diagID
-	Expires, Unread                   uint32
+	Expires, Unread, Unsent           uint32
 }
 
-// unreadAt asks the kernel how many bytes wait in the socket at the other end of a connection.
-func unreadAt(peer, own *net.TCPAddr) (n int, known bool) {
+// queuesAt asks the kernel how many bytes wait in the socket at the other end of a connection.
+func queuesAt(peer, own *net.TCPAddr) (q queues, known bool) {
 	const sockDiagByFamily, noCookie = 20, ^uint32(0)
 	request := diagRequest{Family: unix.AF_INET, Protocol: unix.IPPROTO_TCP, ID: diagID{Cookie: [2]uint32{noCookie, noCookie}}}
 	request.NlMsghdr = unix.NlMsghdr{Len: uint32(binary.Size(request)), Type: sockDiagByFamily, Flags: unix.NLM_F_REQUEST}
@@ -45,12 +45,12 @@ func unreadAt(peer, own *net.TCPAddr) (n int, known bool) {
 
 	fd, err := unix.Socket(unix.AF_NETLINK, unix.SOCK_DGRAM|unix.SOCK_CLOEXEC, unix.NETLINK_SOCK_DIAG)
 	if err != nil {
-		return 0, false
+		return q, false
 	}
 	defer unix.Close(fd)
 	message, _ := binary.Append(nil, binary.NativeEndian, request) // its size is fixed
 	if _, err := unix.Write(fd, message); err != nil {
-		return 0, false
+		return q, false
 	}
 	// The kernel has answered by the time that the write returns.
 	answer := make([]byte, 1<<10)
@@ -61,7 +61,7 @@ func unreadAt(peer, own *net.TCPAddr) (n int, known bool) {
 	}
 	// If the connection is not on this machine, the kernel may offer a listener with that port instead.
 	if err != nil || reply.Type != sockDiagByFamily || reply.State == unix.BPF_TCP_LISTEN {
-		return 0, false
+		return q, false
 	}
-	return int(reply.Unread), true
+	return queues{int(reply.Unread), int(reply.Unsent)}, true
 }

@@ -4,4 +4,4 @@ package transport
 
 import "net"
 
-func unreadAt(_, _ *net.TCPAddr) (n int, known bool) { return 0, false }
+func queuesAt(_, _ *net.TCPAddr) (q queues, known bool) { return q, false }

@@ -1,4 +1,5 @@
 target: go-stomp-client
+version: 3.1.5
 entries:
 - case: stomp/client/ack/value-with-colon-and-backslash@1.0
   verdict: fail
@@ -145,3 +146,8 @@ entries:
   fingerprint: c9d44d7f953e
   reason: header x-escape is written as the version writes it
   link: STOMP-ESC-010
+- case: stomp/client/limit/declared-length
+  verdict: lax
+  checks: "STOMP-LIMIT-025#unexpected:memory"
+  reason: Reserves memory for a content-length before the body has come
+  link: STOMP-LIMIT-025

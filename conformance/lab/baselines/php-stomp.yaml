@@ -76,6 +76,11 @@ entries:
   fingerprint: 3bf0cdfe0245
   reason: a header line has a name
   link: STOMP-HDR-001
+- case: stomp/client/limit/declared-length
+  verdict: lax
+  checks: "STOMP-LIMIT-025#unexpected:memory"
+  reason: Reserves memory for a content-length before the body has come
+  link: STOMP-LIMIT-025
 - case: stomp/client/receipt/message-before-it@1.0
   verdict: fail
   fingerprint: ae9f505d8884

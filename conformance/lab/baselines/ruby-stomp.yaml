@@ -183,6 +183,11 @@ entries:
   fingerprint: 05475bfe780f
   reason: heart-beat is an optional header of CONNECTED
   link: STOMP-CONNECT-018
+- case: stomp/client/limit/declared-length
+  verdict: lax
+  checks: "STOMP-LIMIT-025#unexpected:memory"
+  reason: Reserves memory for a content-length before the body has come
+  link: STOMP-LIMIT-025
 - case: stomp/client/receipt/behind-line-ends@1.0
   verdict: fail
   fingerprint: d2fe626a3a00

@@ -1,4 +1,5 @@
 target: stompit
+version: 1.0.0
 entries:
 - case: stomp/client/ack/no-nack-in-1.0@1.0
   verdict: fail
@@ -155,3 +156,5 @@ entries:
   fingerprint: e80954cf0088
   reason: the octets of a body are sent as they are
   link: STOMP-BODY-014
+held:
+- stomp/client/limit/{declared-length,headers,line}

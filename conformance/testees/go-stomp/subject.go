@@ -67,30 +67,47 @@ func (s *subject) Subscribe(_ context.Context, o gotestee.Order) error {
 	}
 	mode := max(0, slices.Index([]string{"auto", "client", "client-individual"}, o.Ack))
 	sub, err := s.conn.Subscribe(o.Destination, stomp.AckMode(mode), stomp.SubscribeOpt.Id(o.ID))
-	if err == nil {
-		s.subs[o.ID] = sub
-		go s.follow(sub)
+	if err != nil {
+		return err
 	}
-	return err
+	s.subs[o.ID] = sub
+	if !o.Unread {
+		go s.follow(sub)
+		return nil
+	}
+	s.events.OnReceive(func(ctx context.Context) {
+		select {
+		case m, open := <-sub.C:
+			if open {
+				s.tell(m)
+			}
+		case <-ctx.Done():
+		}
+	})
+	return nil
 }
 
-// follow tells what a subscription shows. A lost connection is shown as an ERROR frame of the library's own making.
 func (s *subject) follow(sub *stomp.Subscription) {
-	own := []string{"connection closed", "read timeout", "write channel closed"}
 	for m := range sub.C {
-		headers := map[string]string{}
-		for i := range m.Header.Len() {
-			name, _ := m.Header.GetAt(i)
-			headers[name] = m.Header.Get(name) // the first of a repeated header
-		}
-		switch text := fmt.Sprint(m.Err); {
-		case m.Err == nil:
-			s.events.Message(m, headers, m.Body)
-		case m.Header == nil || slices.Contains(own, text) || strings.HasPrefix(text, "write "):
-			s.events.Closed(text)
-		default:
-			s.events.Error(headers, m.Body)
-		}
+		s.tell(m)
+	}
+}
+
+// tell tells what a subscription shows. A lost connection is shown as an ERROR frame of the library's own making.
+func (s *subject) tell(m *stomp.Message) {
+	own := []string{"connection closed", "read timeout", "write channel closed"}
+	headers := map[string]string{}
+	for i := range m.Header.Len() {
+		name, _ := m.Header.GetAt(i)
+		headers[name] = m.Header.Get(name) // the first of a repeated header
+	}
+	switch text := fmt.Sprint(m.Err); {
+	case m.Err == nil:
+		s.events.Message(m, headers, m.Body)
+	case m.Header == nil || slices.Contains(own, text) || strings.HasPrefix(text, "write "):
+		s.events.Closed(text)
+	default:
+		s.events.Error(headers, m.Body)
 	}
 }
 

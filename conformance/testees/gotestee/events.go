@@ -21,6 +21,7 @@ type Events struct {
 	mu        sync.Mutex
 	messages  []any             // shown so far
 	reactions map[string]func() // by the kind of event that they wait for
+	take      func(context.Context)
 }
 
 type event struct {
@@ -46,6 +47,19 @@ func (e *Events) Receipt(id string) { e.put(event{report: Report{"event": "recei
 // Closed tells that the connection is over.
 func (e *Events) Closed(reason string) {
 	e.put(event{report: Report{"event": "closed", "reason": reason}})
+}
+
+// Waited tells that a call of [Waiter.Wait] has ended.
+func (e *Events) Waited(reason string) {
+	e.put(event{report: Report{"event": "waited", "reason": reason}})
+}
+
+// OnReceive has take called for each order to receive that finds no event. It takes one message from the library, if that comes
+// before its context is done, and tells it.
+func (e *Events) OnReceive(take func(context.Context)) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	e.take = take
 }
 
 // put keeps an event; beyond what fits it is lost, as on a user who does not look.
@@ -76,6 +90,12 @@ func (e *Events) react(kind string, carryOut func() Report) {
 
 // next reports the next event, or that none came before ctx was done.
 func (e *Events) next(ctx context.Context, r Report) {
+	e.mu.Lock()
+	take := e.take
+	e.mu.Unlock()
+	if take != nil && len(e.queue) == 0 {
+		take(ctx)
+	}
 	var ev event
 	select {
 	case ev = <-e.queue:

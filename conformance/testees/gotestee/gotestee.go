@@ -31,6 +31,13 @@ type Subject interface {
 	Close()
 }
 
+// A Waiter is a [Subject] that knows the order wait.
+type Waiter interface {
+	// Wait begins a call that waits for an event which never comes, and returns as soon as the library has taken or refused it. When
+	// the call ends, the subject tells [Events.Waited].
+	Wait(ctx context.Context, timeout time.Duration) error
+}
+
 // A Testee is a library under judgement.
 type Testee struct {
 	Library, Release string
@@ -49,7 +56,10 @@ type Order struct {
 	Headers                                                         map[string]string
 	Body                                                            []byte
 	Receipt, Text                                                   bool
-	Timeout                                                         int // of connect, in ms; 0: the library's defaults
+	Timeout                                                         int // of connect and wait, in ms; 0: the library's defaults
+
+	// Unread, of subscribe, has the subject take the messages only through [Events.OnReceive].
+	Unread bool
 
 	// Of react: the kind of event, and what its callback is to do.
 	On   string
@@ -188,6 +198,10 @@ func (s *session) try(ctx context.Context, o Order, r Report) (err error) {
 	case "block":
 		<-ctx.Done()
 		return nil
+	case "wait":
+		if waiter, can := s.subject.(Waiter); can {
+			return waiter.Wait(ctx, time.Duration(o.Timeout)*time.Millisecond)
+		}
 	case "send":
 		confirmed, err := s.subject.Send(ctx, o)
 		if confirmed && err == nil {

@@ -12,7 +12,7 @@ use Time::HiRes qw(alarm time);
 sub Once::_reconnect { die "connection lost, the library would reconnect\n" }
 
 # The library's documentation names no version, and what it does is that of 1.0.
-my @can = qw(receipt transaction transaction-ack binary headers unsubscribe-receipt ack-mode error-event closed-event choose-id 1.0);
+my @can = qw(receipt transaction transaction-ack binary headers unsubscribe-receipt ack-mode error-event closed-event choose-id unread 1.0);
 my %address = (hostname => $ENV{ASSAY_HOST}, port => $ENV{ASSAY_PORT});
 my $json    = JSON::PP->new->ascii->canonical;
 my ($control, $subject, @events, @messages, $closed);

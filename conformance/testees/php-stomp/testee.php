@@ -4,7 +4,7 @@
 declare(strict_types=1);
 
 // The extension's documentation names no version, and what it does is that of 1.0.
-const CAN = 'receipt transaction transaction-ack binary headers unsubscribe-receipt ack-mode error-event closed-event choose-id 1.0';
+const CAN = 'receipt transaction transaction-ack binary headers unsubscribe-receipt ack-mode error-event closed-event choose-id unread 1.0';
 
 function open_connection(string $login, string $passcode, array $headers): Stomp {
     return new Stomp(sprintf('tcp://%s:%s', getenv('ASSAY_HOST'), getenv('ASSAY_PORT')), $login, $passcode, $headers);

@@ -6,7 +6,7 @@ require 'json'
 require 'stomp'
 
 CAN = %w[receipt nack transaction transaction-ack beats binary headers unsubscribe-receipt disconnect-receipt ack-mode
-         error-event closed-event choose-version choose-id 1.0 1.1 1.2].freeze
+         error-event closed-event choose-version choose-id unread 1.0 1.1 1.2].freeze
 
 # The gem refuses a host without accept-version, and has neither by itself: then it speaks 1.0.
 def open_connection(login, passcode, headers, limit = 0)

@@ -11,7 +11,7 @@ sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 from stomppy_subject import run  # noqa: E402
 
 CAN = ("receipt nack transaction transaction-ack beats binary headers unsubscribe-receipt disconnect-receipt ack-mode"
-       " error-event closed-event choose-id react react-receipt throw reconnect 1.2")
+       " error-event closed-event choose-id unread react react-receipt throw reconnect 1.2")
 
 if "--ws" in sys.argv:
     import inspect

@@ -6,9 +6,9 @@ const { address, Events, content, given, serve, within } = require('../control.j
 const stompit = require(modules + 'stompit');
 
 const can = ('receipt nack transaction transaction-ack beats binary headers disconnect-receipt ack-mode error-event closed-event ' +
-  'choose-version choose-id react react-receipt throw 1.0 1.1 1.2').split(' ');
+  'choose-version choose-id react react-receipt throw unread 1.0 1.1 1.2').split(' ');
 
-let subject, events, messages, subscriptions, transactions;
+let subject, events, messages, subscriptions, transactions, unread;
 
 // A message is a stream, and the next frame is read only after its end.
 function read(message, done) {
@@ -19,12 +19,15 @@ function read(message, done) {
 
 function onMessage(mine, error, message) {
   if (error) return; // the client tells of it as well
-  read(message, body => mine.put({ event: 'message', message: messages.push(message), ...content(message.headers, body) }));
+  const take = () => read(message, body => mine.put({ event: 'message', message: messages.push(message), ...content(message.headers, body) }));
+  if (unread?.asked === false) unread.takes.push(take);
+  else take();
+  if (unread) unread.asked = false;
 }
 
 function connect(order) {
   const mine = events = new Events();
-  messages = []; subscriptions = {}; transactions = {};
+  messages = []; subscriptions = {}; transactions = {}; unread = undefined;
   const connectHeaders = { host: 'assay', login: order.login, passcode: order.passcode };
   if (order.version !== 'default') connectHeaders['accept-version'] = order.version;
   if (order.beats) connectHeaders['heart-beat'] = order.beats.join();
@@ -72,10 +75,14 @@ async function carryOut(order) {
     case 'send': return send(order);
     case 'subscribe':
       if (order.receipt) return { unsupported: 'a RECEIPT that the library did not ask for itself ends the connection' };
+      unread = order.unread ? { asked: false, takes: [] } : undefined;
       subscriptions[order.id] = subject.subscribe({ id: order.id, destination: order.destination, ack: order.ack ?? 'auto' }, onMessage.bind(null, events));
       return { id: String(subscriptions[order.id].getId()) };
     case 'unsubscribe': return subscriptions[order.id].unsubscribe();
-    case 'receive': return events.next(order.wait);
+    case 'receive':
+      if (unread?.takes.length) unread.takes.shift()();
+      else if (unread) unread.asked = true;
+      return events.next(order.wait);
     case 'ack': return subject.ack(messages[order.message - 1], inTx);
     case 'nack': return subject.nack(messages[order.message - 1], inTx);
     case 'begin': transactions[tx] = subject.begin({ transaction: tx }); break;

@@ -341,15 +341,15 @@
 - mutant: client-wait-full-queue-drops-what-comes
   hash: 366fcbb26fc3
   law: STOMP-WAIT-001
-  by: case stomp/client/own/limit/1024-events
+  by: case stomp/client/limit/queue
 - mutant: client-wait-full-queue-drops-what-comes
   hash: 366fcbb26fc3
   law: STOMP-WAIT-008
-  by: case stomp/client/own/limit/no-back-pressure
+  by: case stomp/client/limit/queue
 - mutant: client-wait-full-queue-drops-what-is-oldest
   hash: f6589f2c965f
   law: STOMP-WAIT-008
-  by: case stomp/client/own/limit/no-back-pressure
+  by: case stomp/client/limit/queue
 - mutant: client-wait-full-write-buffer-refuses
   hash: 3de9314f256a
   law: STOMP-WAIT-005
@@ -403,21 +403,25 @@
   law: STOMP-WAIT-005
   by: case stomp/client/own/limit/write-buffer
 - mutant: client-wait-one-event-too-many
-  hash: f8500ab7eaa1
-  law: STOMP-WAIT-001
-  by: case stomp/client/own/limit/1024-events
+  hash: 77f18b1ce428
+  law: STOMP-LIMIT-023
+  by: case stomp/client/limit/queue
 - mutant: client-wait-one-event-too-many
-  hash: f8500ab7eaa1
+  hash: 77f18b1ce428
+  law: STOMP-WAIT-001
+  by: case stomp/client/limit/queue
+- mutant: client-wait-one-event-too-many
+  hash: 77f18b1ce428
   law: STOMP-WAIT-008
-  by: case stomp/client/own/limit/no-back-pressure
+  by: case stomp/client/limit/queue
 - mutant: client-wait-one-waiter-too-many-closes
   hash: 7b490bc8d681
   law: STOMP-WAIT-004
-  by: case stomp/client/own/limit/256-waiters
+  by: case stomp/client/limit/waiters
 - mutant: client-wait-one-waiter-too-many
   hash: 94d4b2cac3e4
   law: STOMP-WAIT-004
-  by: case stomp/client/own/limit/256-waiters
+  by: case stomp/client/limit/waiters
 - mutant: client-wait-port-may-be-0
   hash: e2c72fa4ab4b
   law: STOMP-WAIT-017
@@ -425,7 +429,7 @@
 - mutant: client-wait-queue-is-looked-at-after-the-waiters
   hash: ae23c3a5e3ce
   law: STOMP-WAIT-004
-  by: case stomp/client/own/limit/256-waiters
+  by: case stomp/client/own/wait/queued-needs-no-waiter
 - mutant: client-wait-queue-outlives-the-client
   hash: 98fe74f1da79
   law: STOMP-ERROR-008
@@ -466,6 +470,10 @@
   hash: b43716eb0e15
   law: STOMP-WAIT-013
   by: case stomp/client/own/wait/timeout-removes-the-waiter
+- mutant: client-wait-waiters-outlive-a-fatal-error
+  hash: 1ad04d5a7ffb
+  law: STOMP-LIMIT-024
+  by: case stomp/client/limit/waiters
 - mutant: client-wait-what-is-taken-is-queued-too
   hash: ae31bd7d7790
   law: STOMP-WAIT-006
@@ -1107,13 +1115,21 @@
   law: STOMP-LIMIT-007
   by: vector limits-line-0
 - mutant: limit-line-is-one-short
-  hash: ad8b598455d0
+  hash: 20787a4748e2
   law: STOMP-LIMIT-001
   by: vector limit-header-line-8192
+- mutant: limit-line-is-one-short
+  hash: 20787a4748e2
+  law: STOMP-LIMIT-021
+  by: case stomp/client/limit/line
 - mutant: limit-line-waits-for-its-end
-  hash: 361a0a9f0424
+  hash: ba0cb8fe2791
   law: STOMP-LIMIT-002
   by: vector limit-line-without-lf-8193
+- mutant: limit-line-waits-for-its-end
+  hash: ba0cb8fe2791
+  law: STOMP-LIMIT-022
+  by: case stomp/client/limit/line
 - mutant: limit-outgoing-body-is-one-long
   hash: 479f968cd829
   law: STOMP-LIMIT-011

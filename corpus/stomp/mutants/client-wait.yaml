@@ -2,7 +2,7 @@
   file: impl/stomp/client/dispatch.go
   find: 'if c.queue.n >= c.limits.Events {'
   replace: 'if c.queue.n > c.limits.Events {'
-  breaks: [STOMP-WAIT-001, STOMP-WAIT-008]
+  breaks: [STOMP-WAIT-001, STOMP-WAIT-008, STOMP-LIMIT-023]
 
 - name: client-wait-full-queue-drops-what-comes
   file: impl/stomp/client/dispatch.go
@@ -329,3 +329,11 @@
     err = c.err
   replace: ''
   breaks: [STOMP-WAIT-018]
+
+- name: client-wait-waiters-outlive-a-fatal-error
+  file: impl/stomp/client/client.go
+  find: |-
+    c.waiters.reject(err)
+    	clear(c.subs)
+  replace: 'clear(c.subs)'
+  breaks: [STOMP-LIMIT-024]

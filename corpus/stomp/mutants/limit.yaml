@@ -2,13 +2,13 @@
   file: impl/stomp/frame/limits.go
   find: 'return Limits{Line: 8192,'
   replace: 'return Limits{Line: 8191,'
-  breaks: [STOMP-LIMIT-001]
+  breaks: [STOMP-LIMIT-001, STOMP-LIMIT-021]
 
 - name: limit-line-waits-for-its-end
   file: impl/stomp/frame/headers.go
   find: 'if len(part) > room {'
   replace: 'if lf >= 0 && len(part) > room {'
-  breaks: [STOMP-LIMIT-002]
+  breaks: [STOMP-LIMIT-002, STOMP-LIMIT-022]
 
 - name: limit-129-headers
   file: impl/stomp/frame/headers.go

@@ -1,4 +1,4 @@
-// Package brokerdiff finds where two STOMP brokers behave differently, and confirms each difference by repeating it.
+// Package brokerdiff finds where two STOMP brokers or two clients behave differently, and confirms each difference by repeating it.
 package brokerdiff
 
 import (
@@ -19,7 +19,7 @@ import (
 // repeats is how often a case must show a difference. What varies between runs of one broker is none.
 const repeats = 4
 
-// A Diff compares two brokers.
+// A Diff compares two targets.
 type Diff struct {
 	Suite    *conformance.Suite
 	Configs  [2]conformance.Config
@@ -34,7 +34,7 @@ type Diff struct {
 
 // Run compares the fixed cases, generated sessions and then the features. If it ends early, Stopped says why.
 func (d Diff) Run(ctx context.Context) (out *report.Comparison, features []*conformance.Result) {
-	out = &report.Comparison{A: "not run", B: "not run"}
+	out = &report.Comparison{A: "not run", B: "not run", Clients: d.Suite.Clients}
 	versions, err := d.compareCases(ctx, out)
 	if err == nil && len(versions) > 0 && d.Sessions.For > 0 {
 		d.Sessions.Version = cmp.Or(d.Sessions.Version, slices.Max(versions))
@@ -115,7 +115,7 @@ func (d Diff) compareCases(ctx context.Context, out *report.Comparison) ([]strin
 	}
 	a, b := runs[0][0].Header.Versions, runs[1][0].Header.Versions
 	if !slices.Equal(a, b) {
-		out.Differences = slices.Insert(out.Differences, 0, report.Difference{Case: "stomp/probe", Title: "protocol versions", A: strings.Join(a, ", "), B: strings.Join(b, ", ")})
+		out.Differences = slices.Insert(out.Differences, 0, report.Difference{Case: d.Suite.Name + "/probe", Title: "protocol versions", A: strings.Join(a, ", "), B: strings.Join(b, ", ")})
 	}
 	return slices.DeleteFunc(slices.Clone(a), func(v string) bool { return !slices.Contains(b, v) }), nil
 }

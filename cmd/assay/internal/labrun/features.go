@@ -9,12 +9,12 @@ import (
 	"github.com/assay/assay/conformance/lab"
 )
 
-// A Column is a broker of the lab in a compatibility report.
+// A Column is a broker or a client of the lab in a compatibility report.
 type Column struct {
 	// Stores says that it can be started with a message store.
 	Stores bool
 
-	broker    lab.Broker
+	software  lab.Software
 	transport string
 }
 
@@ -23,22 +23,29 @@ var shortNames = map[string]string{
 	"rabbitmq": "RabbitMQ", "rabbitmq4": "RabbitMQ", "artemis": "Artemis", "artemis-fixed": "Artemis, fixed queues",
 	"activemq-classic": "Classic", "activemq-classic-debian": "Classic", "activemq-classic-debian-auth": "Classic with users",
 	"openmq": "OpenMQ", "vertx": "Vert.x", "spring": "Spring", "coilmq": "CoilMQ",
+	"go-stomp-client": "go-stomp", "spring-client": "Spring", "stomp.py-ws-8.1.0": "stomp.py-ws", "stomp.py-ws-8.2.0": "stomp.py-ws",
 }
 
-// ForFeatures returns the STOMP broker NAME or NAME:TRANSPORT.
-func ForFeatures(endpoint string) (Column, error) {
+// ForFeatures returns the target NAME or NAME:TRANSPORT of a suite.
+func ForFeatures(suite, endpoint string) (Column, error) {
+	if client, err := lab.FindClient(endpoint); err == nil && client.Suite == suite {
+		return Column{software: client.Software}, nil
+	}
 	name, transport, _ := strings.Cut(endpoint, ":")
 	broker, err := lab.Find(name)
-	if err != nil || broker.Suite != "stomp" {
-		return Column{}, fmt.Errorf("the lab has no STOMP broker %q: assay lab list names them", name)
+	if err != nil || broker.Suite != suite {
+		return Column{}, fmt.Errorf("the lab has no target %q for %s: assay lab list names them", name, suite)
 	}
-	return Column{broker.Stores(), broker, transport}, nil
+	return Column{broker.Stores(), broker.Software, transport}, nil
 }
 
 // Label returns a name such as "Artemis 2.57".
 func (c Column) Label(ctx context.Context) string {
-	version, _ := c.broker.Installed(ctx) // the start reports that it is missing
+	version, _ := c.software.Installed(ctx) // the start reports that it is missing
+	if strings.HasPrefix(version, "0.0.0") {
+		version = "" // Go's pseudo-version of a checkout
+	}
 	numbers := strings.Split(version, ".")
-	words := []string{cmp.Or(shortNames[c.broker.Name], c.broker.Name), strings.Join(numbers[:min(2, len(numbers))], "."), c.transport}
+	words := []string{cmp.Or(shortNames[c.software.Name], c.software.Name), strings.Join(numbers[:min(2, len(numbers))], "."), c.transport}
 	return strings.Join(strings.Fields(strings.Join(words, " ")), " ")
 }

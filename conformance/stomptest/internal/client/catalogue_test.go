@@ -1,10 +1,12 @@
 package client
 
 import (
+	"reflect"
 	"strings"
 	"testing"
 
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
+	"github.com/assay/assay/conformance/stomptest/internal/stated"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec"
 )
@@ -19,11 +21,15 @@ func TestClientCatalogue(t *testing.T) {
 	for i, name := range options {
 		options[i] = driver.OptionOf(name)
 	}
+	options = append(options, driver.LeavesUnread, driver.Waits)
+	for field := range reflect.TypeFor[stated.Limits]().Fields() {
+		options = append(options, "limits."+field.Tag.Get("yaml"))
+	}
 	suitetest.Catalogue{
 		Protocol: "stomp", Paths: []string{"stomp/client"}, Nested: "own", Least: 250,
 		Groups: []string{
 			"connect", "send", "escape", "subscribe", "ack", "transaction", "receipt", "disconnect", "decode", "chunk",
-			"heart-beat", "error", "cut", "crossed", "deviant", "own", "ambiguity", "websocket",
+			"heart-beat", "error", "cut", "crossed", "deviant", "own", "limit", "ambiguity", "websocket",
 		},
 		Roles: []string{"client"}, Levels: []spec.Level{spec.Must, spec.Should},
 		Hidden: map[string]string{

@@ -242,8 +242,8 @@ func isReceipt(e client.Event) bool { return e.Kind == client.ReceiptKind }
 func noEvent(client.Event) bool     { return false }
 func anyEvent(client.Event) bool    { return true }
 
-// limits are the default ones, changed.
-func limits(change func(*client.Limits)) client.Limits {
+// changedLimits are the default ones, changed.
+func changedLimits(change func(*client.Limits)) client.Limits {
 	l := client.DefaultLimits()
 	change(&l)
 	return l

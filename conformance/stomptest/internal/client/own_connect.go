@@ -31,10 +31,10 @@ func ownConnectCases() []conformance.Case {
 				"no port":                {"tcp://" + host, client.Config{}},
 				"a tick of 0":            {o.url(), client.Config{Timing: timing(func(t *client.Timing) { t.Tick = 0 })}},
 				"a tick over 2147483647": {o.url(), client.Config{Timing: timing(func(t *client.Timing) { t.Tick = longest + time.Millisecond })}},
-				"a queue of 0":           {o.url(), client.Config{Limits: limits(func(l *client.Limits) { l.Events = 0 })}},
-				"a budget of 0":          {o.url(), client.Config{Limits: limits(func(l *client.Limits) { l.EventBytes = 0 })}},
-				"0 waiters":              {o.url(), client.Config{Limits: limits(func(l *client.Limits) { l.Waiters = 0 })}},
-				"a write buffer of 0":    {o.url(), client.Config{Limits: limits(func(l *client.Limits) { l.WriteBuffer = 0 })}},
+				"a queue of 0":           {o.url(), client.Config{Limits: changedLimits(func(l *client.Limits) { l.Events = 0 })}},
+				"a budget of 0":          {o.url(), client.Config{Limits: changedLimits(func(l *client.Limits) { l.EventBytes = 0 })}},
+				"0 waiters":              {o.url(), client.Config{Limits: changedLimits(func(l *client.Limits) { l.Waiters = 0 })}},
+				"a write buffer of 0":    {o.url(), client.Config{Limits: changedLimits(func(l *client.Limits) { l.WriteBuffer = 0 })}},
 			} {
 				_, err := o.tries(try.url, try.cfg)
 				o.refuses(nil, err, client.Argument, "STOMP-WAIT-017", name+" is refused")

@@ -9,28 +9,20 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
+	"github.com/assay/assay/conformance/stomptest/internal/client/limits"
+	"github.com/assay/assay/conformance/stomptest/internal/stated"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/impl/stomp/client"
 	"github.com/assay/assay/impl/stomp/frame"
 )
 
+// ownLimitCases have code of their own only where the count has to be right to the byte, which no socket shows.
 func ownLimitCases() []conformance.Case {
 	return []conformance.Case{
-		ownCase("limit/1024-events", "1024 events may wait for somebody, and the next one closes the connection", func(o *own) {
-			cl, p, sub := o.subscribed(client.Config{})
-			o.flood(sub, 1024)
-			o.must(o.settled(cl, p))
-			o.active(cl, "STOMP-WAIT-001", "1024 events fit")
-			o.CheckEqual("STOMP-WAIT-001", "all of them are queued", "1024", fmt.Sprint(cl.Stats().Events))
-			waiter := o.begin(cl, time.Minute, noEvent)
-			sub.Deliver("one too many")
-			o.closed(cl, "STOMP-WAIT-001", "the 1025th event closes the connection", "events")
-			o.rejected(waiter, "STOMP-WAIT-001", "waiters are refused")
-		}, "STOMP-WAIT-001"),
+		limits.Own("1024-events", "1024 events may wait for somebody, and the next one closes the connection", stated.Queue),
 		ownCase("limit/event-octets", "a queued receipt r costs 28 octets of the budget", func(o *own) {
 			for budget, fits := range map[int]bool{28: true, 27: false} {
-				cl, p := o.session(client.Config{Limits: limits(func(l *client.Limits) { l.EventBytes = budget })})
+				cl, p := o.session(client.Config{Limits: changedLimits(func(l *client.Limits) { l.EventBytes = budget })})
 				o.must(cl.SendFrame(asks("r")))
 				p.Send(wire.NewFrame("RECEIPT", "receipt-id", "r"))
 				if !fits {
@@ -60,37 +52,12 @@ func ownLimitCases() []conformance.Case {
 			sub.Deliver(high)
 			o.closed(cl, "STOMP-WAIT-003", "when nobody waits for it, it does not fit the queue", "event-bytes")
 		}, "STOMP-WAIT-003"),
-		ownCase("limit/256-waiters", "256 waiters may be registered, and one more is refused", func(o *own) {
-			cl, p, sub := o.subscribed(client.Config{})
-			sub.Deliver("queued")
-			o.must(o.settled(cl, p))
-			for range 256 {
-				o.begin(cl, time.Minute, noEvent)
-			}
-			o.active(cl, "STOMP-WAIT-004", "256 waiters are allowed")
-			_, err := o.wait(cl, time.Minute, noEvent)
-			o.refuses(cl, err, client.Argument, "STOMP-WAIT-004", "the 257th waiter is refused")
-			e, err := o.wait(cl, time.Minute, isMessage)
-			o.CheckEqual("STOMP-WAIT-004", "what is queued can be had without becoming a waiter", "message", outcome{e, err}.String())
-		}, "STOMP-WAIT-004"),
+		limits.Own("256-waiters", "256 waiters may be registered, and one more is refused", stated.Waiters),
 		ownCase("limit/write-buffer", "2097152 octets may wait to be written, and one more closes the connection", func(o *own) {
 			o.fillsWriteBuffer()
 		}, "STOMP-WAIT-005"),
-		ownCase("limit/no-back-pressure", "a server that floods is cut off, neither slowed down nor partly lost", func(o *own) {
-			cl, _, sub := o.subscribed(client.Config{Limits: limits(func(l *client.Limits) { l.Events = 10 })})
-			o.flood(sub, 11)
-			o.closed(cl, "STOMP-WAIT-008", "overflow is handled by closing", "events")
-		}, "STOMP-WAIT-008"),
+		limits.Own("no-back-pressure", "a server that floods is cut off, neither slowed down nor partly lost", stated.Queue),
 	}
-}
-
-// flood sends n messages of a subscription in one piece.
-func (o *own) flood(sub *driver.Subscription, n int) {
-	var frames []*wire.Frame
-	for i := range n {
-		frames = append(frames, sub.MessageFrame(fmt.Sprint(i)))
-	}
-	sub.Conn.SendAll(frames...)
 }
 
 // fillsWriteBuffer fills the buffer of a client whose server reads nothing, to the octet.

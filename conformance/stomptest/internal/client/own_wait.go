@@ -14,7 +14,7 @@ import (
 func ownWaitCases() []conformance.Case {
 	return []conformance.Case{
 		ownCase("wait/first-waiter-takes", "an event goes to the first waiter that accepts it, and past the queue", func(o *own) {
-			cl, _, sub := o.subscribed(client.Config{Limits: limits(func(l *client.Limits) { l.Events = 1 })})
+			cl, _, sub := o.subscribed(client.Config{Limits: changedLimits(func(l *client.Limits) { l.Events = 1 })})
 			first, second := o.begin(cl, time.Minute, isMessage), o.begin(cl, time.Minute, isMessage)
 			sub.Deliver("one")
 			sub.Deliver("two")
@@ -26,8 +26,16 @@ func ownWaitCases() []conformance.Case {
 			o.CheckEqual("STOMP-WAIT-006", "an event that somebody waited for is not queued", "0 events, 0 octets",
 				fmt.Sprintf("%d events, %d octets", cl.Stats().Events, cl.Stats().EventBytes))
 		}, "STOMP-WAIT-006"),
+		ownCase("wait/queued-needs-no-waiter", "a queued event is taken even if there is no room for a waiter", func(o *own) {
+			cl, p, sub := o.subscribed(client.Config{Limits: changedLimits(func(l *client.Limits) { l.Waiters = 1 })})
+			sub.Deliver("queued")
+			o.must(o.settled(cl, p))
+			o.begin(cl, time.Minute, noEvent)
+			e, err := o.wait(cl, time.Minute, isMessage)
+			o.CheckEqual("STOMP-WAIT-004", "what is queued can be had without becoming a waiter", "message", outcome{e, err}.String())
+		}, "STOMP-WAIT-004"),
 		ownCase("wait/beats-are-not-queued", "a heart-beat that nobody waits for is dropped", func(o *own) {
-			cl, p, sub := o.subscribed(client.Config{Limits: limits(func(l *client.Limits) { l.Events = 1 })})
+			cl, p, sub := o.subscribed(client.Config{Limits: changedLimits(func(l *client.Limits) { l.Events = 1 })})
 			p.RawString("\n\n\n\n\n\n\n\n\n\n\n\n\n\n\n\n\n\n\n\n\n\n\n\n\n\n\n\n\n\n\n\n")
 			sub.Deliver("one")
 			if err := o.settled(cl, p); err != nil {
@@ -115,7 +123,7 @@ func ownWaitCases() []conformance.Case {
 			o.refuses(nil, err, client.Handle, "STOMP-WAIT-014", "a closed connection has nothing to wait for")
 		}, "STOMP-WAIT-014"),
 		ownCase("wait/receipt-is-checked-before-it-is-sent", "a receipt call that cannot work sends nothing", func(o *own) {
-			cl, p := o.session(client.Config{Limits: limits(func(l *client.Limits) { l.Waiters = 2 })})
+			cl, p := o.session(client.Config{Limits: changedLimits(func(l *client.Limits) { l.Waiters = 2 })})
 			send := func(id string, f *frame.Frame) error {
 				_, err := cl.Receipt(o.Context(), 20*time.Millisecond, id, f)
 				return err

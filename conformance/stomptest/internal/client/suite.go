@@ -7,6 +7,8 @@ import (
 	"github.com/assay/assay/conformance/internal/suitedef"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/client/fuzzer"
+	"github.com/assay/assay/conformance/stomptest/internal/client/limits"
+	"github.com/assay/assay/conformance/stomptest/internal/stated"
 )
 
 // Suite returns the suite that judges STOMP clients: it plays the broker, fair and deviant, to a testee
@@ -29,13 +31,15 @@ func Suite() *conformance.Suite {
 		clientCutCases(),
 		clientCrossedCases(),
 		clientDeviantCases(),
+		limits.Cases(),
 		clientOwnCases(),
 	))
 	return &conformance.Suite{
 		Name: "stomp-client", Protocol: "stomp", Title: "STOMP client",
 		Laws:         suitedef.LawsOf("stomp"),
 		Cases:        cases,
-		Generators:   append(slices.Concat(applicationGenerators(), fuzzer.Generators()), varied(cases).Generator()),
+		Generators:   append(slices.Concat(applicationGenerators(), fuzzer.Generators()), varied(cases).Generator(), limits.Generator()),
+		Section:      stated.Section{},
 		Subprotocols: []string{"v12.stomp", "v11.stomp", "v10.stomp"},
 		WebSocket:    true,
 		Schemes:      []string{"exec"},
@@ -44,7 +48,7 @@ func Suite() *conformance.Suite {
 		Parallel:     32,
 		Reference:    driver.Reference,
 		SelfTest:     []string{"stomp/client/{send,decode}/*"},
-		Probe:        driver.Probe,
+		Probe:        limits.Probe,
 		Alive:        driver.Keeping(driver.Run(driver.Alive)),
 		Invariants:   driver.Invariants,
 	}

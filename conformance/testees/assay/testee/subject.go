@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/testees/gotestee"
@@ -106,7 +107,7 @@ func (s *subject) Send(ctx context.Context, o gotestee.Order) (confirmed bool, e
 	}
 	go func() {
 		defer done()
-		if p.Wait(context.WithoutCancel(ctx)) == nil {
+		if p.Wait(s.life) == nil {
 			s.events.Receipt(p.ID())
 		}
 	}()
@@ -128,15 +129,54 @@ func (s *subject) Subscribe(ctx context.Context, o gotestee.Order) error {
 	s.mu.Lock()
 	s.subs[o.ID] = sub
 	s.mu.Unlock()
+	if o.Unread {
+		done()
+		s.events.OnReceive(func(ctx context.Context) {
+			defer s.tells()()
+			if d, err := sub.Next(ctx); err == nil {
+				s.events.Message(d, headers(d.Frame()), d.Body())
+			}
+		})
+		return nil
+	}
 	go func() {
 		defer done()
-		for d, err := range sub.Messages(context.WithoutCancel(ctx)) {
+		for d, err := range sub.Messages(s.life) {
 			if err != nil {
 				return
 			}
 			s.events.Message(d, headers(d.Frame()), d.Body())
 		}
 	}()
+	return nil
+}
+
+// Wait knows from the count of waiters that the client has taken the call.
+func (s *subject) Wait(ctx context.Context, timeout time.Duration) error {
+	c, _, _, err := s.connected("", "")
+	if err != nil {
+		return err
+	}
+	before, refused, done := c.Stats().Waiters, make(chan error, 1), s.tells()
+	go func() {
+		defer done()
+		_, err := c.Wait(s.life, timeout, func(client.Event) bool { return false })
+		if e, ok := errors.AsType[*client.Error](err); ok && e.Code == client.Argument {
+			refused <- err
+			return
+		}
+		s.events.Waited(fmt.Sprint(err))
+		refused <- nil
+	}()
+	for c.Stats().Waiters <= before {
+		select {
+		case err := <-refused:
+			return err
+		case <-ctx.Done():
+			return ctx.Err()
+		case <-time.After(50 * time.Microsecond):
+		}
+	}
 	return nil
 }
 
@@ -197,6 +237,7 @@ func (s *subject) Close() {
 	s.closed = true
 	c, told := s.client, s.told
 	s.mu.Unlock()
+	s.end()
 	if c != nil {
 		_ = c.Close()
 		<-told

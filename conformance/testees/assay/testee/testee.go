@@ -17,7 +17,7 @@ import (
 var can = []string{
 	"receipt", "nack", "transaction", "transaction-ack", "beats", "binary", "headers", "unsubscribe-receipt",
 	"disconnect-receipt", "ack-mode", "error-event", "closed-event", "choose-version", "choose-id", "1.0", "1.1", "1.2",
-	"react", "react-receipt",
+	"react", "react-receipt", "unread", "wait",
 }
 
 var every = []frame.Version{frame.V10, frame.V11, frame.V12}
@@ -59,6 +59,9 @@ func Run(ctx context.Context, address string) error {
 type subject struct {
 	address string
 	events  *gotestee.Events
+	// life is that of the calls which outlast their order. Close ends it, so that a faulty client cannot hold the testee.
+	life context.Context
+	end  context.CancelFunc
 
 	mu      sync.Mutex
 	client  *client.Client // nil until it is connected
@@ -73,5 +76,6 @@ type subject struct {
 func newSubject(address string, e *gotestee.Events) *subject {
 	s := &subject{address: address, events: e, subs: map[string]*client.Subscription{}, txs: map[string]*client.Transaction{}}
 	s.silent.L = &s.mu
+	s.life, s.end = context.WithCancel(context.Background())
 	return s
 }

@@ -33,6 +33,7 @@ type Report struct {
 	Unsupported string            `json:"unsupported"`
 	Error       string            `json:"error"`
 	Hangs       bool              `json:"hangs"`
+	Receipt     bool              `json:"receipt"`
 	Timeout     bool              `json:"timeout"`
 	Library     string            `json:"library"`
 	Release     string            `json:"version"` // of the library for hello, of the protocol for connect

@@ -21,9 +21,9 @@ type process struct {
 // Cases by the start of their id, without stomp/client/.
 var (
 	// These judge what a library does when it first connects, or count its connections.
-	needNewProcess = []string{"connect/", "escape/no-header-made-of-a-login", "error/no-new-connection", "websocket/subprotocol-"}
+	needNewProcess = []string{"connect/", "escape/no-header-made-of-a-login", "error/no-new-connection", "websocket/subprotocol-", "limit/declared-"}
 	// Their broker breaks the protocol, which may damage more than one session.
-	spendProcess = []string{"deviant/", "websocket/subprotocol-not-offered", "crossed/message-headers-empty", "crossed/receipt-id-"}
+	spendProcess = []string{"deviant/", "websocket/subprotocol-not-offered", "crossed/message-headers-empty", "crossed/receipt-id-", "limit/declared-"}
 	takeSeconds  = []string{"heart-beat/", "ambiguity/heart-beat-in-1.0", "error/no-new-connection", "crossed/life-"}
 )
 

@@ -73,6 +73,8 @@ const (
 	ReceiptReactions    = "react-receipt"
 	Throws              = "throw"
 	Reconnects          = "reconnect"
+	LeavesUnread        = "unread"
+	Waits               = "wait"
 )
 
 // optionNames maps the names of hello to options of this package where they differ.
@@ -86,8 +88,8 @@ var Options = []string{
 	ChoiceOfAck, ErrorEvents, ClosedEvents, ChoiceOfVersion, ChoiceOfID,
 }
 
-// OptionalOrders are the capabilities that only generators need.
-var OptionalOrders = []string{Reactions, ReceiptReactions, Throws, Reconnects}
+// OptionalOrders are the capabilities that only generators and limits need.
+var OptionalOrders = []string{Reactions, ReceiptReactions, Throws, Reconnects, LeavesUnread, Waits}
 
 // A CaseFunc is what a case runs.
 type CaseFunc = func(context.Context, *conformance.T)

@@ -1,0 +1,93 @@
+package limits
+
+import (
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/limit"
+	"github.com/assay/assay/conformance/result"
+)
+
+// A backlog is what a client has sent to a broker that has stopped reading.
+type backlog struct {
+	*session
+	message  outgoing
+	size     int // of its frame
+	accepted int // bytes of the calls that have returned
+	read     int // a read that was under way still completes
+}
+
+// stopReading sends one message of that size as a control first.
+func (s *session) stopReading(body int) *backlog {
+	b := &backlog{session: s, message: outgoing{body: body}}
+	f, o := s.send(b.message)
+	s.require(o, "send")
+	b.size = len(f.Encode(s.conn.Version))
+	if _, known := s.conn.Socket.InTransit(); !known {
+		s.Unsupported("this platform does not tell what the kernel holds of a client's writes")
+	}
+	s.conn.Heard = func(chunk conformance.Chunk) { b.read += len(chunk.Data) }
+	s.conn.Socket.Hold()
+	s.Spent = true
+	return b
+}
+
+// held returns the bytes that are in the library, and not in the kernel.
+func (b *backlog) held() int {
+	inKernel, _ := b.conn.Socket.InTransit()
+	b.conn.TakeIn()
+	return max(b.accepted-b.read-inKernel, 0)
+}
+
+// add sends one more. Reached is what the library held before.
+func (b *backlog) add() (o limit.Outcome) {
+	before := b.held()
+	pending := b.Order("send", b.sendOrder(b.message))
+	// A call that returns only once the broker reads again has waited for that.
+	if !pending.Reports(b.Timing().Reply/2) && b.Process.Ended() == "" {
+		b.conn.Socket.Release()
+		o = outcome(result.BeyondWaiting, "")
+	} else if o = b.reported(pending); o.Beyond != "" {
+		b.conn.Socket.Release()
+		if o.Beyond == result.BeyondRefusal && b.conn.Ends(b.Timing().Quiet) {
+			o.Beyond = result.BeyondClose
+		}
+	} else {
+		b.accepted += b.size
+	}
+	o.Reached = before
+	return o
+}
+
+// fill sends until a call fails or waits, or the library holds more than most bytes.
+func (b *backlog) fill(most int, until time.Time) limit.Outcome {
+	for time.Now().Before(until) {
+		if o := b.add(); o.Beyond != "" {
+			return o
+		}
+		if b.held() <= most {
+			continue
+		}
+		// The library's writer may only be behind.
+		if b.conn.Ends(b.Timing().Quiet); b.held() > most {
+			break
+		}
+	}
+	return limit.Outcome{Reached: b.held()}
+}
+
+// isDelivered reads again, and returns how the bytes of the accepted calls fail to come. A library may have closed without failing a call.
+func (b *backlog) isDelivered() limit.Outcome {
+	b.conn.Socket.Release()
+	for b.read < b.accepted-b.size/2 {
+		b.conn.Inbox = nil
+		if b.conn.Pull(b.replyDeadline()) {
+			continue
+		}
+		if b.over() {
+			return outcome(result.BeyondClose, "")
+		}
+		return outcome(result.BeyondLoss, "")
+	}
+	return limit.Outcome{}
+}
