@@ -39,7 +39,7 @@ type Limits = stated.Limits
 //
 // Its definition:
 //
-//	type Section struct {
+//	type ClientSection struct {
 //		Limits Limits `yaml:"limits"`
 //	}
 type ClientSection = stated.Section

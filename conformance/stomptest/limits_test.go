@@ -38,7 +38,10 @@ func bounded(t *testing.T, suite *conformance.Suite, only string, stated, has nu
 	if _, err := exec.LookPath("node"); err != nil || runtime.GOOS != "linux" {
 		t.Skip("it needs Node.js and Linux")
 	}
-	text := "deadlines: {reply: 400ms, close: 400ms, quiet: 80ms}\nlimits:\n" + more
+	text := "limits:\n" + more
+	if fault != "" || !maps.Equal(stated, has) && stated != nil {
+		text = "deadlines: {reply: 400ms, close: 400ms, quiet: 80ms}\n" + text // a faulty client uses them up
+	}
 	for name, n := range stated {
 		text += fmt.Sprintf("  %s: %d\n", name, n)
 	}

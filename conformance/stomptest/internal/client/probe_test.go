@@ -102,10 +102,13 @@ func TestEveryDocumentedOptionHasAnEffect(t *testing.T) {
 	if got := documented(t, "testee.md", "## Capabilities"); !slices.Equal(got, slices.Sorted(slices.Values(driver.Options))) {
 		t.Errorf("testee.md has %v, and hello may list %v", got, driver.Options)
 	}
-	if got := documented(t, "testee.md", "## Optional orders"); !slices.Equal(got, slices.Sorted(slices.Values(driver.OptionalOrders))) {
-		t.Errorf("testee.md has %v, and hello may list %v", got, driver.OptionalOrders)
+	orders := append(documented(t, "testee.md", "## Optional orders"), documented(t, "testee.md", "## Orders for limits")...)
+	if slices.Sort(orders); !slices.Equal(orders, slices.Sorted(slices.Values(driver.OptionalOrders))) {
+		t.Errorf("testee.md has %v, and hello may list %v", orders, driver.OptionalOrders)
 	}
-	if got, want := documented(t, "profile.md", "### stomp-client"), Suite().Options(); !slices.Equal(got, want) {
+	// One sentence of the page covers the keys under "limits".
+	want := slices.DeleteFunc(Suite().Options(), func(option string) bool { return strings.HasPrefix(option, "limits.") })
+	if got := documented(t, "profile.md", "### stomp-client"); !slices.Equal(got, want) {
 		t.Errorf("profile.md has %v, and cases need %v", got, want)
 	}
 	all := conformance.Instances(Suite().Cases)
