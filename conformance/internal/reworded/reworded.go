@@ -34,6 +34,13 @@ var removed = []Change{
 	{Released: "the frame is valid in its session"},
 	// This one reads as it did, and is only put together in another way.
 	{Released: "messages are %s, which the expected guarantees allow"},
+	// These were checks of the reference client alone, which now takes the path of stated limits.
+	{Released: "1024 events fit"},
+	{Released: "all of them are queued"},
+	{Released: "the 1025th event closes the connection"},
+	{Released: "256 waiters are allowed"},
+	{Released: "the 257th waiter is refused"},
+	{Released: "overflow is handled by closing"},
 	// These were checks of generators, to which no baseline applied.
 	{Released: "a body arrives unchanged"},
 	{Released: "a user header arrives unchanged"},
