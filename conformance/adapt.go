@@ -40,6 +40,17 @@ func (t *T) Adapter() *adapter.Conn {
 	return t.adapted.conn
 }
 
+// KillAdapter ends the adapter's process without warning, so that the next request starts another. It reports whether there was a process.
+func (t *T) KillAdapter() bool {
+	if t.adapted == nil || t.adapted.proc == nil {
+		return false
+	}
+	t.adapted.proc.Kill()
+	_ = t.adapted.end() // its fault is the kill
+	t.adapted = nil
+	return true
+}
+
 var errNoAdapter = errors.New("the target is neither a command nor in this process")
 
 func (t *T) startAdapter() (*adapted, error) {

@@ -41,7 +41,7 @@ func TestCountsOfTheCatalogue(t *testing.T) {
 		}
 	}
 	want := map[string]int{
-		"all": 890, "withdrawn": 2,
+		"all": 891, "withdrawn": 2,
 		"stomp": 293, "stomp MUST": 108, "stomp SHOULD": 24, "stomp MAY": 15, "stomp REFERENCE": 146,
 		"stomp codec": 86, "stomp client": 47, "stomp server": 56, "stomp reference-client": 104,
 		"eventbus": 211, "eventbus MUST": 171, "eventbus SHOULD": 29, "eventbus MAY": 2, "eventbus REFERENCE": 9,
@@ -53,7 +53,7 @@ func TestCountsOfTheCatalogue(t *testing.T) {
 		"databus": 164, "databus MUST": 121, "databus SHOULD": 6, "databus REFERENCE": 37, "databus decision": 4,
 		"databus databus": 28, "databus runtime": 95, "databus storage-writer": 6, "databus model": 35,
 		"delivery": 13, "delivery MUST": 13, "delivery channel": 13,
-		"parts": 16, "parts MUST": 16, "parts replay-buffer": 3, "parts queues": 4, "parts sequencer": 3, "parts dedupe-table": 4, "parts part": 2,
+		"parts": 17, "parts MUST": 17, "parts replay-buffer": 3, "parts queues": 4, "parts sequencer": 3, "parts dedupe-table": 4, "parts part": 3,
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("counts differ (-want +got):\n%s", diff)

@@ -20,7 +20,7 @@ func TestSelect(t *testing.T) {
 		filter spec.Filter
 		want   int
 	}{
-		"zero":               {spec.Filter{}, 888},
+		"zero":               {spec.Filter{}, 889},
 		"protocol":           {spec.Filter{Protocols: []string{"stomp"}}, 291},
 		"two protocols":      {spec.Filter{Protocols: []string{"databus", "STOMP"}}, 455},
 		"group everywhere":   {spec.Filter{Groups: []string{"limit"}}, 25 + 5 + 8 + 5},

@@ -7,7 +7,8 @@
   title: A replay is exactly what followed its cursor
   statement: >-
     For the id of an event that the buffer promises to keep, a replay has every later event once, in order, with its id and data, and
-    signals no gap. Any other replay has only events that were appended, in order.
+    signals no gap. Any other replay has only events that were appended to its topic, in order. Events of another topic end no promise,
+    unless the contract shares its limits.
   kind: safety
   source: EVENTBUS-REPLAY-001, EVENTBUS-REPLAY-009, EVENTBUS-RING-001
   check: Resume from the newest, recent and oldest promised ids while the buffer fills, wraps and ages.
@@ -19,7 +20,8 @@
   title: An incomplete replay is not passed off as complete
   statement: >-
     A buffer that signals gaps does so, or refuses the cursor, whenever an event that followed the cursor is missing, and for an id that it
-    never gave out. For an id of a foreign form it may instead replay every event that was ever appended.
+    never gave out. For an id of a foreign form it may instead replay every event that was ever appended. A contract may limit this to
+    ids that were given out, or extend it to those of an earlier instance.
   kind: safety
   source: EVENTBUS-RESYNC-001, EVENTBUS-RESYNC-005
   check: Resume from evicted ids, from an id that is yet to come, and from one of a foreign form.
@@ -41,8 +43,9 @@
   basis: derived
   title: Nothing is lost below the cap
   statement: >-
-    A subscriber whose queue has had room gets each event that is published during its subscription once, in order, and its subscription
-    stays open.
+    A subscriber whose queue has had room gets each event that is published during its subscription once, in order unless the contract
+    says otherwise, and its subscription stays open. A reader that waits is woken. Another topic changes none of this, unless the contract
+    shares its limits.
   kind: safety
   source: EVENTBUS-SUBSCRIBE-001, EVENTBUS-SUBSCRIBE-002, EVENTBUS-QUEUE-007, EVENTBUS-QUEUE-010
   check: Fill a queue to its cap, read some of it, fill it again and read all.
@@ -78,8 +81,8 @@
   basis: derived
   title: Leaving frees the slot
   statement: >-
-    A subscriber that has left gets no later event and holds no slot. A new one is refused exactly when the stated limit is reached; an
-    evicted one may count until it leaves.
+    A subscriber that has left gets no later event, waits in no read and holds no slot. A new one is refused exactly when the stated limit
+    is reached; an evicted one may count until it leaves.
   kind: safety
   source: EVENTBUS-ABORT-005, EVENTBUS-LIMIT-001
   check: Subscribe and leave 11,000 times, also with a full queue, and subscribe beyond the limit.
@@ -123,7 +126,7 @@
   basis: derived
   title: A repeat is known for as long as promised
   statement: >-
-    A claim of a key that is within the stated retention and capacity is a repeat.
+    A claim of a key that is within the stated retention and capacity is a repeat. Under a window, no number comes first twice.
   kind: safety
   source: SUBSTRATE-DEDUPE-001, SUBSTRATE-DEDUPE-002
   check: Repeat keys a millisecond before their retention ends, at the capacity, and among 100,000 others.
@@ -134,7 +137,8 @@
   basis: derived
   title: Distinct keys never collide
   statement: >-
-    The first claim of a scope and an id is never a repeat. A table may refuse a key that it does not allow.
+    The first claim of a scope and an id is never a repeat, unless it is a number before the window. A table may refuse a key that it does
+    not allow.
   kind: safety
   source: SUBSTRATE-DEDUPE-001, SUBSTRATE-DEDUPE-005, SUBSTRATE-STORE-005
   check: Claim pairs of keys that are equal when joined, cut, folded, normalised or hashed.
@@ -146,7 +150,7 @@
   title: A key is forgotten when promised
   statement: >-
     If a table states a time after which it forgets, a claim of an older key comes first again. A repeat renews a key only if the table says
-    so.
+    so. A key that was released comes first again at once.
   kind: safety
   source: SUBSTRATE-DEDUPE-003
   check: Claim a key, repeat it halfway, and claim it just after that time.
@@ -157,7 +161,7 @@
   basis: derived
   title: A durable table keeps its keys across a reopen
   statement: >-
-    Closing and opening a durable table ends no promise.
+    Closing and opening a durable table ends no promise. Nor does a kill, if the table promises to survive one.
   kind: safety
   source: SUBSTRATE-DEDUPE-002
   check: Reopen between a claim and its repeat, with plain and unusual keys.
@@ -185,3 +189,15 @@
   kind: safety
   source: EVENTBUS-CONCURRENCY-002, SUBSTRATE-DEDUPE-007
   check: Call from four threads, and search for an order.
+
+- id: PARTS-BOUND-001
+  role: part
+  level: MUST
+  basis: derived
+  title: A bounded part does not grow without end
+  statement: >-
+    Where a count, a size, a window, a cap or an expiry bounds what a part has to keep, what it retains stops growing with the traffic. It
+    may keep many times what it promises, and clean up lazily.
+  kind: safety
+  source: EVENTBUS-RING-001, EVENTBUS-QUEUE-001, SUBSTRATE-SEQ-004, SUBSTRATE-DEDUPE-003
+  check: Play ten times the traffic that fills the part, and 120 times if it has grown. Compare its answers, its size, the heap and goroutines.

@@ -11,7 +11,8 @@ import (
 // A DedupeTable tells the first use of a key from its repeats, as a store of idempotency keys does.
 type DedupeTable interface {
 	// Claim records an id within a scope, such as a peer or a tenant, and reports whether it is new there. Both are any UTF-8.
-	// It may return an error for a key that the table does not allow, and when the table is full.
+	// It may return an error for a key that the table does not allow, and when the table is full. A table that refuses plain strings
+	// gets UUIDs or numbers.
 	Claim(scope, id string) (first bool, err error)
 }
 
@@ -20,6 +21,27 @@ type Reopener interface {
 	// Reopen closes the table and opens it again on the same storage.
 	Reopen() error
 }
+
+// A Killer is a dedupe table whose contract says SurvivesKill.
+type Killer interface {
+	// Kill abandons the table without closing or flushing it, and opens another on the same storage.
+	Kill() error
+}
+
+// A Releaser is a dedupe table whose contract says Releases.
+type Releaser interface {
+	// Release gives up the claim of a key, as when its handler has failed.
+	Release(scope, id string) error
+}
+
+// A KeyForm is the form of the ids that a dedupe table takes. Without one they are any strings.
+type KeyForm string
+
+// The forms of keys.
+const (
+	UUIDs   KeyForm = "uuids"   // in lower case, with hyphens
+	Numbers KeyForm = "numbers" // whole, and in decimal
+)
 
 // A DedupeContract says for how long a key is known. A table may know it for longer, unless ForgetsAfter is set.
 type DedupeContract struct {
@@ -43,6 +65,23 @@ type DedupeContract struct {
 	Concurrent bool
 	// Retryable says that a concurrent call may return an error and have no effect, as under a busy database. It is then repeated alone.
 	Retryable bool
+
+	// SurvivesKill says that a claim is stored by the time it returns. The table must be a [Killer].
+	SurvivesKill bool
+	// Releases says that a released key is new again. The table must be a [Releaser].
+	Releases bool
+
+	// Keys is the form of all ids that the table gets.
+	Keys KeyForm
+	// Window says that of Numbers only so many are told apart, up to the highest of their scope, as by a replay detector. An older number
+	// may be taken for a repeat, and is never new twice.
+	Window int
+	// WrapAfter is the number that is followed by 0, under a Window; 0: there is none.
+	WrapAfter uint64
+
+	// RealTime says that the part does not follow the test's clock and cannot run in a bubble. VirtualTime says that it follows that
+	// clock although it uses the network. Without either, the test finds out.
+	RealTime, VirtualTime bool
 }
 
 // TestDedupeTable checks that a repeat is known for as long as promised, and that distinct keys never collide.
@@ -60,16 +99,24 @@ func FuzzDedupeTable(f *testing.F, newTable func(testing.TB) DedupeTable, c Dedu
 func (c DedupeContract) tester(newTable func(testing.TB) DedupeTable) *tester {
 	return newTester(newTable, callTable, parts.Contract{
 		Role: parts.DedupeTable, Concurrent: c.Concurrent, Retryable: c.Retryable, Durable: c.Durable, Unscoped: c.Unscoped,
+		SurvivesKill: c.SurvivesKill, Releases: c.Releases, Keys: parts.KeyForm(c.Keys), WrapAfter: c.WrapAfter,
+		RealTime: c.RealTime, VirtualTime: c.VirtualTime,
 		Dedupe: dedupemodel.Contract{
 			Retention: c.Retention, ForgetsAfter: c.ForgetsAfter, Sliding: c.Sliding, Capacity: c.Capacity, EvictsAny: c.EvictsAny,
+			Window: c.Window,
 		},
 	})
 }
 
 func callTable(table DedupeTable) parts.Instance {
 	return func(call parts.Call) parts.Result {
-		if call.Method == parts.Reopen {
+		switch call.Method {
+		case parts.Reopen:
 			return parts.Result{Error: parts.ErrorText(table.(Reopener).Reopen())}
+		case parts.Kill:
+			return parts.Result{Error: parts.ErrorText(table.(Killer).Kill())}
+		case parts.Release:
+			return parts.Result{Error: parts.ErrorText(table.(Releaser).Release(call.Scope.Value, call.Text.Value))}
 		}
 		first, err := table.Claim(call.Scope.Value, call.Text.Value)
 		return parts.Result{First: first, Error: parts.ErrorText(err)}

@@ -7,6 +7,7 @@ import (
 	"hash/fnv"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"testing"
@@ -41,6 +42,12 @@ func tableVariants() (all []variant) {
 	add("clears when full", DedupeContract{Capacity: 8, EvictsAny: true}, legal, 0)
 	add("durable", durable, legal, 0)
 	add("ignores the scope", DedupeContract{Unscoped: true}, legal, 0)
+	add("takes only UUIDs", exact, legal, 0)
+	add("takes only UUIDs, as scopes too", bounded, legal, 0)
+	add("takes only numbers", timed, legal, 0)
+	add("evicts every 50000 keys", bounded, legal, 0)
+	releases := DedupeContract{Capacity: 8, Retention: time.Hour, Releases: true, Durable: true, SurvivesKill: true}
+	add("releases", releases, legal, 0)
 
 	for _, trait := range []string{"ignores the scope", "joins", "joins with NUL", "joins id first", "folds case", "trims", "cuts at 255", "CRC-32"} {
 		add(trait, timed, dedupemodel.Collides, 2)
@@ -59,6 +66,14 @@ func tableVariants() (all []variant) {
 	add("repeat renews", exact, dedupemodel.NeverExpires, 5)
 	add("reopen loses the last", durable, dedupemodel.ForgetsOnReopen, 3)
 	add("reopen splits lines", durable, dedupemodel.ForgetsOnReopen, 3)
+	add("kill loses the last", releases, dedupemodel.ForgetsOnReopen, 3)
+	add("release does nothing", releases, dedupemodel.NotReleased, 3)
+	add("release takes a prefix", releases, dedupemodel.Forgets, 12)
+	add("released key keeps its place", DedupeContract{Capacity: 8, Releases: true}, dedupemodel.Forgets, 14)
+	add("takes only UUIDs, and cuts them", timed, dedupemodel.Collides, 2)
+	add("never evicts", DedupeContract{Capacity: 8}, parts.Grows, 1200)
+	add("never deletes", exact, parts.Grows, 1200)
+	add("keeps a goroutine for each key", bounded, parts.Grows, 1200)
 	add("refuses everything", timed, parts.Errs, 1)
 	add("panics on an empty id", timed, parts.Panics, 1)
 	add("repeat waits on a channel", timed, parts.Hangs, 2)
@@ -77,6 +92,9 @@ type table struct {
 	times map[tableKey]time.Time
 	order []tableKey
 	last  tableKey
+
+	claims int
+	done   <-chan struct{}
 }
 
 type clockedTable struct {
@@ -87,7 +105,7 @@ type clockedTable struct {
 func (c *clockedTable) Advance(d time.Duration) { c.clock = c.clock.Add(d) }
 
 func newTable(t testing.TB, trait string, c DedupeContract) DedupeTable {
-	d := &table{trait: trait, c: c, now: time.Now, times: map[tableKey]time.Time{}}
+	d := &table{trait: trait, c: c, now: time.Now, times: map[tableKey]time.Time{}, done: t.Context().Done()}
 	switch trait {
 	case "own clock":
 		clocked := &clockedTable{table: d}
@@ -130,6 +148,8 @@ func (d *table) key(scope, id string) tableKey {
 		id = strings.TrimSpace(id)
 	case "cuts at 255":
 		id = id[:min(len(id), 255)]
+	case "takes only UUIDs, and cuts them":
+		id = id[4:]
 	case "CRC-32":
 		id = fmt.Sprint(crc32.ChecksumIEEE([]byte(id)))
 	case "FNV of the joined key":
@@ -142,8 +162,32 @@ func (d *table) key(scope, id string) tableKey {
 	return tableKey{scope, id}
 }
 
+func (d *table) refuses(scope, id string) bool {
+	isUUID := func(s string) bool { return len(s) == 36 && strings.Count(s, "-") == 4 }
+	switch d.trait {
+	case "refuses odd keys":
+		return id == "" || len(id) > 64 || strings.Contains(id, "\x00")
+	case "takes only UUIDs", "takes only UUIDs, and cuts them":
+		return !isUUID(id)
+	case "takes only UUIDs, as scopes too":
+		return !isUUID(id) || !isUUID(scope)
+	case "takes only numbers":
+		_, err := strconv.ParseInt(id, 10, 32)
+		return err != nil
+	}
+	return d.trait == "refuses everything"
+}
+
+// deleteExpired is lazy, as many tables are.
+func (d *table) deleteExpired(now time.Time) {
+	d.claims++
+	if d.claims%8192 == 0 && d.c.ForgetsAfter > 0 && d.trait != "never deletes" && d.trait != "never expires" {
+		maps.DeleteFunc(d.times, func(_ tableKey, at time.Time) bool { return now.Sub(at) >= d.c.ForgetsAfter })
+	}
+}
+
 func (d *table) Claim(scope, id string) (bool, error) {
-	if d.trait == "refuses everything" || d.trait == "refuses odd keys" && (id == "" || len(id) > 64 || strings.Contains(id, "\x00")) {
+	if d.refuses(scope, id) {
 		return false, errors.New("invalid key")
 	}
 	if d.trait == "sleeps" {
@@ -152,6 +196,7 @@ func (d *table) Claim(scope, id string) (bool, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	key, now := d.key(scope, id), d.now()
+	d.deleteExpired(now)
 	at, known := d.times[key]
 	if known && (d.c.Retention == 0 || now.Sub(at) < d.c.Retention || d.trait == "never expires" || d.trait == "sweeps") {
 		d.repeat(key)
@@ -160,6 +205,8 @@ func (d *table) Claim(scope, id string) (bool, error) {
 	switch full := !known && len(d.times) == d.c.Capacity; {
 	case d.trait == "checks, then sets":
 		yieldUnlocked(&d.mu)
+	case d.trait == "keeps a goroutine for each key":
+		go func() { <-d.done }()
 	case d.trait == "whole seconds":
 		now = now.Truncate(time.Second)
 	case d.trait == "expired key keeps its time" && known:
@@ -171,7 +218,19 @@ func (d *table) Claim(scope, id string) (bool, error) {
 		d.order = nil
 	}
 	d.times[key], d.last = now, key
-	if d.c.Capacity > 0 && (!known || d.trait != "expired key keeps its place") {
+	switch {
+	case d.c.Capacity == 0, d.trait == "never evicts", known && d.trait == "expired key keeps its place":
+	case d.trait == "evicts every 50000 keys":
+		if d.order = append(d.order, key); len(d.order) == 50_000 {
+			d.order = slices.Clone(d.order[len(d.order)-100:])
+			kept := map[tableKey]time.Time{}
+			for _, key := range d.order {
+				kept[key] = d.times[key]
+			}
+			d.times = kept
+		}
+	case d.trait == "released key keeps its place" && slices.Contains(d.order, key):
+	default:
 		d.makeNewest(key)
 	}
 	return true, nil
@@ -204,6 +263,26 @@ func (d *table) Reopen() error {
 		delete(d.times, d.last)
 	case "reopen splits lines":
 		maps.DeleteFunc(d.times, func(key tableKey, _ time.Time) bool { return strings.Contains(key.id, "\n") })
+	}
+	return nil
+}
+
+func (d *table) Kill() error {
+	if d.trait == "kill loses the last" {
+		delete(d.times, d.last)
+	}
+	return nil
+}
+
+func (d *table) Release(scope, id string) error {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	switch d.trait {
+	case "release does nothing":
+	case "release takes a prefix":
+		maps.DeleteFunc(d.times, func(key tableKey, _ time.Time) bool { return key.scope == scope && strings.HasPrefix(key.id, id) })
+	default:
+		delete(d.times, d.key(scope, id))
 	}
 	return nil
 }

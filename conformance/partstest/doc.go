@@ -13,19 +13,36 @@
 // # The factory
 //
 // The factory is called for every sequence, and returns a new, empty part. The Cleanup, TempDir and Context of its argument end with
-// that sequence.
+// that sequence. A part in a shared store takes the name of its keys or its table from [Namespace].
 //
 // # Time
 //
-// Nothing waits for real time. Queues run in a bubble of [testing/synctest], as does a part whose contract speaks of time, unless it is
-// a [Clock]. Make its goroutines, channels and timers in the factory, so that they belong to the bubble.
+// Queues run in a bubble of [testing/synctest], as does a part whose contract speaks of time, unless it is a [Clock] or uses the
+// network. Make its goroutines, channels and timers in the factory, so that they belong to the bubble.
+//
+// A law about time passes only if the part was seen to forget as the test's clock moved. Otherwise a stated time of up to five seconds
+// is waited for in real time, and a longer one is not tested.
 //
 // # Crashes
 //
 // Go cannot recover from a panic on a goroutine that the part has started. Set ASSAY_TRACE=1 to print each call before it is made.
 package partstest
 
-import "time"
+import (
+	"time"
+
+	"github.com/assay/assay/conformance/internal/parts"
+)
+
+// Namespace returns a new name of lower-case letters and digits, for the keys, the stream or the table of one part. Call it once in the
+// factory, and have Cleanup remove what has that name.
+func Namespace() string { return parts.NewNamespace() }
+
+// A Sizer is a part that tells how much it retains. That shows a part in a store to be bounded, of which the heap says nothing.
+type Sizer interface {
+	// Size returns the number of entries or of bytes, those that have expired but are still stored included.
+	Size() (int, error)
+}
 
 // A Clock is a replay buffer or dedupe table that has a clock of its own, such as an injected one or that of a database. It does not
 // run in a bubble. Its clock must stand still between calls of Advance.

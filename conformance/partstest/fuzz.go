@@ -43,13 +43,20 @@ func (x *tester) fuzz(f *testing.F) {
 		}
 		if !prepared && report == "" {
 			prepared = true
+			began := time.Now()
 			if err := x.prepare(t); err != nil {
 				report = err.Error()
+			} else if time.Since(began) > x.budget.search {
+				t.Skip("not tested: the first look at the part has used up the time of this input")
 			}
 		}
 		check, whole := checks[string(input)]
 		switch {
 		case report != "":
+		case whole && check.Inapplicable(x.Contract) != "":
+			t.Skip("not tested:", check.Inapplicable(x.Contract))
+		case whole && check.Timed && x.Clock == parts.RealClock:
+			t.Skip("not tested: only a Test function waits in real time")
 		case whole && !played[check.Name]:
 			played[check.Name] = true
 			report = x.report(t, x.search(t, check, x.sequences(check)))
@@ -74,7 +81,8 @@ func (x *tester) report(t *testing.T, out parts.Outcome) string {
 		return x.describe(t, x.shrink(t, out.Failure))
 	case errors.Is(out.Undecided, parts.ErrTooSlow):
 		t.Skipf("not finished: out of time after %d calls, all of them right", out.Calls)
-	case x.Role != parts.Queues && errors.Is(out.Undecided, parts.ErrOnMutexes):
+	case errors.Is(out.Undecided, parts.ErrSlowIO), errors.Is(out.Undecided, parts.ErrNotAgain),
+		x.Role != parts.Queues && errors.Is(out.Undecided, parts.ErrOnMutexes):
 		t.Skip("not tested:", out.Undecided)
 	case out.Undecided != nil:
 		return "cannot be tested, which is no verdict on the part: " + out.Undecided.Error()

@@ -1,7 +1,9 @@
 package partstest
 
 import (
+	"fmt"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -9,7 +11,7 @@ import (
 	"github.com/assay/assay/model/queuemodel"
 )
 
-// Queues fan events out to one bounded queue for each subscriber. Delivery may be asynchronous: the next call is made once all
+// Queues fan events out to one queue for each subscriber. Delivery may be asynchronous: the next call is made once all
 // goroutines of the part wait.
 type Queues interface {
 	// Subscribe adds a subscriber for the events that are published from now on. An error is a refusal.
@@ -28,6 +30,18 @@ type Subscriber interface {
 	Close()
 }
 
+// A Waiter is a subscriber of queues whose contract says BlockingReader. [Channel] makes one.
+type Waiter interface {
+	// Next waits for the next event, or for the end of the subscription.
+	Next() (data string, ended bool)
+}
+
+// QueueTopics are queues whose contract says Topics.
+type QueueTopics interface {
+	// Topic returns the queues of a topic. Each call with the same name has the same subscribers. Subscribe may refuse an unusual name.
+	Topic(name string) Queues
+}
+
 // A Policy says what happens when an event is published to a full queue.
 type Policy string
 
@@ -37,11 +51,12 @@ const (
 	DropOldest Policy = "drop-oldest" // the oldest queued event makes room
 	DropNewest Policy = "drop-newest" // this subscriber does not get the event
 	Block      Policy = "block"       // Publish waits until the subscriber reads or leaves
+	Unbounded  Policy = "unbounded"   // there is no cap
 )
 
 // A QueuesContract describes subscriber queues. Cap and Policy are required.
 type QueuesContract struct {
-	// Cap is how many unread events a queue holds. It may be 0 under Block.
+	// Cap is how many unread events a queue holds. It may be 0 under Block, and is 0 under Unbounded.
 	Cap    int
 	Policy Policy
 
@@ -56,6 +71,15 @@ type QueuesContract struct {
 	Concurrent bool
 	// Retryable says that a concurrent call may return an error and have no effect, as under a busy database. It is then repeated alone.
 	Retryable bool
+
+	// Unordered, under Unbounded, says that a subscriber may get its events in any order.
+	Unordered bool
+	// BlockingReader says that each subscriber is a [Waiter], which a publish and its Close wake.
+	BlockingReader bool
+	// Topics says that the queues are [QueueTopics]. A full queue of one topic then harms no other.
+	Topics bool
+	// SharedBudget says that a backlog of one topic may take the room of another, or block it.
+	SharedBudget bool
 }
 
 // TestQueues checks that nothing is lost below the cap, that the policy holds above it, that a slow subscriber harms no other, and that
@@ -84,6 +108,14 @@ type channel[T any] struct {
 
 func (c channel[T]) Close() { c.unsubscribe() }
 
+func (c channel[T]) Next() (string, bool) {
+	item, open := <-c.items
+	if !open {
+		return "", true
+	}
+	return c.data(item), false
+}
+
 func (c channel[T]) Poll() (string, bool) {
 	select {
 	case item, open := <-c.items:
@@ -99,14 +131,30 @@ func (c channel[T]) Poll() (string, bool) {
 func (c QueuesContract) tester(newQueues func(testing.TB) Queues) *tester {
 	return newTester(newQueues, callQueues, parts.Contract{
 		Role: parts.Queues, Concurrent: c.Concurrent, Retryable: c.Retryable, Delay: c.Delay,
-		Queues: queuemodel.Contract{Cap: c.Cap, Policy: queuemodel.Policy(c.Policy), InFlight: c.InFlight, MaxSubscribers: c.MaxSubscribers},
+		BlockingReader: c.BlockingReader, Topics: c.Topics, SharedBudget: c.SharedBudget,
+		Queues: queuemodel.Contract{
+			Cap: c.Cap, Policy: queuemodel.Policy(c.Policy), InFlight: c.InFlight, MaxSubscribers: c.MaxSubscribers, Unordered: c.Unordered,
+		},
 	})
 }
 
-func callQueues(q Queues) parts.Instance {
-	var subscribers sync.Map
+func callQueues(root Queues) parts.Instance {
+	var (
+		subscribers sync.Map
+		topic       atomic.Pointer[Queues] // a publish that blocks has read it on another goroutine
+	)
+	topic.Store(&root)
 	return func(call parts.Call) (result parts.Result) {
-		switch call.Method {
+		switch q := *topic.Load(); call.Method {
+		case parts.Topic:
+			topic.Store(new(root.(QueueTopics).Topic(call.Text.Value)))
+		case parts.Wait:
+			s, _ := subscribers.Load(call.Number)
+			waiter, waits := s.(Waiter)
+			if !waits {
+				return parts.Result{Error: fmt.Sprintf("the contract says BlockingReader, but %T has no method Next() (string, bool)", s)}
+			}
+			result.Data, result.Ended = waiter.Next()
 		case parts.Publish:
 			result.Error = parts.ErrorText(q.Publish(call.Text.Value))
 		case parts.Subscribe:

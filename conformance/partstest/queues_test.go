@@ -58,6 +58,10 @@ func queueVariants() (all []variant) {
 	add("never frees a slot", DropNewest, queuemodel.Refused, 7)
 	add("eviction keeps the slot", Evict, queuemodel.Refused, 20)
 	add("admits one more", DropNewest, queuemodel.OverLimit, 4)
+	add("skips empty data", DropNewest, queuemodel.Lost, 5)
+	add("skips repeated data", DropNewest, queuemodel.Lost, 6)
+	add("keeps those who have left", DropNewest, parts.Grows, 5000)
+	add("keeps what it drops", DropNewest, parts.Grows, 5000)
 	add("refuses the 10001st", DropNewest, queuemodel.Refused, 20_001)
 	add("loses event 65536", DropNewest, queuemodel.Lost, 131_073)
 	add("closes the channel twice", Evict, parts.Panics, 7)
@@ -77,6 +81,8 @@ type hub struct {
 	queues                     []*queue
 	slots, admitted, published int
 	publishing                 bool
+	previous                   string
+	kept                       []any
 }
 
 type queue struct {
@@ -147,6 +153,9 @@ func (h *hub) leave(q *queue) {
 	}
 	h.mu.Lock()
 	defer h.mu.Unlock()
+	if h.trait == "keeps those who have left" {
+		h.kept = append(h.kept, q)
+	}
 	switch {
 	case h.trait == "close does nothing":
 	case h.trait == "close removes the first":
@@ -186,6 +195,10 @@ func (h *hub) deliver(data string) (err error) {
 	if h.publishing || h.trait == "loses event 65536" && h.published == 65_536 {
 		return nil
 	}
+	if h.trait == "skips empty data" && data == "" || h.trait == "skips repeated data" && data == h.previous {
+		return nil
+	}
+	h.previous = data
 	if h.trait == "drops under contention" {
 		h.publishing = true
 		yieldUnlocked(&h.mu)
@@ -219,6 +232,8 @@ func (h *hub) overflow(q *queue, data string) {
 		for range h.c.Cap {
 			q.dropOldest()
 		}
+	case "keeps what it drops":
+		h.kept = append(h.kept, data)
 	case "locks again to evict":
 		h.leave(q)
 	case "eviction keeps the slot":

@@ -17,13 +17,20 @@ type ReplayBuffer interface {
 	After(id string) (events []Event, gap bool, err error)
 }
 
+// ReplayTopics is a replay buffer whose contract says Topics.
+type ReplayTopics interface {
+	// Topic returns the buffer of a topic or stream. Each call with the same name has the same events. Append may refuse an unusual name.
+	Topic(name string) ReplayBuffer
+}
+
 // An Event is a replayed event.
 type Event struct {
 	ID   string
 	Data string
 }
 
-// A ReplayContract promises the newest events that are within all of its limits. A limit of zero is none. A buffer may keep more.
+// A ReplayContract promises the newest events that are within all of its limits. A limit of zero is none. A buffer may keep more,
+// but not ever more.
 type ReplayContract struct {
 	Count    int           // events
 	Bytes    int           // of their data
@@ -38,6 +45,19 @@ type ReplayContract struct {
 	Concurrent bool
 	// Retryable says that a concurrent call may return an error and have no effect, as under a busy database. It is then repeated alone.
 	Retryable bool
+
+	// EvictedOnly limits SignalsGaps to ids that the buffer has given out.
+	EvictedOnly bool
+	// NoticesRestarts says that After reports a gap for an id that an earlier part from the factory has given out.
+	NoticesRestarts bool
+	// Topics says that the buffer is a [ReplayTopics]. The limits are those of each topic.
+	Topics bool
+	// SharedBudget says that the limits count the events of all topics together, of which the oldest go first.
+	SharedBudget bool
+
+	// RealTime says that the part does not follow the test's clock and cannot run in a bubble. VirtualTime says that it follows that
+	// clock although it uses the network. Without either, the test finds out.
+	RealTime, VirtualTime bool
 }
 
 // TestReplayBuffer checks that a buffer replays exactly what followed an id, and passes off no incomplete replay as complete.
@@ -54,16 +74,23 @@ func FuzzReplayBuffer(f *testing.F, newBuffer func(testing.TB) ReplayBuffer, c R
 
 func (c ReplayContract) tester(newBuffer func(testing.TB) ReplayBuffer) *tester {
 	return newTester(newBuffer, callBuffer, parts.Contract{
-		Role: parts.ReplayBuffer, Concurrent: c.Concurrent, Retryable: c.Retryable,
+		Role: parts.ReplayBuffer, Concurrent: c.Concurrent, Retryable: c.Retryable, NoticesRestarts: c.NoticesRestarts,
+		Topics: c.Topics, SharedBudget: c.SharedBudget, RealTime: c.RealTime, VirtualTime: c.VirtualTime,
 		Replay: replaymodel.Contract{
 			Count: c.Count, Bytes: c.Bytes, Overhead: c.Overhead, Age: c.Age, SignalsGaps: c.SignalsGaps, ResumesAtEdge: c.ResumesAtEdge,
+			EvictedOnly: c.EvictedOnly,
 		},
 	})
 }
 
-func callBuffer(b ReplayBuffer) parts.Instance {
+func callBuffer(root ReplayBuffer) parts.Instance {
+	b := root
 	return func(call parts.Call) parts.Result {
-		if call.Method == parts.Append {
+		switch call.Method {
+		case parts.Topic:
+			b = root.(ReplayTopics).Topic(call.Text.Value)
+			return parts.Result{}
+		case parts.Append:
 			id, err := b.Append(call.Text.Value)
 			return parts.Result{ID: id, Error: parts.ErrorText(err)}
 		}

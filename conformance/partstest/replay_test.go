@@ -2,11 +2,13 @@ package partstest
 
 import (
 	"crypto/rand"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"runtime"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -19,12 +21,12 @@ import (
 func bufferVariants() (all []variant) {
 	add := func(trait string, c ReplayContract, fault partlaw.Fault, calls int) {
 		c.Concurrent = true
-		factory := func(testing.TB) ReplayBuffer { return &buffer{trait: trait, c: c} }
+		factory := func(testing.TB) ReplayBuffer { return &buffer{trait: trait, c: c, start: time.Now()} }
 		all = append(all, variant{trait, factory, c.tester(factory), fault, calls})
 	}
 	count, silent := ReplayContract{Count: 8, SignalsGaps: true}, ReplayContract{Count: 8}
 	bytes, age := ReplayContract{Bytes: 200, SignalsGaps: true}, ReplayContract{Age: time.Minute, SignalsGaps: true}
-	for _, trait := range []string{"plain", "trims in batches", "never evicts", "random ids", "hexadecimal ids", "ids with an epoch", "gap as an error"} {
+	for _, trait := range []string{"plain", "trims in batches", "random ids", "hexadecimal ids", "ids with an epoch", "gap as an error"} {
 		add(trait, count, legal, 0)
 	}
 	add("no signal", silent, legal, 0)
@@ -37,6 +39,18 @@ func bufferVariants() (all []variant) {
 	add("sleeps", age, legal, 0)
 	add("all limits", ReplayContract{Count: 20, Bytes: 500, Overhead: 16, Age: time.Second, SignalsGaps: true}, legal, 0)
 
+	add("future is up to date", ReplayContract{Count: 8, SignalsGaps: true, EvictedOnly: true}, legal, 0)
+	add("id is the data", count, legal, 0)
+	restarts := ReplayContract{Count: 8, Age: time.Minute, SignalsGaps: true, NoticesRestarts: true}
+	add("ids with the time of its start", restarts, legal, 0)
+
+	add("never evicts", count, parts.Grows, 1200)
+	add("never evicts", bytes, parts.Grows, 1200)
+	add("hides what has expired", age, parts.Grows, 1200)
+	add("keeps an index of all ids", count, parts.Grows, 1200)
+	add("plain", restarts, replaymodel.StaleCursor, 5)
+	add("id is a hash of the data", count, replaymodel.ReusedID, 2)
+	add("skips empty data", count, replaymodel.Lost, 3)
 	add("keeps one less", count, replaymodel.Lost, 9)
 	add("halves when full", count, replaymodel.Lost, 10)
 	add("includes the cursor", count, replaymodel.Old, 2)
@@ -68,6 +82,8 @@ type buffer struct {
 	events      []Event
 	times       []time.Time
 	last, bytes int
+	start       time.Time
+	index       []string
 }
 
 func (b *buffer) Append(data string) (string, error) {
@@ -83,6 +99,14 @@ func (b *buffer) Append(data string) (string, error) {
 	b.last = n
 	id := b.id(n)
 	switch {
+	case b.trait == "id is the data":
+		id = strings.TrimRight(data, ".")
+	case b.trait == "id is a hash of the data":
+		id = fmt.Sprintf("%x", sha256.Sum256([]byte(data)))
+	case b.trait == "skips empty data" && data == "":
+		return id, nil
+	case b.trait == "keeps an index of all ids":
+		b.index = append(b.index, id)
 	case b.trait == "refuses what cannot fit" && len(data) > b.c.Bytes:
 		return "", errors.New("too large")
 	case b.trait == "skips what cannot fit" && len(data) > b.c.Bytes:
@@ -109,6 +133,8 @@ func (b *buffer) id(n int) string {
 		return fmt.Sprintf("%04x", n)
 	case "ids with an epoch":
 		return fmt.Sprint(n, "@boot7")
+	case "ids with the time of its start":
+		return fmt.Sprint(b.start.Unix(), "-", n)
 	case "id is the length":
 		n = len(b.events)
 	case "ids of 16 bits":
@@ -132,6 +158,9 @@ func (b *buffer) trim() {
 	for len(b.events) > 0 && (c.Count > 0 && len(b.events) > c.Count || c.Bytes > 0 && b.bytes > c.Bytes || c.Age > 0 && time.Since(b.times[0]) >= c.Age) {
 		if b.trait != "never frees bytes" {
 			b.bytes -= len(b.events[0].Data) + c.Overhead
+		}
+		if b.trait == "hides what has expired" {
+			b.index = append(b.index, b.events[0].Data)
 		}
 		b.events, b.times = b.events[1:], b.times[1:]
 	}

@@ -47,6 +47,7 @@ func sequencerVariants() (all []variant) {
 	add("slots by remainder", SequencerContract{Window: 10, WrapAfter: 1023}, sequencemodel.Withheld, 1040)
 	add("keeps old duplicates", wraps, sequencemodel.KeepsDuplicate, 260)
 	add("counts duplicates as held", plain, sequencemodel.Withheld, 20)
+	add("takes empty data for none", plain, sequencemodel.Withheld, 1)
 	add("advances outside the lock", plain, parts.NotLinearizable, 20)
 	return all
 }
@@ -112,7 +113,7 @@ func (r *reorderer) Push(n uint64, data string) (released []string, err error) {
 		return nil, err
 	}
 	r.held[n] = data
-	for r.held[r.next] != "" && (len(released) < 4 || r.trait != "releases four at most") {
+	for r.due() && (len(released) < 4 || r.trait != "releases four at most") {
 		released = append(released, r.held[r.next])
 		delete(r.held, r.next)
 		if r.trait == "advances outside the lock" {
@@ -121,4 +122,9 @@ func (r *reorderer) Push(n uint64, data string) (released []string, err error) {
 		r.next = r.wrap(r.next + 1)
 	}
 	return released, nil
+}
+
+func (r *reorderer) due() bool {
+	data, held := r.held[r.next]
+	return held && (data != "" || r.trait != "takes empty data for none")
 }

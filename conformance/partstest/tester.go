@@ -48,20 +48,55 @@ func newTester[P any](factory func(testing.TB) P, bind func(P) parts.Instance, c
 		if any(part) == nil {
 			return nil, false, errors.New("the factory has returned nil")
 		}
-		if _, reopens := any(part).(Reopener); c.Durable && !reopens {
-			return nil, false, fmt.Errorf("the contract says Durable, but %T has no method Reopen() error", part)
+		if err := hasMethods(part, c); err != nil {
+			return nil, false, err
 		}
 		instance := bind(part)
 		clock, hasClock := any(part).(Clock)
 		return func(call parts.Call) parts.Result {
-			if call.Method == parts.Advance {
+			switch call.Method {
+			case parts.Advance:
 				clock.Advance(time.Duration(call.Number) * time.Millisecond)
 				return parts.Result{}
+			case parts.Size:
+				return sizeOf(part)
 			}
 			return instance(call)
 		}, hasClock, nil
 	}
 	return x
+}
+
+func is[I any](part any) bool {
+	_, ok := part.(I)
+	return ok
+}
+
+func hasMethods(part any, c parts.Contract) error {
+	for _, need := range []struct {
+		stated, has   bool
+		field, method string
+	}{
+		{c.Durable, is[Reopener](part), "Durable", "Reopen() error"},
+		{c.SurvivesKill, is[Killer](part), "SurvivesKill", "Kill() error"},
+		{c.Releases, is[Releaser](part), "Releases", "Release(scope, id string) error"},
+		{c.Topics && c.Role == parts.ReplayBuffer, is[ReplayTopics](part), "Topics", "Topic(name string) partstest.ReplayBuffer"},
+		{c.Topics && c.Role == parts.Queues, is[QueueTopics](part), "Topics", "Topic(name string) partstest.Queues"},
+	} {
+		if need.stated && !need.has {
+			return fmt.Errorf("the contract says %s, but %T has no method %s", need.field, part, need.method)
+		}
+	}
+	return nil
+}
+
+func sizeOf(part any) parts.Result {
+	sizer, has := part.(Sizer)
+	if !has {
+		return parts.NoSize
+	}
+	size, err := sizer.Size()
+	return parts.Result{Size: size, Error: parts.ErrorText(err)}
 }
 
 // nameOf returns the name by which printed code can call a function.
@@ -81,7 +116,7 @@ func (x *tester) prepare(t *testing.T) error {
 	if err := x.Validate(); err != nil {
 		return fmt.Errorf("the contract is invalid: %w", err)
 	}
-	return x.Prepare(t, within(time.Minute, x.budget.confirm))
+	return x.Prepare(t, within(x.budget.search+x.budget.confirm, x.budget.confirm))
 }
 
 func (x *tester) test(t *testing.T) {
@@ -94,6 +129,12 @@ func (x *tester) test(t *testing.T) {
 	if x.Goroutines > 0 {
 		t.Logf("the queues run goroutines, so InFlight is taken to be %d", x.Queues.InFlight)
 	}
+	if x.Clock == parts.RealClock {
+		t.Log("the part does not follow the test's clock, so the test waits in real time")
+	}
+	if x.Volume() < parts.MaxCount {
+		t.Logf("at the speed of this part, the largest sequences have %d entries", x.Volume())
+	}
 	reported := map[string]string{} // the check that has printed a fault, by its id
 	passed := false
 	for _, check := range x.Role.Checks() {
@@ -102,14 +143,14 @@ func (x *tester) test(t *testing.T) {
 			switch {
 			case check.Inapplicable(x.Contract) != "":
 				t.Skip("not tested:", check.Inapplicable(x.Contract))
-			case reported[parts.Hangs.ID] != "":
-				t.Skip("not tested: the part hangs")
+			case x.Spinning():
+				t.Skip("not tested: calls that do not return keep the processors busy")
 			case check.Concurrent() && len(reported) > 0:
 				t.Skip("not tested: the part fails without concurrency")
 			}
 			out := x.search(t, check, x.sequences(check))
 			if out.Failure == nil {
-				conclude(t, check, out)
+				x.conclude(t, check, out)
 				passed = true
 				return
 			}
@@ -117,7 +158,11 @@ func (x *tester) test(t *testing.T) {
 				t.Fatalf("%s; see %s", out.Failure.Headline, first)
 			}
 			reported[out.Failure.ID] = check.Name
-			t.Fatal(x.describe(t, x.shrink(t, out.Failure)))
+			report := x.describe(t, x.shrink(t, out.Failure))
+			if out.Failure.Fault == parts.Hangs {
+				x.budget.confirm = x.budget.suspect // the part is known to hang
+			}
+			t.Fatal(report)
 		})
 	}
 	if !passed && !t.Failed() {
@@ -140,13 +185,16 @@ func (x *tester) search(t *testing.T, check parts.Check, sequences iter.Seq[[]pa
 	if check.Drawn() {
 		limits = within(x.budget.search/2, x.budget.suspect) // there is no end to get to
 	}
-	return check.Search(sequences, func(steps []parts.Step) parts.Outcome {
+	if x.Clock == parts.RealClock && check.Timed {
+		limits = within(2*x.budget.search, x.budget.suspect)
+	}
+	return check.Search(x.Contract, sequences, func(steps []parts.Step) parts.Outcome {
 		// A race may not happen twice, so concurrent calls get all the patience at once.
 		if check.Concurrent() {
 			return x.Play(t, steps, parts.Limits{Deadline: limits.Deadline, Patience: x.budget.confirm})
 		}
 		out := x.Play(t, steps, limits)
-		if out.Stuck {
+		if out.Stuck && x.budget.confirm > x.budget.suspect {
 			return x.Play(t, steps, within(x.budget.search, x.budget.confirm))
 		}
 		return out
@@ -154,17 +202,17 @@ func (x *tester) search(t *testing.T, check parts.Check, sequences iter.Seq[[]pa
 }
 
 // conclude ends a check without a failure.
-func conclude(t *testing.T, check parts.Check, out parts.Outcome) {
+func (x *tester) conclude(t *testing.T, check parts.Check, out parts.Outcome) {
 	t.Helper()
 	switch {
 	case errors.Is(out.Undecided, parts.ErrTooSlow):
 		t.Skipf("not finished: out of time after %d calls, all of them right", out.Calls)
-	case check.Concurrent() && errors.Is(out.Undecided, parts.ErrOnMutexes):
+	case errors.Is(out.Undecided, parts.ErrNotAgain), check.Concurrent() && errors.Is(out.Undecided, parts.ErrOnMutexes):
 		t.Skip("not tested:", out.Undecided)
 	case out.Undecided != nil:
 		t.Fatal("cannot be tested, which is no verdict on the part:", out.Undecided)
-	case !out.Reached[check.Laws[0]]:
-		t.Skipf("not reached in %d calls: %s", out.Calls, cmp.Or(check.Unreached, check.Laws[0]))
+	case check.Missed(x.Contract, out) != "":
+		t.Skipf("not reached in %d calls: %s", out.Calls, check.Missed(x.Contract, out))
 	}
 	reached := slices.DeleteFunc(slices.Clone(check.Laws), func(law string) bool { return !out.Reached[law] })
 	t.Logf("%s: %d calls keep %s", check.Title, out.Calls, strings.Join(reached, ", "))
@@ -196,7 +244,7 @@ func (x *tester) describe(t *testing.T, f *parts.Failure) string {
 }
 
 func (x *tester) passesWithDelay(t *testing.T, f *parts.Failure) bool {
-	if x.Role != parts.Queues || x.Delay > 0 || f.Threads != nil || f.Fault == parts.Hangs {
+	if x.Role != parts.Queues || x.Delay > 0 || f.Threads != nil || f.Fault == parts.Hangs || f.Fault == parts.Grows {
 		return false
 	}
 	delayed := x.Local

@@ -92,6 +92,9 @@ func TestBadSetupsAreNamed(t *testing.T) {
 		"Window is over half":      SequencerContract{Window: 129, WrapAfter: 255}.tester(plainSequencer),
 		"ForgetsAfter needs":       DedupeContract{ForgetsAfter: time.Hour}.tester(plainTable),
 		"no method Reopen() error": tableContract.tester(noReopen),
+		"no method Topic":          ReplayContract{Topics: true}.tester(plainBuffer),
+		"Window needs Keys":        DedupeContract{Window: 8}.tester(plainTable),
+		"Unordered needs":          QueuesContract{Cap: 1, Policy: Evict, Unordered: true}.tester(plainQueues),
 		"has returned nil":         tableContract.tester(func(testing.TB) DedupeTable { return nil }),
 		"the factory: panic":       queuesContract.tester(func(testing.TB) Queues { panic("no") }),
 		"factory does not return":  queuesContract.tester(func(testing.TB) Queues { select {} }),
@@ -109,7 +112,7 @@ func TestALawPassesOnlyIfItIsReached(t *testing.T) {
 		gaps := checks[slices.IndexFunc(checks, func(c parts.Check) bool { return c.Name == "gaps" })]
 		passed := false
 		t.Run(trait, func(t *testing.T) {
-			conclude(t, gaps, x.search(t, gaps, x.sequences(gaps)))
+			x.conclude(t, gaps, x.search(t, gaps, x.sequences(gaps)))
 			passed = true
 		})
 		if passed != want {

@@ -21,8 +21,23 @@ func TestThirdParties(t *testing.T) {
 		"TestCentrifugeIdempotency": {partlaw.DedupeDistinct},
 		"TestPionJitterBuffer":      {partlaw.SequenceDuplicate},
 	}
+	runModule(t, "../lab/parts", "go.mod", defects)
+}
+
+func TestReleasesWithABugAndTheirFixes(t *testing.T) {
+	testtier.Long(t)
+	t.Run("bugs", func(t *testing.T) {
+		runModule(t, "../lab/parts/releases", "go.mod", map[string][]string{
+			"TestPionReplayDetector": {partlaw.DedupeRepeat}, "TestWatermillWithoutACap": {partlaw.QueueIsolation},
+		})
+	})
+	t.Run("fixes", func(t *testing.T) { runModule(t, "../lab/parts/releases", "fixed.mod", nil) })
+}
+
+// runModule runs each test of a module, and demands that it reports just the laws of its defects.
+func runModule(t *testing.T, dir, modfile string, defects map[string][]string) {
 	binary := filepath.Join(t.TempDir(), "parts.test")
-	if out, err := exec.Command("go", "test", "-C", "../lab/parts", "-vet=all", "-c", "-o", binary).CombinedOutput(); err != nil {
+	if out, err := exec.Command("go", "test", "-C", dir, "-modfile", modfile, "-vet=all", "-c", "-o", binary).CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	names, err := exec.Command(binary, "-test.list", ".").Output()

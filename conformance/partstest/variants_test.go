@@ -21,13 +21,13 @@ type variant struct {
 }
 
 func (v variant) slow() bool {
-	return v.calls > 200 || v.fault == parts.Hangs || v.fault == parts.NotLinearizable
+	return v.calls > 200 || v.fault == parts.Hangs || v.fault == parts.NotLinearizable || v.fault == parts.Grows
 }
 
 var legal partlaw.Fault
 
 func variants() []variant {
-	return slices.Concat(bufferVariants(), queueVariants(), sequencerVariants(), tableVariants())
+	return slices.Concat(bufferVariants(), queueVariants(), sequencerVariants(), tableVariants(), windowVariants(), topicVariants(), readerVariants())
 }
 
 // patient keeps a starved machine from cutting a check short.
@@ -42,7 +42,7 @@ func patient(t *testing.T, x *tester) *tester {
 // firstFailure returns what a Test function would report first.
 func firstFailure(t *testing.T, x *tester, sequences int, skip string) *parts.Failure {
 	for _, check := range x.Role.Checks() {
-		if check.Inapplicable(x.Contract) != "" || check.Name == skip {
+		if check.Inapplicable(x.Contract) != "" || check.Name == skip || check.Name == "bounded" && skip != "" {
 			continue
 		}
 		out := x.search(t, check, check.Sequences(x.Contract, rand.New(rand.NewPCG(1, 1)), sequences))
@@ -51,6 +51,9 @@ func firstFailure(t *testing.T, x *tester, sequences int, skip string) *parts.Fa
 		}
 		if out.Failure != nil {
 			return x.shrink(t, out.Failure)
+		}
+		if missed := check.Missed(x.Contract, out); missed != "" {
+			t.Logf("%s: %s", check.Name, missed)
 		}
 	}
 	return nil

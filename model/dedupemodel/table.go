@@ -3,6 +3,7 @@ package dedupemodel
 
 import (
 	"fmt"
+	"strconv"
 	"time"
 
 	"github.com/assay/assay/model/partlaw"
@@ -17,6 +18,9 @@ type Contract struct {
 	Capacity int
 	// EvictsAny says that a full table may evict any key for a new one.
 	EvictsAny bool
+	// Window says that ids are numbers, of which the table tells apart only that many, up to the highest of their scope. It takes an older
+	// number for a repeat if it may be one. Use [Table.ClaimNumber].
+	Window int
 }
 
 // A Key is an id within a scope, such as a peer or a tenant.
@@ -28,14 +32,17 @@ var (
 	ForgetsOnReopen = partlaw.Fault{ID: "forgets", Law: partlaw.DedupeReopen, Headline: "Forgets a key after it is reopened"}
 	Collides        = partlaw.Fault{ID: "collides", Law: partlaw.DedupeDistinct, Headline: "Takes a new key for a repeat"}
 	NeverExpires    = partlaw.Fault{ID: "never-expires", Law: partlaw.DedupeExpiry, Headline: "Knows a key that it promises to have forgotten"}
+	NotReleased     = partlaw.Fault{ID: "not-released", Law: partlaw.DedupeExpiry, Headline: "Takes a key that was released for a repeat"}
 )
 
 // A Table is the history of one dedupe table.
 type Table struct {
 	Reached partlaw.Reached
+	Aged    time.Duration // the greatest age at which a key had to be known
 
 	contract Contract
 	entries  map[Key]*entry
+	highest  map[string]uint64 // by scope
 	now      time.Duration
 	claims   int // claims are numbered from 1
 	reopened int // the last claim before the last reopen
@@ -48,17 +55,54 @@ type Table struct {
 type entry struct {
 	won, used       int           // the claim that last came first, and the latest claim
 	promised, fresh time.Duration // from when Retention and ForgetsAfter count
+	released        bool
 }
 
 // New returns the model of an empty table.
 func New(c Contract) *Table {
-	return &Table{Reached: partlaw.Reached{}, contract: c, entries: map[Key]*entry{}}
+	return &Table{Reached: partlaw.Reached{}, contract: c, entries: map[Key]*entry{}, highest: map[string]uint64{}}
 }
 
 // Advance lets time pass.
 func (t *Table) Advance(d time.Duration) { t.now += d }
 
-// Reopen records that a durable table was closed and opened again.
+// SetTime sets the clock. It may go back, since the bounds of real calls overlap.
+func (t *Table) SetTime(now time.Duration) { t.now = now }
+
+// Promises reports whether the table has to know a key now.
+func (t *Table) Promises(key Key) bool {
+	e, seen := t.entries[key]
+	return seen && t.promises(e)
+}
+
+func (t *Table) promises(e *entry) bool {
+	return !e.released && e.won > t.evicted && (t.contract.Retention == 0 || t.now-e.promised < t.contract.Retention)
+}
+
+// Release records that the claim of a key was given up, so that the key is new again.
+func (t *Table) Release(key Key) {
+	if e, seen := t.entries[key]; seen {
+		e.released = true
+	}
+}
+
+// ClaimNumber is [Table.Claim] under a Window. position is the number as it would be without a wrap-around.
+func (t *Table) ClaimNumber(scope string, position uint64, first bool, took time.Duration) *partlaw.Violation {
+	key := Key{scope, strconv.FormatUint(position, 10)}
+	if !first && t.BeforeWindow(scope, position) {
+		t.now += took
+		return nil
+	}
+	t.highest[scope] = max(t.highest[scope], position)
+	return t.Claim(key, first, took)
+}
+
+// BeforeWindow reports whether a number is so old that the table may refuse it unseen.
+func (t *Table) BeforeWindow(scope string, position uint64) bool {
+	return t.contract.Window > 0 && position+uint64(t.contract.Window) <= t.highest[scope]
+}
+
+// Reopen records that a durable table was closed or killed, and opened again.
 func (t *Table) Reopen() { t.reopened = t.claims }
 
 // Full reports whether the table may be at its capacity.
@@ -85,7 +129,7 @@ func (t *Table) Claim(key Key, first bool, took time.Duration) *partlaw.Violatio
 	}
 	t.claims++
 	if first {
-		e.won, e.promised, e.fresh = t.claims, start, t.now
+		e.won, e.promised, e.fresh, e.released = t.claims, start, t.now, false
 	}
 	t.use(e, first)
 	return nil
@@ -94,7 +138,13 @@ func (t *Table) Claim(key Key, first bool, took time.Duration) *partlaw.Violatio
 func (t *Table) repeat(e *entry, first bool, start time.Duration) *partlaw.Violation {
 	c := t.contract
 	switch age := t.now - e.promised; {
-	case e.won > t.evicted && (c.Retention == 0 || age < c.Retention):
+	case e.released:
+		t.Reached[partlaw.DedupeExpiry] = true
+		if !first {
+			return NotReleased.With("a first claim", "a repeat")
+		}
+	case t.promises(e):
+		t.Aged = max(t.Aged, age)
 		fault := Forgets
 		if e.won <= t.reopened {
 			fault = ForgetsOnReopen

@@ -32,6 +32,8 @@ const (
 
 	CallReturns      = "PARTS-CALL-001"
 	CallLinearizable = "PARTS-CALL-002"
+
+	Bounded = "PARTS-BOUND-001"
 )
 
 // A Fault is a kind of wrong behaviour. Its ID does not depend on the calls that showed it.

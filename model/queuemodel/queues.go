@@ -1,4 +1,4 @@
-// Package queuemodel judges subscriber queues: a publisher's events, fanned out to one bounded queue for each subscriber.
+// Package queuemodel judges subscriber queues: a publisher's events, fanned out to one queue for each subscriber.
 //
 // What a queue holds cannot be seen, and events may be in flight beside it. The model therefore judges in retrospect: once a subscriber
 // has read past an event, it is known how many events that subscriber held when the event was published.
@@ -23,6 +23,7 @@ const (
 	DropOldest Policy = "drop-oldest"
 	DropNewest Policy = "drop-newest"
 	Block      Policy = "block"
+	Grow       Policy = "unbounded" // no queue is ever full, whatever the Cap
 )
 
 // Unbounded is the InFlight of a queue behind buffers of unknown size, such as those of a socket.
@@ -34,6 +35,8 @@ type Contract struct {
 	InFlight       int
 	Policy         Policy
 	MaxSubscribers int // 0: no limit
+	// Unordered, under Grow, lets a subscriber get its events in any order.
+	Unordered bool
 }
 
 // The faults of subscriber queues. Those with the same ID differ only in whether there was another subscriber.
@@ -49,6 +52,8 @@ var (
 	Blocks       = partlaw.Fault{ID: "blocks", Law: partlaw.QueuePolicy, Headline: "Blocks the publisher where its policy does not"}
 	AfterLeaving = partlaw.Fault{ID: "after-leaving", Law: partlaw.QueueLeaving, Headline: "Goes on queueing for a subscriber that has left"}
 	Refused      = partlaw.Fault{ID: "refused", Law: partlaw.QueueLeaving, Headline: "Refuses a subscriber although a slot is free"}
+	NotWoken     = partlaw.Fault{ID: "not-woken", Law: partlaw.QueueDelivery, Headline: "Leaves a reader waiting although an event is there"}
+	LeftWaiting  = partlaw.Fault{ID: "left-waiting", Law: partlaw.QueueLeaving, Headline: "Leaves a reader waiting after its subscription is closed"}
 	OverLimit    = partlaw.Fault{ID: "over-limit", Law: partlaw.QueueLeaving, Headline: "Admits more subscribers than its limit"}
 )
 
@@ -68,6 +73,9 @@ type Queues struct {
 
 // New returns the model of queues without subscribers.
 func New(c Contract) *Queues {
+	if c.Policy == Grow {
+		c.Cap = Unbounded
+	}
 	return &Queues{Contract: c, Reached: partlaw.Reached{}, positions: map[string]int{}}
 }
 
@@ -84,6 +92,9 @@ func (q *Queues) Subscribe() (*Subscriber, *partlaw.Violation) {
 		q.Reached[partlaw.QueueLeaving] = true
 	}
 	s := &Subscriber{queues: q, first: len(q.events), next: len(q.events), emptyAt: -1}
+	if q.Contract.Unordered {
+		s.early = map[int]bool{}
+	}
 	q.open = append(q.open, s)
 	q.admitted++
 	if limit > 0 && attached >= limit {

@@ -23,17 +23,18 @@ type Subscriber struct {
 	Observed Observed
 
 	queues      *Queues
-	first, next int   // positions of the first event that it was owed, and of the first that it has not read past
-	reads       []int // for each event that it has read, how many had been published by then
-	overflowed  bool  // it has been more than Cap behind
-	full        bool  // and has not caught up since
+	first, next int          // positions of the first event that it was owed, and of the first that it has not read past
+	reads       []int        // for each event that it has read, how many had been published by then
+	early       map[int]bool // positions beyond next that it has read, if the order is free
+	overflowed  bool         // it has been more than Cap behind
+	full        bool         // and has not caught up since
 	ended, left bool
 	leftAt      int // the number of events when it left
 	emptyAt     int // Queues.changes when it last had nothing to read
 }
 
 // Behind returns the number of published events that s has not read past.
-func (s *Subscriber) Behind() int { return len(s.queues.events) - s.next }
+func (s *Subscriber) Behind() int { return len(s.queues.events) - s.next - len(s.early) }
 
 // Blocking reports whether s may be holding up the publisher, and with it the other subscribers.
 func (s *Subscriber) Blocking() bool { return s.queues.Contract.Policy == Block && s.full }
@@ -57,10 +58,13 @@ func (s *Subscriber) Receive(data string) *partlaw.Violation {
 		return nil
 	case !known || position < s.first:
 		return Changed.With(s.describeNext(), partlaw.List(data))
-	case position < s.next:
+	case position < s.next || s.early[position]:
 		return Disordered.With(s.describeNext(), partlaw.List(data))
 	case s.ended:
 		return WrongPolicy.With("nothing after the end of the subscription", partlaw.List(data))
+	case position > s.next && c.Unordered:
+		s.early[position] = true
+		return nil
 	case position > s.next:
 		if v := s.skipTo(position, DropOldest, partlaw.List(data)); v != nil {
 			return v
@@ -73,12 +77,17 @@ func (s *Subscriber) Receive(data string) *partlaw.Violation {
 	s.Observed.Held = max(s.Observed.Held, held)
 	s.Observed.AfterGap++
 	s.reads = append(s.reads, len(q.events))
-	s.next++
+	for s.next++; s.early[s.next]; s.next++ {
+		delete(s.early, s.next)
+	}
 	s.full = s.full && s.Behind() > 0
 	q.changes++
 	q.Reached[partlaw.QueueDelivery] = true
 	if q.overflow > 0 && s.next >= q.overflow && len(q.open) > 1 && (!s.overflowed || c.Cap == 0) {
 		q.Reached[partlaw.QueueIsolation] = true
+	}
+	if c.Policy == Grow && !q.Reached[partlaw.QueueIsolation] {
+		q.Reached[partlaw.QueueIsolation] = slices.ContainsFunc(q.open, func(other *Subscriber) bool { return other.Behind() > s.Behind()+1 })
 	}
 	return nil
 }
@@ -95,6 +104,19 @@ func (s *Subscriber) Empty() *partlaw.Violation {
 		return nil
 	}
 	return s.skipTo(len(q.events), DropNewest, "nothing")
+}
+
+// Waiting judges that a read of s blocks, at a time when nothing else is going on.
+func (s *Subscriber) Waiting() *partlaw.Violation {
+	const seen = "the read waits"
+	expected := s.describeNext()
+	switch {
+	case s.left || s.ended:
+		return LeftWaiting.With("the read returns", seen)
+	case s.Empty() != nil:
+		return NotWoken.With(expected, seen)
+	}
+	return nil
 }
 
 // End judges that the queues have ended the subscription. An eviction may discard what was queued.

@@ -23,6 +23,8 @@ type Contract struct {
 	SignalsGaps bool
 	// ResumesAtEdge says that a cursor is served although its own event is gone, if all later ones are kept.
 	ResumesAtEdge bool
+	// EvictedOnly limits SignalsGaps to ids that the buffer has given out.
+	EvictedOnly bool
 }
 
 // An Event is what a buffer stores.
@@ -40,6 +42,7 @@ var (
 	Lost          = partlaw.Fault{ID: "lost", Law: partlaw.ReplayExact, Headline: "Does not replay all that it promises to keep"}
 	SilentGap     = partlaw.Fault{ID: "silent-gap", Law: partlaw.ReplayGap, Headline: "Passes off an incomplete replay as complete"}
 	UnknownCursor = partlaw.Fault{ID: "unknown-cursor", Law: partlaw.ReplayGap, Headline: "Signals no gap for an id that it never gave out"}
+	StaleCursor   = partlaw.Fault{ID: "stale-cursor", Law: partlaw.ReplayGap, Headline: "Signals no gap for an id of an earlier instance"}
 )
 
 // Observed brackets the size of a buffer, in events that followed a cursor.
@@ -53,18 +56,21 @@ type Buffer struct {
 	Contract Contract // may be changed at any time, as sizes are learnt
 	Reached  partlaw.Reached
 	Observed Observed
+	Aged     time.Duration // the greatest age at which a cursor had to be served
 
 	events    []stored
 	positions map[string]int
 	bytes     int
+	shared    int // events of other topics that count against the limits
 	now       time.Duration
 	restarted int // the number of events before the last restart
 }
 
 type stored struct {
 	Event
-	at          time.Duration
-	bytesBefore int
+	at           time.Duration
+	bytesBefore  int
+	sharedBefore int
 }
 
 // New returns the model of an empty buffer.
@@ -87,6 +93,15 @@ func (b *Buffer) Position(id string) (int, bool) {
 // Advance lets time pass.
 func (b *Buffer) Advance(d time.Duration) { b.now += d }
 
+// SetTime sets the clock. It may go back, since the bounds of real calls overlap, but not to before the last event.
+func (b *Buffer) SetTime(now time.Duration) { b.now = now }
+
+// Share records an event of another topic that counts against the same limits.
+func (b *Buffer) Share(data string) {
+	b.shared++
+	b.bytes += len(data)
+}
+
 // Restart ends the promise for all events so far, and lets their ids be given out again. Use [Buffer.ResumeAt] for their cursors.
 func (b *Buffer) Restart() { b.restarted = len(b.events) }
 
@@ -99,7 +114,7 @@ func (b *Buffer) Append(e Event) *partlaw.Violation {
 		return ReusedID.With("a new id", fmt.Sprintf("%s, the id of %s", partlaw.List(e.ID), partlaw.List(b.events[earlier].Data)))
 	}
 	b.positions[e.ID] = len(b.events)
-	b.events = append(b.events, stored{e, b.now, b.bytes})
+	b.events = append(b.events, stored{e, b.now, b.bytes, b.shared})
 	b.bytes += len(e.Data)
 	return nil
 }
@@ -108,7 +123,7 @@ func (b *Buffer) Append(e Event) *partlaw.Violation {
 func (b *Buffer) Oldest() int {
 	c := b.Contract
 	return sort.Search(len(b.events), func(i int) bool {
-		count := len(b.events) - i
+		count := len(b.events) - i + b.shared - b.events[i].sharedBefore
 		return i >= b.restarted &&
 			(c.Count == 0 || count <= c.Count) &&
 			(c.Bytes == 0 || b.bytes-b.events[i].bytesBefore+count*c.Overhead <= c.Bytes) &&
@@ -121,8 +136,17 @@ func (b *Buffer) Resume(cursor string, got []Event, gap bool) *partlaw.Violation
 	if position, known := b.positions[cursor]; known {
 		return b.ResumeAt(position, got, gap)
 	}
-	if b.Contract.SignalsGaps && !gap {
+	if b.Contract.SignalsGaps && !b.Contract.EvictedOnly && !gap {
 		return UnknownCursor.With("a gap", describe(got, gap))
+	}
+	return b.checkEvents(got, 0)
+}
+
+// ResumeStale judges what was replayed after an id of an earlier instance, by a buffer that promises to notice such an id.
+func (b *Buffer) ResumeStale(got []Event, gap bool) *partlaw.Violation {
+	b.Reached[partlaw.ReplayGap] = true
+	if !gap {
+		return StaleCursor.With("a gap", describe(got, gap))
 	}
 	return b.checkEvents(got, 0)
 }
@@ -130,7 +154,10 @@ func (b *Buffer) Resume(cursor string, got []Event, gap bool) *partlaw.Violation
 // ResumeAt is Resume for the id of the event at a position. Position -1 is before the first event.
 func (b *Buffer) ResumeAt(position int, got []Event, gap bool) *partlaw.Violation {
 	oldest, followed := b.Oldest(), b.events[position+1:]
-	promised := position >= oldest || b.Contract.ResumesAtEdge && position == oldest-1 && position >= b.restarted
+	promised := position >= oldest || b.Contract.ResumesAtEdge && position == oldest-1 && position >= b.restarted && b.shared == 0
+	if position >= oldest && len(followed) > 0 {
+		b.Aged = max(b.Aged, b.now-b.events[position].at)
+	}
 	if !gap && slices.EqualFunc(followed, got, func(s stored, e Event) bool { return s.Event == e }) {
 		b.Observed.Served = max(b.Observed.Served, len(got))
 		if len(got) > 0 {

@@ -29,16 +29,35 @@ class ReplayBuffer:
 
 class Subscriber:
     def __init__(self, subscribers: list["Subscriber"]) -> None:
-        self.queue: asyncio.Queue[str] = asyncio.Queue(4)
+        self.events: deque[str] = deque()
+        self.closed = False
+        self.changed = asyncio.Condition()
         self.subscribers = subscribers
 
-    def poll(self) -> tuple[str | None, bool]:
-        """Returns the next event or None, and whether the subscription has ended."""
-        return None if self.queue.empty() else self.queue.get_nowait(), False
+    async def put(self, data: str) -> None:
+        async with self.changed:
+            await self.changed.wait_for(lambda: len(self.events) < 4 or self.closed)
+            if not self.closed:
+                self.events.append(data)
+            self.changed.notify_all()
 
-    def close(self) -> None:
+    async def poll(self) -> tuple[str | None, bool]:
+        """Returns the next event or None, and whether the subscription has ended."""
+        async with self.changed:
+            self.changed.notify_all()
+            return (self.events.popleft(), False) if self.events else (None, self.closed)
+
+    async def next(self) -> tuple[str | None, bool]:
+        """Waits for what poll returns."""
+        async with self.changed:
+            await self.changed.wait_for(lambda: self.events or self.closed)
+        return await self.poll()
+
+    async def close(self) -> None:
         self.subscribers.remove(self)
-        self.poll()  # makes room for a publisher that waits
+        async with self.changed:
+            self.closed = True
+            self.changed.notify_all()  # a reader or a publisher may be waiting
 
 
 class Queues:
@@ -51,7 +70,7 @@ class Queues:
 
     async def publish(self, data: str) -> None:
         for subscriber in self.subscribers.copy():
-            await subscriber.queue.put(data)
+            await subscriber.put(data)
 
 
 class Sequencer:
@@ -86,14 +105,19 @@ class DedupeTable:
 
     def advance(self, ms: int) -> None:
         self.now += ms
+        self.expires = {key: end for key, end in self.expires.items() if end > self.now}
+
+    def size(self) -> int:
+        """Is optional, and shows that the part is bounded."""
+        return len(self.expires)
 
 
 serve(
     "example parts in Python",
     {
         "replay-buffer": (ReplayBuffer, {"count": 16, "signalsGaps": True}),
-        "queues": (Queues, {"cap": 4, "policy": "block"}),
+        "queues": (Queues, {"cap": 4, "policy": "block", "blockingReader": True}),
         "sequencer": (Sequencer, {"window": 8, "first": 1}),
-        "dedupe-table": (DedupeTable, {"retentionMs": 60_000, "forgetsAfterMs": 60_000, "concurrent": True}),
+        "dedupe-table": (DedupeTable, {"retentionMs": 60_000, "forgetsAfterMs": 60_000, "virtualTime": True, "concurrent": True}),
     },
 )

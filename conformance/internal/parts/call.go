@@ -24,6 +24,16 @@ const (
 	Claim     Method = "claim"
 	Reopen    Method = "reopen"
 	Advance   Method = "advance"
+	Topic     Method = "topic" // chooses the topic of later calls
+	Wait      Method = "wait"  // begins a read that may block
+	Woken     Method = "woken" // asks what has become of that read
+	Release   Method = "release"
+	Size      Method = "size"
+
+	// These are no calls of an adapter's part, but things that a target does to the part.
+	Kill    Method = "kill"    // ends the part without a close, and opens its storage again
+	Replace Method = "replace" // makes a new, empty part
+	Measure Method = "measure" // looks at the process that the part runs in
 )
 
 // A Call is one call of a part's method.
@@ -31,20 +41,21 @@ type Call struct {
 	Method Method
 	Scope  Text
 	Text   Text // data, a cursor or an id
-	// Number is a sequence number, a subscriber or milliseconds. For Append and After it names an event in printed calls.
+	// Number is a sequence number, a subscriber or milliseconds. For Append and After it names an event in printed calls, and for Claim
+	// under a window it is the id without its wrap-around.
 	Number uint64
 }
 
 // Arguments returns pointers to the arguments of the call, in the order of spec/adapter-parts.md.
 func (c *Call) Arguments() []any {
 	switch c.Method {
-	case Append, After, Publish:
+	case Append, After, Publish, Topic:
 		return []any{&c.Text.Value}
 	case Push:
 		return []any{&c.Number, &c.Text.Value}
-	case Claim:
+	case Claim, Release:
 		return []any{&c.Scope.Value, &c.Text.Value}
-	case Reopen:
+	case Reopen, Size:
 		return nil
 	}
 	return []any{&c.Number}
@@ -55,14 +66,15 @@ type Text struct {
 	Value string
 
 	number  uint64
-	prefix  int32 // length of what comes before the number; 0: there is no number
+	counted bool  // it has a number
+	prefix  int32 // length of what comes before the number
 	padding int32 // dots after it
 }
 
 func literal(s string) Text { return Text{Value: s} }
 
 func numbered(prefix string, n uint64) Text {
-	return Text{Value: prefix + strconv.FormatUint(n, 10), number: n, prefix: int32(len(prefix))}
+	return Text{Value: prefix + strconv.FormatUint(n, 10), number: n, counted: true, prefix: int32(len(prefix))}
 }
 
 func (t Text) paddedTo(size int) Text {
@@ -83,14 +95,24 @@ type Result struct {
 	Gap      bool                `json:"gap,omitempty"`
 	Ended    bool                `json:"ended,omitempty"`
 	First    bool                `json:"first,omitempty"`
-	// Blocked says that the last publish is still waiting, now that the part is idle.
+	Size     int                 `json:"size,omitempty"`
+	// Blocked says that the topic's last publish is still waiting, now that the part is idle. Waiting says the same of a read.
 	Blocked bool `json:"blocked,omitempty"`
+	Waiting bool `json:"waiting,omitempty"`
 	// Start and End order concurrent calls: they are values of one counter, from before and after the call.
 	Start int64 `json:"start,omitempty"`
 	End   int64 `json:"end,omitempty"`
 
-	took time.Duration // of virtual time, if the part has slept
+	// Sent is when a remote target has sent the call, which may be before it was asked to.
+	Sent time.Time `json:"-"`
+
+	took     time.Duration // of virtual time, if the part has slept
+	from, to time.Duration // the call lies between these times of its session
+	usage    *usage        // of Measure; nil if the target cannot tell
 }
+
+// NoSize is the result of Size for a part that has none.
+var NoSize = Result{Error: "no size"}
 
 // A Target makes calls on one instance of a part. An error is a [*Crash], or else leaves the sequence undecided.
 type Target interface {

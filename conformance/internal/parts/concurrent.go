@@ -48,7 +48,7 @@ func (s *session) together(threads [][]Call, rule errorRule) (history []operatio
 		history = s.retry(history, rule)
 	}
 	s.judgeErrors(history, rule)
-	if !s.ok() {
+	if !s.ok() || s.mayHaveExpired() {
 		return nil
 	}
 	return history
@@ -71,10 +71,11 @@ func (s *session) alone(calls []Call) []Result {
 	results := make([]Result, len(calls))
 	for i := 0; i < len(calls) && s.ok(); i++ {
 		var err error
-		if results[i], err = s.target.Call(calls[i:]); err != nil {
+		if results[i], err = s.call(calls[i:]); err != nil {
 			s.abort(err)
 		}
 		s.slept += results[i].took
+		s.unlisted++
 	}
 	return results
 }

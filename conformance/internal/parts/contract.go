@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/model/dedupemodel"
+	"github.com/assay/assay/model/partlaw"
 	"github.com/assay/assay/model/queuemodel"
 	"github.com/assay/assay/model/replaymodel"
 	"github.com/assay/assay/model/sequencemodel"
@@ -24,16 +25,26 @@ type Contract struct {
 	Concurrent bool
 	Retryable  bool
 
-	Replay replaymodel.Contract
+	RealTime, VirtualTime bool
+	Topics, SharedBudget  bool
 
-	Queues queuemodel.Contract
-	Delay  time.Duration
+	Replay          replaymodel.Contract
+	NoticesRestarts bool
+
+	Queues         queuemodel.Contract
+	Delay          time.Duration
+	BlockingReader bool
 
 	Sequencer           sequencemodel.Contract
 	IdenticalDuplicates bool
 
-	Dedupe            dedupemodel.Contract
-	Durable, Unscoped bool
+	Dedupe                 dedupemodel.Contract
+	Durable, Unscoped      bool
+	Releases, SurvivesKill bool
+	Keys                   KeyForm
+	WrapAfter              uint64
+
+	Traits
 
 	// Spell turns the Go name of a field into the one that the user writes.
 	Spell func(field string) string
@@ -61,6 +72,8 @@ func (c Contract) Validate() error {
 		demand(d >= 0 && d <= maxTime && d%time.Millisecond == 0, field, "is %v, and must be whole milliseconds from 0 to 366 days", d)
 	}
 	demand(c.Concurrent || !c.Retryable, "Retryable", "needs %s", c.Spell("Concurrent"))
+	demand(c.Topics || !c.SharedBudget, "SharedBudget", "needs %s", c.Spell("Topics"))
+	demand(!c.RealTime || !c.VirtualTime, "RealTime", "excludes %s", c.Spell("VirtualTime"))
 	r, q, s, d := c.Replay, c.Queues, c.Sequencer, c.Dedupe
 	switch c.Role {
 	case ReplayBuffer:
@@ -68,14 +81,20 @@ func (c Contract) Validate() error {
 		size("Bytes", r.Bytes)
 		size("Overhead", r.Overhead)
 		period("Age", r.Age)
+		demand(r.SignalsGaps || !r.EvictedOnly, "EvictedOnly", "needs %s", c.Spell("SignalsGaps"))
 	case Queues:
 		size("Cap", q.Cap)
 		size("InFlight", q.InFlight)
 		size("MaxSubscribers", q.MaxSubscribers)
 		period("Delay", c.Delay)
-		policies := []queuemodel.Policy{queuemodel.Evict, queuemodel.DropOldest, queuemodel.DropNewest, queuemodel.Block}
+		policies := []queuemodel.Policy{queuemodel.Evict, queuemodel.DropOldest, queuemodel.DropNewest, queuemodel.Block, queuemodel.Grow}
 		demand(slices.Contains(policies, q.Policy), "Policy", "is %q, and must be one of %q", q.Policy, policies)
-		demand(q.Cap != 0 || q.Policy == queuemodel.Block, "Cap", "must be at least 1, unless the policy is to block")
+		if q.Policy == queuemodel.Grow {
+			demand(q.Cap == 0, "Cap", "must be 0 under the policy %q", q.Policy)
+		} else {
+			demand(q.Cap != 0 || q.Policy == queuemodel.Block, "Cap", "must be at least 1 under the policy %q", q.Policy)
+			demand(!q.Unordered, "Unordered", "needs the policy %q", queuemodel.Grow)
+		}
 	case Sequencer:
 		size("Window", s.Window)
 		if s.WrapAfter > 0 {
@@ -89,6 +108,17 @@ func (c Contract) Validate() error {
 		period("Retention", d.Retention)
 		period("ForgetsAfter", d.ForgetsAfter)
 		demand(d.ForgetsAfter == 0 || d.Retention > 0 && d.Retention <= d.ForgetsAfter, "ForgetsAfter", "needs a %s that is no longer", c.Spell("Retention"))
+		demand(c.Keys == AnyKeys || c.Keys == UUIDs || c.Keys == Numbers, "Keys", "is %q, and must be %q or %q", c.Keys, UUIDs, Numbers)
+		size("Window", d.Window)
+		if d.Window > 0 {
+			demand(c.Keys == Numbers, "Window", "needs %s to be %q", c.Spell("Keys"), Numbers)
+			demand(d.Capacity == 0 && d.ForgetsAfter == 0 && !c.Releases, "Window", "excludes %s, %s and %s",
+				c.Spell("Capacity"), c.Spell("ForgetsAfter"), c.Spell("Releases"))
+		}
+		if c.WrapAfter > 0 {
+			demand(d.Window > 0 && uint64(d.Window) <= c.WrapAfter/2, "WrapAfter", "needs a %s of under half of all numbers", c.Spell("Window"))
+			demand(c.WrapAfter >= 7 && c.WrapAfter < 1<<56, "WrapAfter", "must be from 7 to 2^56-1; leave it out for a larger one")
+		}
 	}
 	return errors.Join(errs...)
 }
@@ -99,17 +129,27 @@ func (c Contract) Hint(f *Failure) string {
 	switch {
 	case f.contended && !c.Retryable:
 		condition, field = "such a call has had no effect and its caller has to repeat it", "Retryable"
+	case f.Fault == Grows && f.doubtful:
+		return "What the wrapper keeps counts too."
+	case c.Unfollowed && f.Fault == dedupemodel.NeverExpires:
+		condition, field = "the table reads a clock that the test does not move", "RealTime"
+	case f.topics > 1 && !c.SharedBudget && (f.Fault == replaymodel.Lost || f.Fault == queuemodel.Blocks || f.Law == partlaw.QueueDelivery && f.Fault != queuemodel.Changed):
+		condition, field = "all topics share the limits", "SharedBudget"
+	case f.Fault == replaymodel.UnknownCursor:
+		condition, field = "only evicted ids get a gap", "EvictedOnly"
 	case f.Fault == queuemodel.OverCap:
 		condition, field = "events also wait outside the queue", "InFlight"
 	case f.Fault == queuemodel.Refused && c.Queues.MaxSubscribers == 0:
 		condition, field = "there is a limit", "MaxSubscribers"
+	case f.ID == queuemodel.Lost.ID && c.Queues.Policy == queuemodel.Grow && !c.Queues.Unordered:
+		condition, field = "events may overtake each other", "Unordered"
 	case f.Fault == replaymodel.Lost && c.Replay.Bytes > 0:
 		condition, field = "an event counts for more bytes than its data", "Overhead"
 	case f.Fault == sequencemodel.Replaces:
 		condition, field = "a duplicate always has the data of its original", "IdenticalDuplicates"
 	case f.Fault == dedupemodel.Collides && len(f.Calls) == 2 && f.Calls[0].Text == f.Calls[1].Text:
 		condition, field = "the table has no scopes", "Unscoped"
-	case f.Fault == dedupemodel.NeverExpires && !c.Dedupe.Sliding:
+	case f.Fault == dedupemodel.NeverExpires && !c.Dedupe.Sliding && f.repeatsEarlier():
 		condition, field = "a repeat renews its key", "Sliding"
 	case f.Fault == dedupemodel.Forgets && c.Dedupe.Capacity > 0 && len(f.Calls) > c.Dedupe.Capacity+1 && !c.Dedupe.EvictsAny:
 		condition, field = "a full table may evict any key", "EvictsAny"
@@ -117,4 +157,10 @@ func (c Contract) Hint(f *Failure) string {
 		return ""
 	}
 	return fmt.Sprintf("If %s, state %s.", condition, c.Spell(field))
+}
+
+// repeatsEarlier reports whether the last call of a failure is at least the third of its kind.
+func (f *Failure) repeatsEarlier() bool {
+	last := f.Calls[len(f.Calls)-1]
+	return len(slices.DeleteFunc(slices.Clone(f.Calls), func(c Call) bool { return c != last })) > 2
 }

@@ -65,8 +65,8 @@ var alike = [][2]string{
 	{"creamwove", "quists"},
 }
 
-// relatedKeys returns pairs of claims whose keys differ, but only just.
-var relatedKeys = sync.OnceValue(func() (pairs [][2]Step) {
+// relatedStrings returns pairs of claims whose keys differ, but only just.
+var relatedStrings = sync.OnceValue(func() (pairs [][2]Step) {
 	add := func(a, b Step) { pairs = append(pairs, [2]Step{a, b}) }
 	addAlike := func(a, b string) {
 		add(claim("p", a), claim("p", b))

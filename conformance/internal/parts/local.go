@@ -16,14 +16,14 @@ import (
 // synctest bubble if time or idleness matters. A Local is not safe for concurrent use.
 type Local struct {
 	Contract
-	// New makes a part. hasClock says that it takes the call Advance.
+	// New makes a part. hasClock says that it takes the call Advance. A part without a size answers Size with an error.
 	New   func(testing.TB) (in Instance, hasClock bool, err error)
 	Trace io.Writer // if not nil, gets each call before it is made
 
 	// Goroutines is how many goroutines subscriber queues run for one subscriber. Each may hold an event.
 	Goroutines int
 
-	bubble bool
+	bubble, networked bool
 	// onMutexes says that the part's goroutines wait on mutexes, for which synctest.Wait would wait for ever.
 	onMutexes bool
 	spinning  int // abandoned goroutines that still use a processor
@@ -38,34 +38,24 @@ type Limits struct {
 // ErrOnMutexes ends a sequence in which virtual time cannot pass.
 var ErrOnMutexes = errors.New("goroutines of the part wait on a mutex, which keeps the clock of testing/synctest from moving")
 
+// ErrSlowIO ends a sequence with a call that may only be waiting for a slow server.
+var ErrSlowIO = errors.New("a call waited too long for I/O")
+
 var (
 	errStopped   = errors.New("the test was stopped from within the part")
 	errNeverIdle = errors.New("the part does not become idle: one of its goroutines keeps running, or waits for I/O or for something made outside the factory")
-	errSlowIO    = errors.New("a call waited too long for I/O")
 	errFactory   = errors.New("the factory does not return")
 )
 
-// Prepare makes a first part, to find out how the others have to be run.
-func (l *Local) Prepare(t *testing.T, limits Limits) error {
-	l.bubble = l.Role == Queues
-	var steps []Step
-	if l.bubble {
-		steps = []Step{subscribe(1), publish(min(l.Queues.Cap, 1))}
-	}
-	r, out := l.run(t, steps, limits, purpose{first: true})
-	if out.Undecided != nil || out.Failure != nil {
-		return out.Undecided // a failure is found again, and shrunk, by the first check
-	}
-	l.bubble = l.bubble || l.Timed() && !r.hasClock
-	l.Goroutines = r.goroutines
-	l.Queues.InFlight = max(l.Queues.InFlight, l.Goroutines)
-	return nil
-}
-
 // Play plays a sequence on a new part.
 func (l *Local) Play(t *testing.T, steps []Step, limits Limits) Outcome {
-	return withControl(func(control bool) Outcome {
+	return confirmed(func(control bool) Outcome {
+		limits.Deadline = limits.Deadline.Add(l.Sleeps(steps))
+		began := time.Now()
 		_, out := l.run(t, steps, limits, purpose{control: control})
+		if f := out.Failure; f != nil && f.Fault == Grows && f.doubtful && growsAtRest(time.Since(began)) {
+			return Outcome{Calls: out.Calls, unreached: "the process grows without the part too, as beside a parallel test"}
+		}
 		return out
 	})
 }
@@ -76,13 +66,18 @@ func (l *Local) Spinning() bool { return l.spinning >= 3 }
 // A purpose says whether a run is that of Prepare, or a control.
 type purpose struct{ first, control bool }
 
+func (l *Local) start(t *testing.T, steps []Step, p purpose) *localRun {
+	r := &localRun{Local: *l, first: p.first, done: make(chan struct{})}
+	r.session = &session{Contract: l.Contract, target: r, steps: steps, control: p.control}
+	go r.main(t)
+	return r
+}
+
 func (l *Local) run(t *testing.T, steps []Step, limits Limits, p purpose) (*localRun, Outcome) {
 	if time.Now().After(limits.Deadline) {
 		return nil, Outcome{Undecided: ErrTooSlow}
 	}
-	r := &localRun{Local: *l, first: p.first, done: make(chan struct{})}
-	r.session = &session{Contract: l.Contract, target: r, steps: steps, control: p.control}
-	go r.main(t)
+	r := l.start(t, steps, p)
 	out := l.watch(r, limits)
 	r.late.Store(true)
 	if errors.Is(out.Undecided, ErrOnMutexes) && l.Role == Queues && !l.onMutexes {
@@ -153,10 +148,10 @@ func (l *Local) diagnose(r *localRun, phase int32, impatient bool) error {
 		return errFactory
 	case phase == sleeping && slices.ContainsFunc(others, goroutine.running):
 		return ErrTooSlow // a short ticker under a long retention
-	case waiting && (phase != publishing || !r.publishing.Load() || l.Queues.Policy == queuemodel.Block):
+	case waiting && (phase != publishing || r.publishing.Load() == 0 || l.Queues.Policy == queuemodel.Block):
 		return errNeverIdle
-	case slices.ContainsFunc(all, goroutine.inIO):
-		return errSlowIO
+	case l.networked || self.inNetwork() || slices.ContainsFunc(all, goroutine.inIO):
+		return ErrSlowIO
 	case slices.ContainsFunc(all, func(g goroutine) bool { return g.state == "sleep (durable)" }) && slices.ContainsFunc(others, goroutine.onMutex):
 		return ErrOnMutexes // the holder of the mutex may be the one that sleeps
 	case slices.ContainsFunc(all, goroutine.running):

@@ -27,14 +27,16 @@ type localRun struct {
 	Local
 	session  *session
 	instance Instance
-	first    bool // it is the run of Local.Prepare, which sets the next two fields
+	first    bool // it is the run of Local.Prepare, which sets goroutines
+	scope    *scope
 
 	hasClock   bool
-	goroutines int
+	goroutines []goroutine // of the part, at the end
+	background bool        // the factory has started a goroutine
 
-	publishes  chan Call
-	published  chan returned
-	publishing atomic.Bool
+	topic      string
+	pending    map[Call]chan returned // calls that may block: a publish by its topic, and a read by its subscriber
+	publishing atomic.Int32
 	left       map[uint64]bool // by subscriber
 
 	goroutine atomic.Pointer[goroutine]
@@ -81,32 +83,38 @@ func (r *localRun) play(t *testing.T) {
 		fmt.Fprintln(r.Trace, "// a new part")
 	}
 	if r.Role == Queues {
-		r.publishes, r.published, r.left = make(chan Call), make(chan returned, 1), map[uint64]bool{}
-		go r.publisher()
+		r.pending, r.left = map[Call]chan returned{}, map[uint64]bool{}
 	}
-	scope := newScope(t)
+	r.scope = newScope(t)
 	// A call that ends its goroutine, as t.Fatal does, must not end that of synctest.Test.
 	finished := make(chan struct{})
 	go func() {
 		defer close(finished)
 		self := currentGoroutine()
 		r.goroutine.Store(&self)
-		defer r.cleanUp(scope)
-		ours := r.countGoroutines()
-		out := r.playOnNewPart(scope)
-		r.goroutines = max(0, r.countGoroutines()-ours)
+		defer r.cleanUp()
+		ours := r.bubbleGoroutines()
+		out := r.playOnNewPart()
+		r.goroutines = slices.DeleteFunc(r.bubbleGoroutines(), func(g goroutine) bool {
+			return slices.ContainsFunc(ours, func(own goroutine) bool { return own.id == g.id }) || strings.Contains(g.creator(), "(*localRun)")
+		})
 		r.outcome.Store(&out)
 	}()
 	<-finished
 }
 
-func (r *localRun) playOnNewPart(scope testing.TB) Outcome {
+func (r *localRun) makePart() (err error) {
 	r.enter(making)
-	var err error
-	if crash := guard(func() { r.instance, r.hasClock, err = r.New(scope) }); crash != nil {
-		err = fmt.Errorf("the factory: %v", crash)
+	before := runtime.NumGoroutine()
+	if crash := guard(func() { r.instance, r.hasClock, err = r.New(r.scope) }); crash != nil {
+		return fmt.Errorf("the factory: %v", crash)
 	}
-	if err != nil {
+	r.background = runtime.NumGoroutine() > before
+	return err
+}
+
+func (r *localRun) playOnNewPart() Outcome {
+	if err := r.makePart(); err != nil {
 		return Outcome{Undecided: err}
 	}
 	if r.Role == Queues {
@@ -116,36 +124,26 @@ func (r *localRun) playOnNewPart(scope testing.TB) Outcome {
 	return r.session.play()
 }
 
-func (r *localRun) countGoroutines() int {
+func (r *localRun) bubbleGoroutines() []goroutine {
 	if !r.first || !r.bubble {
-		return 0
+		return nil
 	}
 	_, others := r.goroutine.Load().inspect()
-	return len(others)
+	return others
 }
 
 // cleanUp judges nothing: the laws do not speak of shutting down.
-func (r *localRun) cleanUp(scope *scope) {
+func (r *localRun) cleanUp() {
 	r.enter(making)
 	if r.Role == Queues {
-		close(r.publishes)
 		for number, left := range r.left {
-			if !left && r.session.ok() && !r.publishing.Load() {
+			if !left && r.session.failure == nil && r.publishing.Load() == 0 {
 				_, _ = r.instance.Call(Call{Method: Close, Number: number})
 			}
 		}
 	}
-	scope.end()
+	r.scope.end()
 	r.enter(cleanedUp)
-}
-
-// publisher makes the calls that may block.
-func (r *localRun) publisher() {
-	for call := range r.publishes {
-		result, err := r.instance.Call(call)
-		r.publishing.Store(false)
-		r.published <- returned{result, err}
-	}
 }
 
 func (r *localRun) Call(calls []Call) (Result, error) {
@@ -154,11 +152,20 @@ func (r *localRun) Call(calls []Call) (Result, error) {
 	}
 	defer r.enter(judging)
 	call := calls[0]
-	if r.Trace != nil {
+	if r.Trace != nil && call.Method != Size && call.Method != Measure {
 		syntax, _ := r.syntax()
 		fmt.Fprintln(r.Trace, strings.Join(syntax.statement(call, call), "\n"))
 	}
 	switch {
+	case call.Method == Measure:
+		return Result{usage: r.measure()}, nil
+	case call.Method == Replace:
+		r.enter(making)
+		r.scope.end()
+		r.enter(judging)
+		time.Sleep(ReplacePause)
+		r.scope = newScope(r.scope.TB)
+		return Result{}, r.makePart()
 	case r.Role == Queues:
 		return r.callQueues(call)
 	case call.Method == Advance && r.bubble:
@@ -175,61 +182,6 @@ func (r *localRun) Call(calls []Call) (Result, error) {
 	result, err := r.instance.Call(call)
 	result.took = time.Since(start)
 	return result, err
-}
-
-func (r *localRun) callQueues(call Call) (result Result, err error) {
-	if call.Method == Publish {
-		r.publishing.Store(true)
-		r.publishes <- call
-		r.settle(publishing)
-	} else {
-		r.enter(calling)
-		result, err = r.instance.Call(call)
-		switch {
-		case err != nil && call.Method == Poll && r.left[call.Number]:
-			err = nil // nothing obliges a closed subscription to be readable
-		case err != nil:
-			return result, err
-		case call.Method != Poll && result.Error == "":
-			r.left[call.Number] = call.Method == Close
-		}
-		r.settle(settling)
-	}
-	select {
-	case done := <-r.published:
-		err = done.err
-		if call.Method == Publish {
-			result = done.Result
-		}
-	default:
-	}
-	if r.late.Load() {
-		return result, ErrTooSlow // settle may have given up
-	}
-	result.Blocked = r.publishing.Load()
-	return result, err
-}
-
-// settle waits until every goroutine of the part waits for the next call.
-func (r *localRun) settle(phase int32) {
-	r.enter(phase)
-	if r.Delay > 0 {
-		time.Sleep(r.Delay)
-		// Each slow subscriber may get a grace period of its own.
-		if r.publishing.Load() {
-			time.Sleep(r.Delay * time.Duration(len(r.left)))
-		}
-	}
-	if !r.onMutexes {
-		synctest.Wait()
-		return
-	}
-	for !r.late.Load() {
-		runtime.Gosched()
-		if _, others := r.goroutine.Load().inspect(); !slices.ContainsFunc(others, goroutine.active) {
-			return
-		}
-	}
 }
 
 func (r *localRun) Together(threads [][]Call) ([][]Result, error) {

@@ -3,17 +3,22 @@ package parts
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"os"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/assay/assay/model/queuemodel"
 )
 
 // A Language is the syntax in which calls are printed. Its strings are formats.
 type Language struct {
 	table, loop, end, indent, comment string
 	numbered, repeated                string
+	sleep                             string            // for real time
+	root                              string            // keeps the whole part, while "part" is one of its topics
 	calls                             map[Method]string // with $scope, $text and $number
 	quote                             func(string) string
 	// Only Go needs these.
@@ -25,18 +30,43 @@ type Language struct {
 var (
 	Python = &Language{
 		table: "%s = {}", loop: "for i in range(%d):", indent: "    ", comment: "# ",
-		numbered: "%s+str(%s)", repeated: "%s*%d", quote: strconv.QuoteToASCII, calls: scriptCalls,
+		numbered: "%s+str(%s)", repeated: "%s*%d", quote: strconv.QuoteToASCII, calls: scriptCalls(""), root: "root = part",
+		sleep: "time.sleep($number / 1000)",
 	}
 	JavaScript = &Language{
 		table: "const %s = {}", loop: "for (let i = 0; i < %d; i++) {", end: "}", indent: "  ", comment: "// ",
-		numbered: "%s+(%s)", repeated: "%s.repeat(%d)", quote: quoteJSON, calls: scriptCalls,
+		numbered: "%s+(%s)", repeated: "%s.repeat(%d)", quote: quoteJSON, calls: scriptCalls("await "), root: "const root = part",
+		sleep: "await new Promise((done) => setTimeout(done, $number))",
 	}
 )
 
-var scriptCalls = map[Method]string{
-	Append: "ids[$number] = part.append($text)", After: "part.after($text)",
-	Subscribe: "subs[$number] = part.subscribe()", Publish: "part.publish($text)", Poll: "subs[$number].poll()", Close: "subs[$number].close()",
-	Push: "part.push($number, $text)", Claim: "part.claim($scope, $text)", Reopen: "part.reopen()", Advance: "part.advance($number)",
+// scriptCalls puts await before each call. A read that blocks is not waited for.
+func scriptCalls(await string) map[Method]string {
+	calls := map[Method]string{
+		Append: "ids[$number] = @part.append($text)", After: "@part.after($text)", Topic: "part = @root.topic($text)",
+		Subscribe: "subs[$number] = @part.subscribe()", Publish: "@part.publish($text)", Poll: "@subs[$number].poll()", Close: "@subs[$number].close()",
+		Wait: "reads[$number] = subs[$number].next()", Woken: "await reads[$number]", Push: "@part.push($number, $text)",
+		Claim: "@part.claim($scope, $text)", Release: "@part.release($scope, $text)", Reopen: "@part.reopen()", Advance: "@part.advance($number)",
+		Replace: "part = @factory()",
+	}
+	for method, format := range calls {
+		calls[method] = strings.ReplaceAll(format, "@", await)
+	}
+	return calls
+}
+
+// under returns the language with the calls that a contract needs.
+func (l *Language) under(c Contract) *Language {
+	adapted := *l
+	adapted.calls = maps.Clone(l.calls)
+	if c.Clock == RealClock {
+		adapted.calls[Advance] = l.sleep
+	}
+	if c.Queues.Policy == queuemodel.Block {
+		adapted.calls[Publish] = strings.TrimPrefix(l.calls[Publish], "await ") // it may stay pending
+	}
+	adapted.calls[Kill] = l.comment + "the process is killed, and the part is made again in its namespace"
+	return &adapted
 }
 
 func quoteJSON(s string) string {
@@ -45,7 +75,14 @@ func quoteJSON(s string) string {
 }
 
 // Script returns the calls of a failure as lines of Python or JavaScript.
-func (l *Language) Script(f *Failure) (lines []string) {
+func (l *Language) Script(c Contract, f *Failure) (lines []string) {
+	l = l.under(c)
+	if f.uses(Topic) {
+		lines = append(lines, l.root)
+	}
+	if f.uses(Wait) {
+		lines = append(lines, fmt.Sprintf(l.table, "reads"))
+	}
 	if f.uses(Append) {
 		lines = append(lines, fmt.Sprintf(l.table, "ids"))
 	}
@@ -122,7 +159,7 @@ func countRounds(calls []Call, size int) int {
 
 func sameShape(a, b Call) bool {
 	sameText := func(a, b Text) bool {
-		return a == b || a.prefix > 0 && a.padding == b.padding && a.Value[:a.prefix] == b.Value[:b.prefix]
+		return a == b || a.counted && b.counted && a.padding == b.padding && a.Value[:a.prefix] == b.Value[:b.prefix]
 	}
 	switch {
 	case a.Method != b.Method:

@@ -22,6 +22,9 @@ func goSyntax() *Language {
 			Subscribe: "part.Subscribe()", Publish: "part.Publish($text)", Poll: "subs[$number].Poll()", Close: "subs[$number].Close()",
 			Push: "part.Push($number, $text)", Claim: "part.Claim($scope, $text)",
 			Reopen: "part.(partstest.Reopener).Reopen()", Advance: "part.(partstest.Clock).Advance($number)",
+			Release: "part.(partstest.Releaser).Release($scope, $text)", Kill: "part.(partstest.Killer).Kill()",
+			Wait:  "go func(s partstest.Subscriber) { t.Log(s.(partstest.Waiter).Next()) }(subs[$number])",
+			Woken: "// Has the read of subs[$number] returned?",
 		},
 	}
 }
@@ -29,7 +32,7 @@ func goSyntax() *Language {
 // goResults are the names that [Failure.Wrong] uses.
 var goResults = map[Method]string{
 	Append: "id, err", After: "events, gap, err", Subscribe: "sub, err", Publish: "err", Poll: "data, ended",
-	Push: "released, err", Claim: "first, err", Reopen: "err",
+	Push: "released, err", Claim: "first, err", Reopen: "err", Release: "err", Kill: "err",
 }
 
 func goDuration(d time.Duration) string {
@@ -45,10 +48,13 @@ func goDuration(d time.Duration) string {
 // Code returns the calls of a failure as the body of a Go test. factory is the name of the function that makes the part.
 func (l *Local) Code(f *Failure, factory string) string {
 	lines := []string{fmt.Sprintf("part := %s(t)", factory)}
+	if f.uses(Topic) {
+		lines = append(lines, "root := part")
+	}
 	calls, last := f.Calls, []string(nil)
 	if f.Threads != nil {
 		last = goThreads(f.Threads)
-	} else if n := len(calls) - 1; n >= 0 {
+	} else if n := len(calls) - 1; n >= 0 && goResults[calls[n].Method] != "" && f.Fault != Grows {
 		calls, last = calls[:n], goAssertion(f, calls[n])
 	}
 	if slices.ContainsFunc(calls, func(c Call) bool { return c.Method == Append }) {
@@ -58,6 +64,10 @@ func (l *Local) Code(f *Failure, factory string) string {
 		lines = append(lines, "subs := map[uint64]partstest.Subscriber{}")
 	}
 	syntax, waits := l.syntax()
+	syntax.calls[Replace] = "time.Sleep(time.Second)\npart = " + factory + "(t)"
+	if f.uses(Topic) {
+		syntax.calls[Replace] = "time.Sleep(time.Second)\nroot = " + factory + "(t)"
+	}
 	lines = slices.Concat(lines, syntax.statements(calls), last)
 	if waits || l.bubble && f.uses(Advance) || f.Fault == queuemodel.Blocks {
 		lines = slices.Concat([]string{"synctest.Test(t, func(t *testing.T) {"}, syntax.indented(lines), []string{"})"})
@@ -70,14 +80,20 @@ func (l *Local) syntax() (syntax *Language, waits bool) {
 	syntax = goSyntax()
 	syntax.calls[Append] = "ids[$number], _ = part.Append($text)"
 	syntax.calls[Subscribe] = "subs[$number], _ = part.Subscribe()"
+	syntax.calls[Topic] = "part = root.(partstest.ReplayTopics).Topic($text)"
+	if l.Role == Queues {
+		syntax.calls[Topic] = "part = root.(partstest.QueueTopics).Topic($text)"
+	}
 	if l.bubble {
 		syntax.calls[Advance] = "time.Sleep($number)\nsynctest.Wait()"
+	} else if l.Clock == RealClock {
+		syntax.calls[Advance] = "time.Sleep($number)"
 	}
 	blocks := l.Queues.Policy == queuemodel.Block
 	if blocks {
 		syntax.calls[Publish] = "go part.Publish($text)"
 	}
-	if !blocks && l.Goroutines == 0 && l.Delay == 0 {
+	if !blocks && l.Goroutines == 0 && l.Delay == 0 && !l.BlockingReader {
 		return syntax, false
 	}
 	wait := "\nsynctest.Wait()"
@@ -87,7 +103,7 @@ func (l *Local) syntax() (syntax *Language, waits bool) {
 	if l.Delay > 0 {
 		wait = "\ntime.Sleep(" + goDuration(l.Delay) + ")" + wait
 	}
-	for _, m := range []Method{Subscribe, Publish, Poll, Close} {
+	for _, m := range []Method{Subscribe, Publish, Poll, Close, Wait} {
 		syntax.calls[m] += wait
 	}
 	return syntax, !l.onMutexes
@@ -97,7 +113,7 @@ func goAssertion(f *Failure, call Call) []string {
 	text, results := goSyntax().statement(call, call)[0], goResults[call.Method]
 	wrong := cmp.Or(f.Wrong, map[partlaw.Fault]string{queuemodel.Refused: "err != nil", queuemodel.OverLimit: "err == nil"}[f.Fault])
 	switch {
-	case results == "" || f.Fault == Panics || f.Fault == Hangs:
+	case f.Fault == Panics || f.Fault == Hangs:
 		return []string{text}
 	case wrong == "":
 		return []string{"t.Log(" + text + ") // expected: " + f.Expected}

@@ -1,6 +1,7 @@
 package parts
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -16,8 +17,10 @@ const (
 	stepStream    = "stream"    // publish and poll, N times
 	stepDrain     = "drain"     // read all that any subscriber has
 	stepClose     = "close"
-	stepPollLeft  = "poll-left" // read all that the subscriber has that left last
-	stepChurn     = "churn"     // subscribe and close, N times
+	stepPollLeft  = "poll-left"  // read all that the subscriber has that left last
+	stepChurn     = "churn"      // subscribe and close, N times
+	stepWake      = "wake"       // all subscribers read and block, and N events are published
+	stepWakeClose = "wake-close" // all subscribers read and block, and one is closed
 )
 
 type subscriber struct {
@@ -25,7 +28,12 @@ type subscriber struct {
 	number      uint64
 	ended, left bool
 	empty       bool // at its last poll
+	due         []namedEvent
+	waiting     bool // in a read
 }
+
+// A namedEvent has data that is not its own, so the model knows it by a name.
+type namedEvent struct{ data, name string }
 
 type queuePlayer struct {
 	*session
@@ -34,12 +42,12 @@ type queuePlayer struct {
 	open        []*subscriber
 	lastLeft    *subscriber
 
-	published, subscribed, received uint64
+	received uint64
 }
 
 func newQueuePlayer(s *session) player {
 	p := &queuePlayer{session: s, model: queuemodel.New(s.Queues), subscribers: map[uint64]*subscriber{}}
-	s.reached = p.model.Reached
+	p.model.Reached = s.reached
 	return p
 }
 
@@ -52,7 +60,15 @@ func (p *queuePlayer) play(step Step) {
 	case stepChurn:
 		p.churn(step.N)
 	case stepPublish:
-		p.publish(step.N)
+		if data, named := step.data(); named {
+			p.publishAll(step.N, data, p.dataJudge(step, p.judge))
+		} else {
+			p.publish(step.N)
+		}
+	case stepWake:
+		p.wake(step.N)
+	case stepFlood:
+		p.flood(step, p.traffic(step.At))
 	case stepDrain:
 		p.drainAll()
 	case stepPollLeft:
@@ -74,6 +90,8 @@ func (p *queuePlayer) playOn(s *subscriber, step Step) {
 		p.poll(s, step.N)
 	case stepStream:
 		p.stream(s, step.N)
+	case stepWakeClose:
+		p.wakeByClosing(s)
 	case stepClose:
 		if !p.heldUpBeside(s) {
 			p.do(p.judge, Call{Method: Close, Number: s.number})
@@ -84,7 +102,12 @@ func (p *queuePlayer) playOn(s *subscriber, step Step) {
 // heldUpBeside reports whether a publish may be waiting for another subscriber than s. It may hold a lock meanwhile, so that
 // subscribing and closing would rightly wait too.
 func (p *queuePlayer) heldUpBeside(s *subscriber) bool {
-	return slices.ContainsFunc(p.open, func(other *subscriber) bool { return other != s && other.Blocking() })
+	for _, t := range p.topics {
+		if slices.ContainsFunc(t.player.(*queuePlayer).open, func(other *subscriber) bool { return other != s && other.Blocking() }) {
+			return true
+		}
+	}
+	return false
 }
 
 func (p *queuePlayer) subscribeCall() Call {
@@ -93,8 +116,8 @@ func (p *queuePlayer) subscribeCall() Call {
 }
 
 func (p *queuePlayer) publishCall() Call {
-	p.published++
-	return Call{Method: Publish, Text: numbered("e", p.published)}
+	p.events++
+	return Call{Method: Publish, Text: numbered("e", p.events)}
 }
 
 func (p *queuePlayer) hasFreeSlot() bool {
@@ -116,7 +139,7 @@ func (p *queuePlayer) churn(n int) {
 // room returns how many events, up to n, all queues are sure to take.
 func (p *queuePlayer) room(n int) int {
 	for _, s := range p.open {
-		n = min(n, p.Queues.Cap-s.Behind())
+		n = min(n, p.model.Contract.Cap-s.Behind())
 		if s.Blocking() {
 			return 0
 		}
@@ -132,6 +155,15 @@ func (p *queuePlayer) publish(n int) {
 		}
 		p.repeat(p.judge, batch, func(int) Call { return p.publishCall() })
 		n -= batch
+	}
+}
+
+// publishAll publishes the same data up to n times, but to no full queue: it could not be told which of the events is dropped.
+func (p *queuePlayer) publishAll(n int, data Text, judge judge) {
+	for range n {
+		if p.room(1) == 1 || !slices.ContainsFunc(p.open, func(s *subscriber) bool { return s.Behind() > 0 }) {
+			p.do(judge, Call{Method: Publish, Text: data})
+		}
 	}
 }
 
@@ -161,7 +193,7 @@ func (p *queuePlayer) drain(s *subscriber) {
 	// The model lets a closed subscriber return any earlier event, so the number of polls needs a limit.
 	polls := s.Behind() + 1
 	for s.empty = false; polls > 0 && p.ok() && !s.empty && !s.ended; {
-		n := max(1, min(s.Behind(), p.Queues.Cap))
+		n := max(1, min(s.Behind(), p.model.Contract.Cap))
 		p.poll(s, n)
 		polls -= n
 	}
@@ -199,7 +231,12 @@ func (p *queuePlayer) judgeResult(call Call, r Result) *partlaw.Violation {
 		if r.Error != "" && len(p.open) > 0 && p.room(1) == 1 {
 			return p.refused(r)
 		}
-		p.model.Publish(call.Text.Value)
+		p.model.Publish(p.name(call.Text))
+	case Woken:
+		if s.waiting = r.Waiting; s.waiting {
+			return s.Waiting()
+		}
+		return p.judgePoll(s, r)
 	case Close:
 		if r.Error != "" {
 			return p.refused(r)
@@ -223,7 +260,24 @@ func (p *queuePlayer) judgeResult(call Call, r Result) *partlaw.Violation {
 	return nil
 }
 
+// name returns what the model calls a new event.
+func (p *queuePlayer) name(data Text) string {
+	if data.counted {
+		return data.Value
+	}
+	p.events++
+	e := namedEvent{data.Value, fmt.Sprintf("%s (event %d)", cmp.Or(data.Value, "empty data"), p.events)}
+	for _, s := range p.open {
+		s.due = append(s.due, e)
+	}
+	return e.name
+}
+
 func (p *queuePlayer) judgePoll(s *subscriber, r Result) *partlaw.Violation {
+	// Empty data looks like none, so it is taken to have come unless a later event comes first.
+	if len(s.due) > 0 && s.due[0].data == r.Data && r.Error == "" && !r.Ended {
+		r.Data, s.due = s.due[0].name, s.due[1:]
+	}
 	s.empty = r.Data == ""
 	switch {
 	case r.Error != "" && !s.left && !s.ended:
@@ -236,4 +290,25 @@ func (p *queuePlayer) judgePoll(s *subscriber, r Result) *partlaw.Violation {
 		return s.End()
 	}
 	return s.Empty()
+}
+
+// The kinds of the traffic of queues.
+const (
+	streaming = iota // to a subscriber that reads
+	churning         // to subscribers that come and go
+	stalled          // to a subscriber that does not read
+)
+
+func (p *queuePlayer) traffic(kind int64) traffic {
+	// One number serves all subscribers, so that neither Assay nor an adapter keeps those that have left.
+	subscribe := p.subscribeCall()
+	poll, leave := Call{Method: Poll, Number: subscribe.Number}, Call{Method: Close, Number: subscribe.Number}
+	if kind == churning {
+		return traffic{unit: "subscribers", next: func() []Call { return []Call{subscribe, p.publishCall(), poll, leave} }}
+	}
+	p.do(p.succeeds, subscribe)
+	if kind == stalled {
+		return traffic{unit: "unread events", next: func() []Call { return []Call{p.publishCall()} }}
+	}
+	return traffic{unit: "events", next: func() []Call { return []Call{p.publishCall(), poll} }}
 }

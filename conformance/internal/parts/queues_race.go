@@ -18,8 +18,8 @@ func (p *queuePlayer) race(n int, overflow bool) {
 	poll := Call{Method: Poll, Number: p.subscribed}
 
 	events := 2 * n
-	if !overflow || p.Delay > 0 || p.Queues.Policy == queuemodel.Block {
-		events = min(events, p.Queues.Cap)
+	if !overflow || p.Delay > 0 || p.Queues.Policy == queuemodel.Block || p.Queues.Policy == queuemodel.Grow {
+		events = min(events, p.queueCap())
 	}
 	if events == 0 {
 		return
@@ -36,7 +36,7 @@ func (p *queuePlayer) race(n int, overflow bool) {
 			break // a slot may be freed in the background
 		}
 	}
-	history := p.together(threads, p.errorRule(events > p.Queues.Cap))
+	history := p.together(threads, p.errorRule(events > p.queueCap()))
 	if history == nil {
 		return
 	}
@@ -63,11 +63,13 @@ func (p *queuePlayer) race(n int, overflow bool) {
 		order = append(order, r.Data)
 	}
 	delivered := slices.DeleteFunc(history, func(op operation) bool { return op.Method != Publish || !slices.Contains(order, op.Text.Value) })
-	least := min(offered, p.Queues.Cap)
-	if events > p.Queues.Cap && p.Queues.Policy != queuemodel.DropNewest {
+	least := min(offered, p.queueCap())
+	if events > p.queueCap() && p.Queues.Policy != queuemodel.DropNewest {
 		least = 0 // an eviction may discard the backlog, and two publishers may each drop the oldest for one free place
 	}
-	inOrder := func(count int, op operation) (int, bool) { return count + 1, order[count] == op.Text.Value }
+	inOrder := func(count int, op operation) (int, bool) {
+		return count + 1, p.Queues.Unordered || order[count] == op.Text.Value
+	}
 	if len(order) < least || len(delivered) != len(order) || !linearizable(delivered, 0, inOrder) {
 		expected := fmt.Sprintf("subscriber %d gets at least %d events, each once and in the order of publishing", poll.Number, least)
 		p.fail(NotLinearizable.With(expected, partlaw.List(order...)))

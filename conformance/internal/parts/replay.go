@@ -1,11 +1,12 @@
 package parts
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
-	"time"
+	"strings"
 
 	"github.com/assay/assay/model/partlaw"
 	"github.com/assay/assay/model/replaymodel"
@@ -18,6 +19,8 @@ const (
 	stepEdge    = "edge"    // resume from the event At before the oldest that is promised
 	stepFuture  = "future"  // resume from the id At after the next
 	stepForeign = "foreign" // resume from an id of another form
+	stepStale   = "stale"   // replace the buffer, append N events, and resume from ids of the old one
+	stepOwnIDs  = "own-ids" // end the sequence if ids are made of the data, which then has to differ
 )
 
 // maxBytes limits the data of one sequence.
@@ -26,44 +29,115 @@ const maxBytes = 64 << 20
 type replayPlayer struct {
 	*session
 	model   *replaymodel.Buffer
-	made    uint64
 	bytes   int
 	numbers []uint64 // of the events that were accepted
 }
 
 func newReplayPlayer(s *session) player {
 	p := &replayPlayer{session: s, model: replaymodel.New(s.Replay)}
-	s.reached = p.model.Reached
+	p.model.Reached = s.reached
 	return p
 }
 
 func (p *replayPlayer) play(step Step) {
+	p.model.SetTime(p.now)
 	switch step.Op {
 	case stepAppend:
 		size := int(step.At)
 		n := min(step.N, (maxBytes-p.bytes)/max(1, size))
 		p.bytes += n * size
-		p.repeat(p.judge, n, func(int) Call { return p.appendCall(size) })
+		p.repeat(p.dataJudge(step, p.judge), n, func(int) Call {
+			call := p.appendCall(size)
+			if data, named := step.data(); named {
+				call.Text = data
+			}
+			return call
+		})
+	case stepOwnIDs:
+		p.demandOwnIDs()
+	case stepStale:
+		p.resumeStale(step.N)
+	case stepOutlast:
+		p.outlast(step)
+	case stepFlood:
+		p.flood(step, p.traffic(int(step.At)))
 	case stepAfter:
 		p.resume(p.model.Len() - 1 - int(step.At))
 	case stepEdge:
 		p.resume(p.model.Oldest() - int(step.At))
 	case stepFuture:
-		if id, ok := p.futureID(uint64(step.At) + 1); ok {
+		// Topics may share a counter, so that the guess would be an id of another.
+		if id, ok := p.futureID(uint64(step.At) + 1); ok && len(p.topics) < 2 {
 			p.do(p.judge, Call{Method: After, Text: literal(id)})
 		}
 	case stepForeign:
 		p.do(p.judgeForeign, Call{Method: After, Text: literal("no-such-id")})
 	case stepAdvance:
-		p.do(p.judge, Call{Method: Advance, Number: uint64(step.At)})
+		p.advance(step)
 	case stepTogether:
 		p.race(step.N)
 	}
 }
 
 func (p *replayPlayer) appendCall(size int) Call {
-	p.made++
-	return Call{Method: Append, Text: numbered("e", p.made).paddedTo(size), Number: p.made}
+	p.events++
+	return Call{Method: Append, Text: numbered("e", p.events).paddedTo(size), Number: p.events}
+}
+
+func (p *replayPlayer) demandOwnIDs() {
+	call := p.appendCall(0)
+	call.Text = literal("probe")
+	p.do(p.judge, call)
+	if n := p.model.Len(); n > 0 && strings.Contains(p.model.At(n-1).ID, call.Text.Value) {
+		p.unreached = "the id of an event is made of its data"
+	}
+}
+
+func (p *replayPlayer) resumeStale(appends int) {
+	if !p.NoticesRestarts || p.model.Len() == 0 {
+		return
+	}
+	stale := []Call{p.afterCall(0), p.afterCall(p.model.Len() - 1)}
+	p.do(p.succeeds, Call{Method: Replace})
+	p.openFirstTopic()
+	next := p.topic.player.(*replayPlayer)
+	next.play(appendEvents(appends))
+	p.do(func(_ Call, r Result) *partlaw.Violation {
+		p.wrong = "!gap && err == nil"
+		return next.model.ResumeStale(r.Events, r.Gap || r.Error != "")
+	}, stale...)
+}
+
+// serves reports whether the buffer replays at least n events after an id.
+func (p *replayPlayer) serves(id string, n int) bool {
+	return len(p.inspect(Call{Method: After, Text: literal(id)}).Events) >= n
+}
+
+func (p *replayPlayer) outlast(step Step) {
+	p.play(appendEvents(2))
+	if p.model.Len() < 2 {
+		return
+	}
+	known := func() bool {
+		events := p.inspect(p.afterCall(0)).Events
+		return slices.Contains(events, p.model.At(1))
+	}
+	p.session.outlast(step, known, func() {
+		if promisedEvents(p.Replay) > 8 {
+			p.do(unjudged, p.appendCall(0))
+		}
+	})
+}
+
+// traffic appends events. The buffer keeps nearly all if it still replays them after the first.
+func (p *replayPlayer) traffic(size int) traffic {
+	var first string
+	return traffic{
+		unit:  "events",
+		next:  func() []Call { return []Call{p.appendCall(size)} },
+		seen:  func(r Result) { first = cmp.Or(first, r.ID) },
+		keeps: func(units int) bool { return p.serves(first, units*9/10) },
+	}
 }
 
 func (p *replayPlayer) afterCall(position int) Call {
@@ -81,24 +155,27 @@ func (p *replayPlayer) judge(call Call, r Result) *partlaw.Violation {
 		return p.judgeResume(call, r)
 	}
 	// An event ages from the start of its append until the end of a replay.
-	defer p.model.Advance(r.took)
+	p.model.SetTime(r.from)
 	switch {
 	case r.Error != "" && p.Replay.Bytes > 0 && len(call.Text.Value)+p.Replay.Overhead > p.Replay.Bytes:
 		return nil // an event that can never fit may be refused
 	case r.Error != "":
 		return p.refused(r)
-	case call.Method == Advance:
-		p.model.Advance(time.Duration(call.Number) * time.Millisecond)
-		return nil
+	}
+	for _, other := range p.topics {
+		if p.SharedBudget && other != p.topic {
+			other.player.(*replayPlayer).model.Share(call.Text.Value)
+		}
 	}
 	p.numbers = append(p.numbers, call.Number)
 	return p.model.Append(replaymodel.Event{ID: r.ID, Data: call.Text.Value})
 }
 
 func (p *replayPlayer) judgeResume(call Call, r Result) *partlaw.Violation {
-	p.model.Advance(r.took)
+	p.model.SetTime(r.to)
 	v := p.model.Resume(call.Text.Value, r.Events, r.Gap || r.Error != "")
 	if v == nil {
+		p.noteAge(p.model.Aged)
 		return nil
 	}
 	position, _ := p.model.Position(call.Text.Value)
@@ -168,6 +245,9 @@ func (p *replayPlayer) race(n int) {
 		return
 	}
 	order := p.inspect(resume).Events
+	if p.mayHaveExpired() {
+		return
+	}
 	inOrder := func(count int, op operation) (int, bool) {
 		if op.Method == After {
 			return count, !op.Gap && slices.Equal(op.Events, order[:count])

@@ -11,7 +11,8 @@ import (
 // ReplayBuffer is the role that replaymodel judges.
 var ReplayBuffer = &Role{
 	Name: "replay-buffer", Title: "Replay buffer", Laws: []string{partlaw.ReplayExact, partlaw.ReplayGap, partlaw.ReplayIDs},
-	newPlayer: newReplayPlayer, draw: drawReplay, closing: []Step{{Op: stepEdge}},
+	newPlayer: newReplayPlayer, draw: drawReplay, closing: []Step{{Op: stepEdge}}, bound: replayBound,
+	traffic: func(_ Contract, n int) []Step { return []Step{appendEvents(n)} },
 	checks: []Check{
 		{
 			Name: "resume", Title: "resuming from recent ids, while the buffer fills and wraps", scripts: resumeScripts,
@@ -23,14 +24,26 @@ var ReplayBuffer = &Role{
 			Needs: func(c Contract) string { return unless(c.Replay.SignalsGaps, "SignalsGaps") },
 		},
 		{
-			Name: "age", Title: "resuming just before and after events expire", scripts: ageScripts,
+			Name: "age", Title: "resuming just before and after events expire", scripts: ageScripts, Timed: true,
 			Laws: []string{partlaw.ReplayExact, partlaw.ReplayGap}, Unreached: nothingReplayed,
 			Needs: func(c Contract) string { return unless(c.Timed(), "Age") },
 		},
 		{
-			Name: "volume", Title: "100,000 events", Laws: []string{partlaw.ReplayExact, partlaw.ReplayIDs}, Unreached: nothingReplayed,
+			Name: "payloads", Title: "events with equal and with empty data", scripts: replayPayloadScripts,
+			Laws: []string{partlaw.ReplayExact, partlaw.ReplayIDs}, Unreached: nothingReplayed, mark: markPayloads,
+		},
+		{
+			Name: "restart", Title: "resuming from ids of an earlier instance", Laws: []string{partlaw.ReplayGap},
+			Needs: func(c Contract) string { return unless(c.NoticesRestarts, "NoticesRestarts") },
 			scripts: func(Contract) [][]Step {
-				return [][]Step{pastMilestones(appendEvents, Step{Op: stepAfter, At: 2}, Step{Op: stepAfter, At: 3}, Step{Op: stepEdge}, Step{Op: stepAfter, At: MaxCount})}
+				return [][]Step{{appendEvents(3), {Op: stepStale}}, {appendEvents(3), {Op: stepStale, N: 5}}}
+			},
+		},
+		topicsCheck(partlaw.ReplayExact, replayTopicScript),
+		{
+			Name: "volume", Title: "up to 100,000 events", Laws: []string{partlaw.ReplayExact, partlaw.ReplayIDs}, Unreached: nothingReplayed,
+			scripts: func(c Contract) [][]Step {
+				return [][]Step{pastMilestones(c, appendEvents, Step{Op: stepAfter, At: 2}, Step{Op: stepAfter, At: 3}, Step{Op: stepEdge}, Step{Op: stepAfter, At: MaxCount})}
 			},
 		},
 	},
@@ -62,7 +75,7 @@ func resumeScripts(c Contract) [][]Step {
 		return slices.Repeat(append([]Step{{Op: stepAppend, N: 1, At: size}}, aroundEdge...), n)
 	}
 	scripts := [][]Step{oneByOne(40, 0), slices.Concat(oneByOne(2, 300), oneByOne(2, 70_000))}
-	if count := c.Replay.Count; count > 4 && count <= MaxCount {
+	if count := c.Replay.Count; count > 4 && count <= c.Volume() {
 		scripts = append(scripts, slices.Concat([]Step{appendEvents(count - 2)}, oneByOne(4, 0), []Step{appendEvents(count - 3)}, oneByOne(2, 0)))
 	}
 	if c.Replay.Bytes > 0 {
@@ -77,8 +90,8 @@ func gapScripts(c Contract) [][]Step {
 	steps := append([]Step{appendEvents(3)}, probes...)
 	// A buffer may keep several times what it promises.
 	for range 4 {
-		steps = append(steps, appendEvents(min(c.Replay.Count, MaxCount/3)), Step{Op: stepAppend, N: 8, At: fraction(c.Replay, 8)})
-		if c.Timed() {
+		steps = append(steps, appendEvents(min(c.Replay.Count, c.Volume()/3)), Step{Op: stepAppend, N: 8, At: fraction(c.Replay, 8)})
+		if c.advances() {
 			steps = append(steps, advance(c.Replay.Age))
 		}
 		steps = append(steps, probes...)
@@ -88,6 +101,10 @@ func gapScripts(c Contract) [][]Step {
 
 func ageScripts(c Contract) [][]Step {
 	age := c.Replay.Age
+	if c.Clock == RealClock {
+		steps := append([]Step{appendEvents(3)}, towardsEnd(age, func(int) Step { return Step{Op: stepEdge} })...)
+		return [][]Step{slices.Concat(steps, []Step{advance(age / 4)}, aroundEdge, []Step{appendEvents(1)}, aroundEdge)}
+	}
 	var steps []Step
 	for _, pause := range []time.Duration{age - time.Millisecond, age / 3, age / 3, age / 2, age - time.Millisecond, 3 * age, 0} {
 		steps = append(append(steps, appendEvents(2), advance(pause)), aroundEdge...)
@@ -98,6 +115,39 @@ func ageScripts(c Contract) [][]Step {
 		burst = append(append(burst, advance(age/3), appendEvents(7)), aroundEdge...)
 	}
 	return [][]Step{steps, burst}
+}
+
+func replayPayloadScripts(Contract) (scripts [][]Step) {
+	for _, data := range []string{equalData, emptyData} {
+		steps := []Step{{Op: stepOwnIDs}}
+		for range 4 {
+			steps = slices.Concat(steps, []Step{appendEvents(1).with(data)}, aroundEdge, []Step{appendEvents(2).with(data), appendEvents(1)}, aroundEdge)
+		}
+		scripts = append(scripts, steps)
+	}
+	return scripts
+}
+
+func replayTopicScript(c Contract, a, b Step, overflow bool) []Step {
+	other := appendEvents(2)
+	if overflow {
+		other = Step{Op: stepAppend, N: max(9, 2*min(c.Replay.Count, c.Volume()/4)+1), At: fraction(c.Replay, 4)}
+	}
+	return slices.Concat([]Step{a, appendEvents(2), b, other}, aroundEdge, []Step{a}, aroundEdge, []Step{appendEvents(1)}, aroundEdge, []Step{b}, aroundEdge)
+}
+
+func replayBound(c Contract) bound {
+	r := c.Replay
+	switch {
+	case r.Count > 0 && (r.Count <= largestBound || r.Bytes == 0):
+		return bound{entries: r.Count, kinds: []int64{0}}
+	case r.Bytes > 0:
+		size := max(8, r.Bytes/1000)
+		return bound{entries: r.Bytes / size, kinds: []int64{int64(size)}, bytesEach: size}
+	case r.Age > 0:
+		return bound{byTime: true, kinds: []int64{0}}
+	}
+	return bound{}
 }
 
 func drawReplay(c Contract, src *source) []Step {

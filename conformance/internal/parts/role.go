@@ -1,6 +1,7 @@
 package parts
 
 import (
+	"cmp"
 	"errors"
 	"iter"
 	"math/rand/v2"
@@ -21,6 +22,9 @@ type Role struct {
 	// draw returns a few steps that belong together. opening and closing stand around all that are drawn.
 	draw             func(Contract, *source) []Step
 	opening, closing []Step
+	// traffic returns a sequence of about n plain calls, by which the speed of a part is measured.
+	traffic func(c Contract, n int) []Step
+	bound   func(Contract) bound
 }
 
 // Roles returns the four roles.
@@ -41,8 +45,41 @@ type Step struct {
 // The steps that roles share.
 const (
 	stepAdvance  = "advance"  // by At milliseconds
+	stepTopic    = "topic"    // go on with the topic ID
+	stepOutlast  = "outlast"  // see whether an entry is forgotten in N ever longer pauses, of which the first has At milliseconds
+	stepFlood    = "flood"    // see whether the part grows under traffic of the kind At, in rounds of N
 	stepTogether = "together" // about N calls in each thread, in the variant At
 )
+
+// The ID of a step that adds events may name their data. Otherwise each event has data of its own.
+const (
+	emptyData = "empty"
+	equalData = "equal"
+)
+
+func (s Step) with(data string) Step {
+	s.ID = data
+	return s
+}
+
+// data returns the data that a step names, if it does.
+func (s Step) data() (Text, bool) {
+	if s.ID == equalData {
+		return literal("same"), true
+	}
+	return literal(""), s.ID == emptyData
+}
+
+// dataJudge returns the judge for the events of a step, of which empty ones may be refused.
+func (s *session) dataJudge(step Step, judge judge) judge {
+	switch step.ID {
+	case emptyData:
+		return s.unlessRefused("empty data", judge)
+	case equalData:
+		s.reached[markPayloads] = true
+	}
+	return judge
+}
 
 func advance(d time.Duration) Step { return Step{Op: stepAdvance, At: d.Milliseconds()} }
 
@@ -56,7 +93,11 @@ type Check struct {
 	Needs func(Contract) string
 	// Unreached says why the first law may not have been reached.
 	Unreached string
+	// Timed says that it lets time pass.
+	Timed bool
 
+	mark    string                // has to be reached besides the first law
+	skips   func(Contract) string // why it does not apply although Needs is met, or ""
 	scripts func(Contract) [][]Step
 	drawn   func(Contract, *rand.Rand) []Step // instead of scripts
 }
@@ -68,7 +109,7 @@ func (r *Role) Checks() []Check {
 		Needs:     func(c Contract) string { return unless(c.Concurrent, "Concurrent") },
 		Unreached: "no two calls overlapped", drawn: concurrentSteps,
 	}
-	return append(slices.Clone(r.checks), r.Generated(), concurrent)
+	return append(slices.Clone(r.checks), r.Generated(), r.bounded(), concurrent)
 }
 
 // Generated returns the check that plays random sequences.
@@ -88,13 +129,43 @@ func unless(stated bool, field string) string {
 	return field
 }
 
+func when(condition bool, text string) string { return unless(!condition, text) }
+
 // Inapplicable says why the check does not apply to a contract, or returns "".
 func (k Check) Inapplicable(c Contract) string {
-	if k.Needs == nil || k.Needs(c) == "" {
-		return ""
+	switch {
+	case k.Needs != nil && k.Needs(c) != "":
+		return "the contract does not state " + c.Spell(k.Needs(c))
+	case k.Timed && c.Clock == NoClock:
+		return c.ClockAdvice()
+	case k.skips != nil:
+		return k.skips(c)
 	}
-	return "the contract does not state " + c.Spell(k.Needs(c))
+	return ""
 }
+
+// Missed says why an outcome without a failure is no pass, or returns "".
+func (k Check) Missed(c Contract, out Outcome) string {
+	switch {
+	case k.Timed && c.Unfollowed:
+		return c.ClockAdvice()
+	case !out.Reached[k.Laws[0]] || k.mark != "" && !out.Reached[k.mark]:
+		return cmp.Or(out.unreached, k.Unreached, k.Laws[0])
+	case k.Timed && c.Clock == RealClock && k.Laws[0] != partlaw.DedupeExpiry && !out.Reached[markAged]:
+		return "no call came in the second half of the stated time"
+	}
+	return ""
+}
+
+// Marks are situations that no law stands for. They are kept among the reached laws.
+const (
+	markTopics   = "two topics"
+	markPayloads = "equal payloads"
+	markWoken    = "woken reader"
+	markWrapped  = "wrap-around"
+	markAged     = "half of the stated time"
+	markExpired  = "expiry"
+)
 
 // Concurrent reports whether the check makes concurrent calls.
 func (k Check) Concurrent() bool { return k.Laws[0] == partlaw.CallLinearizable }
@@ -116,8 +187,8 @@ func (k Check) Sequences(c Contract, random *rand.Rand, n int) iter.Seq[[]Step] 
 	}
 }
 
-// Search plays sequences of the check until one fails or is undecided. Random ones also end when they have made MaxCount calls.
-func (k Check) Search(sequences iter.Seq[[]Step], play func([]Step) Outcome) Outcome {
+// Search plays sequences of the check until one fails or is undecided. Random ones also end when they have made the volume of calls.
+func (k Check) Search(c Contract, sequences iter.Seq[[]Step], play func([]Step) Outcome) Outcome {
 	total := Outcome{Reached: partlaw.Reached{}}
 	for steps := range sequences {
 		out := play(steps)
@@ -125,12 +196,13 @@ func (k Check) Search(sequences iter.Seq[[]Step], play func([]Step) Outcome) Out
 			total.Reached[law] = total.Reached[law] || reached
 		}
 		total.Calls += out.Calls
+		total.unreached = cmp.Or(out.unreached, total.unreached)
 		if k.Drawn() && total.Sequences > 0 && errors.Is(out.Undecided, ErrTooSlow) {
 			break
 		}
 		total.Sequences++
 		total.Failure, total.Undecided = out.Failure, out.Undecided
-		if out.Failure != nil || out.Undecided != nil || k.Drawn() && total.Calls > MaxCount {
+		if out.Failure != nil || out.Undecided != nil || k.Drawn() && total.Calls > c.Volume() {
 			break
 		}
 	}
@@ -139,16 +211,23 @@ func (k Check) Search(sequences iter.Seq[[]Step], play func([]Step) Outcome) Out
 
 func concurrentSteps(c Contract, random *rand.Rand) []Step {
 	together := Step{Op: stepTogether, N: 2 << random.IntN(7), At: random.Int64N(4)}
+	c.Topics = false // the publisher of another topic might be waiting
 	return append(Decode(c, RandomInput(random, random.IntN(12))), together)
 }
 
 // milestones are the counts at which numbers get another digit or bit, and at which programs tend to clean up.
 var milestones = []int{10, 100, 128, 256, 500, 512, 1000, 1024, 2048, 4096, 5000, 8192, 10_000, 16_384, 20_000, 32_768, 50_000, 65_536, MaxCount}
 
+// milestones returns those that the part is fast enough for.
+func (c Contract) milestones() []int {
+	n, _ := slices.BinarySearch(milestones, c.Volume()+1)
+	return milestones[:n]
+}
+
 // pastMilestones adds things up to each milestone and a little beyond, and probes there.
-func pastMilestones(add func(n int) Step, probes ...Step) (steps []Step) {
+func pastMilestones(c Contract, add func(n int) Step, probes ...Step) (steps []Step) {
 	count := 0
-	for _, milestone := range milestones {
+	for _, milestone := range c.milestones() {
 		steps = append(append(steps, add(milestone+1-count)), probes...)
 		count = milestone + 1
 	}

@@ -2,8 +2,10 @@ package parts
 
 import (
 	"context"
+	"crypto/rand"
 	"os"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 )
@@ -30,6 +32,15 @@ func (s *scope) Cleanup(f func()) {
 	defer s.mu.Unlock()
 	s.cleanups = append(s.cleanups, f)
 }
+
+func (s *scope) cleanupCount() int {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return len(s.cleanups)
+}
+
+// NewNamespace returns a name that no other part has, of lower-case letters and digits.
+func NewNamespace() string { return "assay" + strings.ToLower(rand.Text()[:16]) }
 
 func (s *scope) TempDir() string {
 	dir, err := os.MkdirTemp("", "assay-part")

@@ -26,7 +26,7 @@ type sequencePlayer struct {
 
 func newSequencePlayer(s *session) player {
 	p := &sequencePlayer{session: s, model: sequencemodel.New(s.Sequencer), pushes: map[uint64]uint64{}}
-	s.reached = p.model.Reached
+	p.model.Reached = s.reached
 	return p
 }
 
@@ -41,12 +41,18 @@ func (p *sequencePlayer) play(step Step) {
 		if n > 0 && at <= uint64(2*window(p.Contract)+2) {
 			p.highest = max(p.highest, next+at+uint64(n))
 		}
-		p.repeat(p.judge, n, func(i int) Call {
+		p.repeat(p.dataJudge(step, p.judge), n, func(i int) Call {
 			if step.Op == stepDescend {
 				i = n - 1 - i
 			}
-			return p.pushCall(next + at + uint64(i))
+			call := p.pushCall(next + at + uint64(i))
+			if data, named := step.data(); named {
+				call.Text = data
+			}
+			return call
 		})
+	case stepFlood:
+		p.flood(step, p.traffic(step.At == beyondWindow))
 	case stepBehind:
 		p.pushBehind(at + 1)
 	case stepFlush:
@@ -60,6 +66,31 @@ func (p *sequencePlayer) play(step Step) {
 	case stepTogether:
 		p.race(step.N, step.At%2 == 1)
 	}
+}
+
+// The kinds of a sequencer's traffic.
+const (
+	inPairs      = iota // two numbers out of order, and a duplicate
+	beyondWindow        // numbers that are never due
+)
+
+func (p *sequencePlayer) traffic(beyond bool) traffic {
+	var position uint64
+	push := func(position uint64) Call {
+		return Call{Method: Push, Number: p.Sequencer.Number(position), Text: numbered("m", position)}
+	}
+	return traffic{unit: "messages", next: func() []Call {
+		position++
+		switch window := p.Sequencer.Accepted(); {
+		case beyond:
+			return []Call{push(window + position%(p.horizon()-window))}
+		case position%2 == 1 && window > 1:
+			return []Call{push(position)}
+		case window > 1:
+			return []Call{push(position - 2), push(position - 1)}
+		}
+		return []Call{push(position - 1)}
+	}}
 }
 
 // horizon returns the distance from which a number ahead cannot be told from one behind.

@@ -9,7 +9,8 @@ import (
 // Sequencer is the role that sequencemodel judges.
 var Sequencer = &Role{
 	Name: "sequencer", Title: "Sequencer", Laws: []string{partlaw.SequenceOrder, partlaw.SequenceDuplicate, partlaw.SequenceWindow},
-	newPlayer: newSequencePlayer, draw: drawSequencer, closing: []Step{flush(2)},
+	newPlayer: newSequencePlayer, draw: drawSequencer, closing: []Step{flush(2)}, bound: sequencerBound,
+	traffic: func(_ Contract, n int) []Step { return []Step{ascend(n, 0)} },
 	checks: []Check{
 		{Name: "order", Title: "numbers within the window, out of order", Laws: []string{partlaw.SequenceOrder}, scripts: orderScripts},
 		{Name: "duplicates", Title: "numbers that are held or released", Laws: []string{partlaw.SequenceDuplicate}, scripts: duplicateScripts},
@@ -24,7 +25,11 @@ var Sequencer = &Role{
 			Unreached: "the wrap-around is over 100,000 numbers away: start the sequencer nearer to it",
 			Needs:     func(c Contract) string { return unless(c.Sequencer.WrapAfter > 0, "WrapAfter") },
 		},
-		{Name: "volume", Title: "100,000 messages", Laws: []string{partlaw.SequenceOrder, partlaw.SequenceDuplicate}, scripts: sequenceVolumeScripts},
+		{
+			Name: "payloads", Title: "messages with equal and with empty data", scripts: sequencePayloadScripts,
+			Laws: []string{partlaw.SequenceOrder}, mark: markPayloads,
+		},
+		{Name: "volume", Title: "up to 100,000 messages", Laws: []string{partlaw.SequenceOrder, partlaw.SequenceDuplicate}, scripts: sequenceVolumeScripts},
 	},
 }
 
@@ -90,15 +95,30 @@ func sequenceVolumeScripts(c Contract) [][]Step {
 	disorder := min(window(c), 6)
 	var steps []Step
 	count := 0
-	for _, milestone := range milestones {
+	for _, milestone := range c.milestones() {
 		steps = append(steps, ascend(milestone-count-(disorder+1)/2, 0), descend(disorder), behind(0), behind(milestone-2))
 		count = milestone + disorder/2
 	}
 	scripts := [][]Step{steps, slices.Repeat([]Step{descend(disorder)}, 300)}
 	if c.Sequencer.Window == 0 {
-		scripts = append(scripts, []Step{descend(11_000)})
+		scripts = append(scripts, []Step{descend(c.scaled(11_000))})
 	}
 	return scripts
+}
+
+func sequencePayloadScripts(c Contract) (scripts [][]Step) {
+	for _, data := range []string{equalData, emptyData} {
+		scripts = append(scripts, []Step{ascend(2, 0).with(data), descend(min(window(c), 3)).with(data), ascend(1, 0), ascend(1, 0).with(data)})
+	}
+	return scripts
+}
+
+func sequencerBound(c Contract) bound {
+	s := c.Sequencer
+	if s.Window > 0 && (s.WrapAfter == 0 || s.Accepted() < s.WrapAfter/2) {
+		return bound{entries: s.Window, kinds: []int64{inPairs, beyondWindow}}
+	}
+	return bound{entries: s.Window, kinds: []int64{inPairs}}
 }
 
 func drawSequencer(c Contract, src *source) []Step {

@@ -16,6 +16,7 @@ var (
 	Exits           = partlaw.Fault{ID: "exit", Law: partlaw.CallReturns, Headline: "Ends its process"}
 	Hangs           = partlaw.Fault{ID: "hang", Law: partlaw.CallReturns, Headline: "Does not return from a call"}
 	Errs            = partlaw.Fault{ID: "error", Law: partlaw.CallReturns, Headline: "Answers a valid call with an error"}
+	Grows           = partlaw.Fault{ID: "grows", Law: partlaw.Bounded, Headline: "Grows without end although its contract implies a bound"}
 	NotLinearizable = partlaw.Fault{ID: "race", Law: partlaw.CallLinearizable, Headline: "Gives concurrent calls results that no order of them explains"}
 )
 
@@ -41,6 +42,8 @@ type Failure struct {
 
 	played    int  // how many of Steps were begun
 	contended bool // it is the error of a concurrent call
+	doubtful  bool // it rests on real time or on the heap, so that it counts only if it comes again
+	topics    int  // that its calls use
 }
 
 // An Outcome is what came of one sequence or of several.
@@ -51,6 +54,7 @@ type Outcome struct {
 	Sequences, Calls int
 	Stuck            bool // patience ran out, so that more of it may give another outcome
 
+	unreached    string   // why the sequence has tested less than it was meant to
 	suspect      *Failure // holds unless the part refuses the same calls alone
 	refusesAlone bool     // what a control has found
 }
@@ -63,7 +67,15 @@ type session struct {
 	reached partlaw.Reached
 	wrong   string        // for Failure.Wrong
 	slept   time.Duration // by all calls since the first concurrent one
+	began   time.Time
+	now     time.Duration // since began, or virtual
 
+	topics             map[string]*topic
+	topic              *topic
+	events, subscribed uint64 // numbered across topics, so that one which strays is noticed
+	unlisted           int    // calls that are not among the printed ones
+
+	unreached string // if not empty, the sequence has ended early, as at a legal refusal
 	failure   *Failure
 	undecided error
 	suspect   *Failure
@@ -81,7 +93,7 @@ type session struct {
 
 // Play plays a sequence. renew gives the target a new instance.
 func Play(c Contract, target Target, renew func() error, steps []Step) Outcome {
-	return withControl(func(control bool) Outcome {
+	return confirmed(func(control bool) Outcome {
 		if err := renew(); err != nil {
 			return Outcome{Undecided: err}
 		}
@@ -90,7 +102,8 @@ func Play(c Contract, target Target, renew func() error, steps []Step) Outcome {
 }
 
 func (s *session) play() Outcome {
-	player := s.Role.newPlayer(s)
+	s.reached, s.began = partlaw.Reached{}, time.Now()
+	s.openFirstTopic()
 	for _, step := range s.steps {
 		// The model does not follow concurrent calls, so they end a sequence.
 		if !s.ok() || s.threads != nil {
@@ -99,16 +112,21 @@ func (s *session) play() Outcome {
 		s.mu.Lock()
 		s.played++
 		s.mu.Unlock()
-		player.play(step)
+		if step.Op == stepTopic {
+			s.switchTopic(step.ID)
+		} else {
+			s.topic.play(step)
+		}
 	}
+	s.reached[markTopics] = len(s.topics) > 2 && s.ok()
 	s.reached[partlaw.CallReturns] = s.begun > 0
 	return Outcome{
-		Failure: s.failure, Undecided: s.undecided, Reached: s.reached, Sequences: 1, Calls: s.begun + len(slices.Concat(s.threads...)),
-		suspect: s.suspect, refusesAlone: s.refusesAlone,
+		Failure: s.failure, Undecided: s.undecided, Reached: s.reached, Sequences: 1, Calls: s.begun + s.unlisted + len(slices.Concat(s.threads...)),
+		unreached: s.unreached, suspect: s.suspect, refusesAlone: s.refusesAlone,
 	}
 }
 
-func (s *session) ok() bool { return s.failure == nil && s.undecided == nil }
+func (s *session) ok() bool { return s.failure == nil && s.undecided == nil && s.unreached == "" }
 
 // A judge hands a call and its result to a model.
 type judge func(Call, Result) *partlaw.Violation
@@ -122,11 +140,35 @@ func (s *session) do(judge judge, calls ...Call) {
 		}
 		s.begun++
 		s.mu.Unlock()
-		if result, err := s.target.Call(calls[i:]); err != nil {
+		switch result, err := s.call(calls[i:]); {
+		case err != nil:
 			s.abort(err)
-		} else {
+		case s.topic.refuses(calls[i], result):
+			s.unreached = "the part refuses the name of a topic"
+		default:
 			s.fail(judge(calls[i], result))
 		}
+	}
+}
+
+func unjudged(Call, Result) *partlaw.Violation { return nil }
+
+// succeeds is the judge of calls whose result is nothing but an error.
+func (s *session) succeeds(_ Call, r Result) *partlaw.Violation {
+	if r.Error != "" {
+		return s.refused(r)
+	}
+	return nil
+}
+
+// unlessRefused returns a judge under which an error is legal and ends the sequence. what is what the part has then refused.
+func (s *session) unlessRefused(what string, judge judge) judge {
+	return func(call Call, r Result) *partlaw.Violation {
+		if r.Error != "" {
+			s.unreached = "the part refuses " + what
+			return nil
+		}
+		return judge(call, r)
 	}
 }
 
@@ -166,11 +208,38 @@ func (s *session) fail(v *partlaw.Violation) {
 func (s *session) failureOf(v *partlaw.Violation) *Failure {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return &Failure{Violation: *v, Steps: s.steps, Calls: slices.Concat(s.batches...)[:s.begun], Threads: s.threads, played: s.played}
+	f := &Failure{Violation: *v, Steps: s.steps, Calls: slices.Concat(s.batches...)[:s.begun], Threads: s.threads, played: s.played}
+	f.doubtful = s.Clock == RealClock && f.uses(Advance)
+	names := map[string]bool{}
+	name := ""
+	for _, call := range f.Calls {
+		if call.Method == Topic {
+			name = call.Text.Value
+		} else {
+			names[name] = true
+		}
+	}
+	f.topics = len(names)
+	return f
 }
 
 // refused judges the error of a call that had to succeed.
 func (s *session) refused(r Result) *partlaw.Violation {
 	s.wrong = "err != nil"
 	return Errs.With("no error", fmt.Sprintf("%.200q", r.Error))
+}
+
+// ErrNotAgain leaves a sequence undecided.
+var ErrNotAgain = errors.New("a failure that rests on real time or on the size of the heap did not come again")
+
+// confirmed plays a sequence, and again if its failure is doubtful.
+func confirmed(play func(control bool) Outcome) Outcome {
+	out := withControl(play)
+	if out.Failure == nil || !out.Failure.doubtful {
+		return out
+	}
+	if again := withControl(play); again.Failure == nil || again.Failure.ID != out.Failure.ID {
+		out.Failure, out.Undecided = nil, fmt.Errorf("%w: %s", ErrNotAgain, out.Failure.Headline)
+	}
+	return out
 }

@@ -11,6 +11,9 @@ const raceAttempts = 30
 
 // Shrink returns a failure of the same kind with as few calls as it finds, for as long as more returns true.
 func Shrink(f *Failure, play func([]Step) Outcome, more func() bool) *Failure {
+	if !f.Shrinks() {
+		return f
+	}
 	s := &shrinker{best: f, play: play, more: more}
 	s.condense()
 	for s.improved = true; s.improved && more(); {
@@ -24,6 +27,9 @@ func Shrink(f *Failure, play func([]Step) Outcome, more func() bool) *Failure {
 	}
 	return s.best
 }
+
+// Shrinks reports whether shrinking is worth its time. Sequences in real time and floods are short, and each try would take seconds.
+func (f *Failure) Shrinks() bool { return !f.doubtful && f.Fault != Grows }
 
 type shrinker struct {
 	best     *Failure
@@ -88,7 +94,7 @@ func (s *shrinker) dropSteps() {
 func (s *shrinker) joinSteps() {
 	for i := len(s.best.Steps) - 1; i > 0; i-- {
 		later := s.best.Steps[i]
-		if later.Op != s.best.Steps[i-1].Op {
+		if later.Op != s.best.Steps[i-1].Op || later.Op == stepTopic {
 			continue
 		}
 		steps := slices.Delete(slices.Clone(s.best.Steps), i, i+1)

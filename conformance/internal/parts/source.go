@@ -21,7 +21,13 @@ func Decode(c Contract, input []byte) []Step {
 	src := &source{input: input[:min(len(input), maxInput)]}
 	steps := slices.Clone(c.Role.opening)
 	for len(src.input) > 0 {
+		if c.Topics && c.Queues.MaxSubscribers == 0 && src.below(6) == 0 {
+			steps = append(append(steps, onTopic(oneOf(src, firstTopic, "a", "ab"))), c.Role.opening...)
+		}
 		steps = append(steps, c.Role.draw(c, src)...)
+	}
+	if c.Clock != VirtualClock {
+		steps = slices.DeleteFunc(steps, func(step Step) bool { return step.Op == stepAdvance })
 	}
 	return append(steps, c.Role.closing...)
 }

@@ -18,12 +18,18 @@ func fields(c *parts.Contract) map[string]any {
 	all := map[*parts.Role]map[string]any{
 		parts.ReplayBuffer: {
 			"Count": &r.Count, "Bytes": &r.Bytes, "Overhead": &r.Overhead, "Age": &r.Age, "SignalsGaps": &r.SignalsGaps, "ResumesAtEdge": &r.ResumesAtEdge,
+			"EvictedOnly": &r.EvictedOnly, "NoticesRestarts": &c.NoticesRestarts, "Topics": &c.Topics, "SharedBudget": &c.SharedBudget,
+			"RealTime": &c.RealTime, "VirtualTime": &c.VirtualTime,
 		},
-		parts.Queues:    {"Cap": &q.Cap, "Policy": &q.Policy, "InFlight": &q.InFlight, "MaxSubscribers": &q.MaxSubscribers},
+		parts.Queues: {
+			"Cap": &q.Cap, "Policy": &q.Policy, "InFlight": &q.InFlight, "MaxSubscribers": &q.MaxSubscribers,
+			"Unordered": &q.Unordered, "BlockingReader": &c.BlockingReader, "Topics": &c.Topics, "SharedBudget": &c.SharedBudget,
+		},
 		parts.Sequencer: {"Window": &s.Window, "First": &s.First, "WrapAfter": &s.WrapAfter, "IdenticalDuplicates": &c.IdenticalDuplicates},
 		parts.DedupeTable: {
 			"Retention": &d.Retention, "ForgetsAfter": &d.ForgetsAfter, "Sliding": &d.Sliding, "Capacity": &d.Capacity, "EvictsAny": &d.EvictsAny,
-			"Durable": &c.Durable, "Unscoped": &c.Unscoped,
+			"Durable": &c.Durable, "Unscoped": &c.Unscoped, "SurvivesKill": &c.SurvivesKill, "Releases": &c.Releases,
+			"Keys": &c.Keys, "Window": &d.Window, "WrapAfter": &c.WrapAfter, "RealTime": &c.RealTime, "VirtualTime": &c.VirtualTime,
 		},
 	}[c.Role]
 	all["Concurrent"], all["Retryable"] = &c.Concurrent, &c.Retryable

@@ -2,6 +2,8 @@ package partsuite
 
 import (
 	"errors"
+	"fmt"
+	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance/internal/parts"
@@ -18,14 +20,20 @@ var substrateSequencer = reference{
 	open: func() (parts.Instance, error) {
 		r, err := newReceiver(substrateStart, store.NewMemory(), "sender")
 		return func(call parts.Call) parts.Result {
-			released, err := r.receive(substrateStart, wire.Send, call.Text.Value, call.Number)
+			// The data travels in the id of an op, which has to be one of its own.
+			released, err := r.receive(substrateStart, wire.Send, fmt.Sprint(call.Number, "-", call.Text.Value), call.Number)
+			for i, id := range released {
+				_, released[i], _ = strings.Cut(id, "-")
+			}
 			return parts.Result{Released: released, Error: parts.ErrorText(err)}
 		}, err
 	},
 }
 
 var substrateLedger = reference{
-	contract: map[string]any{"retentionMs": store.Horizon.Milliseconds(), "forgetsAfterMs": store.Horizon.Milliseconds(), "durable": true},
+	contract: map[string]any{
+		"retentionMs": store.Horizon.Milliseconds(), "forgetsAfterMs": store.Horizon.Milliseconds(), "durable": true, "virtualTime": true,
+	},
 	open: func() (parts.Instance, error) {
 		l := &ledger{now: substrateStart, store: store.NewMemory(), receivers: map[string]*receiver{}}
 		return l.call, nil

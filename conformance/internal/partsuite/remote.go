@@ -16,11 +16,17 @@ import (
 // The messages of spec/adapter-parts.md.
 type (
 	roleRequest struct {
-		Role string `json:"role"`
+		Role      string `json:"role"`
+		Namespace string `json:"namespace,omitempty"`
+	}
+	newReply struct {
+		Size    bool `json:"size,omitempty"`
+		NoClock bool `json:"noClock,omitempty"`
 	}
 	description struct {
-		Contract map[string]json.RawMessage `json:"contract"`
-		Language string                     `json:"language,omitempty"`
+		Contract  map[string]json.RawMessage `json:"contract"`
+		Language  string                     `json:"language,omitempty"`
+		Namespace bool                       `json:"namespace,omitempty"`
 	}
 	callsReply struct {
 		Results []parts.Result `json:"results"`
@@ -41,7 +47,7 @@ func encode(calls []parts.Call) [][]any {
 // A remote plays sequences in one process of the adapter.
 type remote struct {
 	t        *conformance.T
-	contract parts.Contract
+	part     *describedPart
 	deadline time.Time
 	patience time.Duration
 	// singly sends one call at a time, which shows the call that ends or hangs the process.
@@ -49,16 +55,40 @@ type remote struct {
 
 	batch   int // grows while the part is fast, so that a slow one is not taken to hang
 	fetched []parts.Result
+	made    roleRequest // of the present part
 	dead    bool
 }
 
 func (r *remote) play(steps []parts.Step) parts.Outcome {
-	return parts.Play(r.contract, r, r.renew, steps)
+	return r.playUnder(r.part.Contract, steps)
+}
+
+func (r *remote) playUnder(c parts.Contract, steps []parts.Step) parts.Outcome {
+	if time.Now().Add(c.Sleeps(steps)).After(r.deadline) {
+		return parts.Outcome{Undecided: parts.ErrTooSlow}
+	}
+	return parts.Play(c, r, r.renew, steps)
 }
 
 func (r *remote) renew() error {
+	r.made = r.part.request()
+	return r.open()
+}
+
+var errNoProcess = errors.New("the adapter has no process of its own to kill")
+
+// kill has a new process open the storage of the present part.
+func (r *remote) kill() error {
+	if !r.t.KillAdapter() {
+		return errNoProcess
+	}
+	r.t.Greet(protocol, nil)
+	return r.open()
+}
+
+func (r *remote) open() error {
 	r.fetched, r.batch = nil, 16
-	err := r.t.Adapter().Call(r.t.Context(), "new", roleRequest{r.contract.Role.Name}, nil)
+	err := r.t.Adapter().Call(r.t.Context(), "new", r.made, nil)
 	if err != nil {
 		r.dead = true
 	}
@@ -89,6 +119,17 @@ func (r *remote) ask(op string, request, reply any) error {
 }
 
 func (r *remote) Call(calls []parts.Call) (parts.Result, error) {
+	switch method := calls[0].Method; {
+	case method == parts.Measure:
+		return parts.Result{}, nil
+	case method == parts.Size && !r.part.Size:
+		return parts.NoSize, nil
+	case method == parts.Kill:
+		return parts.Result{}, r.kill()
+	case method == parts.Replace:
+		time.Sleep(parts.ReplacePause)
+		return parts.Result{}, r.renew()
+	}
 	if len(r.fetched) == 0 {
 		if err := r.fetch(calls); err != nil {
 			return parts.Result{}, err
@@ -116,6 +157,9 @@ func (r *remote) fetch(calls []parts.Call) error {
 		r.batch = max(1, r.batch/2)
 	} else if len(calls) == r.batch {
 		r.batch *= 2
+	}
+	for i := range reply.Results {
+		reply.Results[i].Sent = start
 	}
 	r.fetched = reply.Results
 	return nil

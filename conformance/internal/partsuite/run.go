@@ -16,6 +16,7 @@ import (
 	"github.com/assay/assay/conformance/internal/parts"
 	"github.com/assay/assay/conformance/internal/suitedef"
 	"github.com/assay/assay/conformance/result"
+	"github.com/assay/assay/model/partlaw"
 	"github.com/assay/assay/spec"
 )
 
@@ -26,15 +27,16 @@ const drawnSequences = 50
 type checkRun struct {
 	t        *conformance.T
 	check    parts.Check
-	contract parts.Contract
+	part     *describedPart
 	language *parts.Language
 	explores bool
 }
 
 func (c *checkRun) run() {
 	t := c.t
-	if why := c.check.Inapplicable(c.contract); why != "" {
-		t.Unsupported("%s", why)
+	c.calibrate()
+	if why := c.check.Inapplicable(c.part.Contract); why != "" {
+		c.untested(why)
 	}
 	out := c.search(c.sequences(), false)
 	if out.Failure != nil && endsProcess(out.Failure) && out.Failure.Threads == nil {
@@ -50,9 +52,37 @@ func (c *checkRun) run() {
 		t.OutOfTime("out of time after %d calls, all of them right", out.Calls)
 	case out.Undecided != nil:
 		t.Inconclusive("%v", out.Undecided)
-	case !out.Reached[c.check.Laws[0]]:
-		t.Unsupported("not reached: %s", cmp.Or(c.check.Unreached, c.check.Laws[0]))
+	case c.check.Missed(c.part.Contract, out) != "":
+		t.Untested(c.check.Laws...)
+		c.untested("not reached: " + c.check.Missed(c.part.Contract, out))
 	}
+}
+
+// untested ends the case. A table that has a clock and promises to forget, but never does, may well be broken, so that the run must not pass.
+func (c *checkRun) untested(why string) {
+	if c.check.Timed && c.check.Laws[0] == partlaw.DedupeExpiry && c.part.Dedupe.ForgetsAfter > 0 && c.part.Unfollowed && !c.part.NoClock && !c.part.RealTime {
+		c.t.Inconclusive("%s", why)
+	}
+	c.t.Unsupported("%s", why)
+}
+
+func (c *checkRun) calibrate() {
+	if c.part.calibrated {
+		return
+	}
+	err := c.inProcess(time.Now().Add(c.t.Timing().Case/4), func(r *remote) {
+		r.patience = min(r.patience, 2*time.Second)
+		c.part.Calibrate(parts.Surroundings{
+			Play:      r.playUnder,
+			Networked: func(parts.Contract) bool { return c.part.namespaced },
+			Advances:  func() bool { return !c.part.NoClock },
+			Trusted:   func() bool { return false }, // advance may do nothing
+		})
+	})
+	if err != nil {
+		c.t.Inconclusive("%v", err)
+	}
+	c.part.calibrated = true
 }
 
 func endsProcess(f *parts.Failure) bool { return f.Fault == parts.Hangs || f.Fault == parts.Exits }
@@ -74,7 +104,7 @@ func (c *checkRun) sequences() iter.Seq[[]parts.Step] {
 	if c.explores {
 		random = c.t.Rand()
 	}
-	return c.check.Sequences(c.contract, random, c.t.Sessions(drawnSequences))
+	return c.check.Sequences(c.part.Contract, random, c.t.Sessions(drawnSequences))
 }
 
 // inProcess calls use with a new process of the adapter, and returns why it could not.
@@ -82,7 +112,7 @@ func (c *checkRun) inProcess(deadline time.Time, use func(*remote)) error {
 	used := false
 	trial := c.t.Try(func(_ context.Context, t *conformance.T) {
 		t.Greet(protocol, nil)
-		use(&remote{t: t, contract: c.contract, deadline: deadline, patience: t.Timing().Reply})
+		use(&remote{t: t, part: c.part, deadline: deadline, patience: t.Timing().Reply})
 		used = true
 	})
 	if !used {
@@ -93,9 +123,13 @@ func (c *checkRun) inProcess(deadline time.Time, use func(*remote)) error {
 
 func (c *checkRun) search(sequences iter.Seq[[]parts.Step], singly bool) (out parts.Outcome) {
 	coverage := casecontext.From(c.t.Context()).Search.Coverage
-	err := c.inProcess(time.Now().Add(c.t.Timing().Case*3/4), func(r *remote) {
+	deadline := time.Now().Add(c.t.Timing().Case * 3 / 4)
+	if end, limited := c.t.Context().Deadline(); limited && !c.explores && end.Add(-time.Second).Before(deadline) {
+		deadline = end.Add(-time.Second) // the calibration has taken long
+	}
+	err := c.inProcess(deadline, func(r *remote) {
 		r.singly = singly
-		out = c.check.Search(sequences, func(steps []parts.Step) parts.Outcome {
+		out = c.check.Search(c.part.Contract, sequences, func(steps []parts.Step) parts.Outcome {
 			played := r.play(steps)
 			if !c.explores {
 				return played
@@ -103,7 +137,7 @@ func (c *checkRun) search(sequences iter.Seq[[]parts.Step], singly bool) (out pa
 			if c.t.Replaying() == nil && c.t.TimeUp() {
 				r.deadline = time.Time{} // the search ends with its next call
 			}
-			coverage.Played(c.contract.Role.Features(steps)...)
+			coverage.Played(c.part.Role.Features(steps)...)
 			if f := played.Failure; f != nil && !r.dead && c.t.Replaying() == nil && c.t.Reported(f.Law, c.reason(f)) {
 				played.Failure = nil
 			}
@@ -115,7 +149,7 @@ func (c *checkRun) search(sequences iter.Seq[[]parts.Step], singly bool) (out pa
 }
 
 func (c *checkRun) shrink(f *parts.Failure) *parts.Failure {
-	if c.t.Replaying() != nil {
+	if c.t.Replaying() != nil || !f.Shrinks() {
 		return f
 	}
 	budget := min(c.t.Timing().Case/4, 10*time.Second)
@@ -139,14 +173,14 @@ func (c *checkRun) shrink(f *parts.Failure) *parts.Failure {
 }
 
 func (c *checkRun) headline(f *parts.Failure) string {
-	return c.contract.Role.Title + ": " + strings.ToLower(f.Headline[:1]) + f.Headline[1:]
+	return c.part.Role.Title + ": " + strings.ToLower(f.Headline[:1]) + f.Headline[1:]
 }
 
 // reason tells the faults of one law apart, which is how a campaign knows what it has reported.
 func (c *checkRun) reason(f *parts.Failure) string {
 	laws := suitedef.LawsOf(protocol)
 	law := laws[slices.IndexFunc(laws, func(l spec.Law) bool { return l.ID == f.Law })]
-	return law.Title + " (" + c.contract.Role.Name + "/" + f.ID + ")"
+	return law.Title + " (" + c.part.Role.Name + "/" + f.ID + ")"
 }
 
 // inOneLine is for the terminal. The transcript has all lines.
@@ -159,12 +193,12 @@ func inOneLine(script []string) string {
 }
 
 func (c *checkRun) report(f *parts.Failure) {
-	script := c.language.Script(f)
+	script := c.language.Script(c.part.Contract, f)
 	for _, line := range script {
 		c.t.Event("calls", line)
 	}
 	symptom := conformance.Symptom{Headline: c.headline(f), Consequence: result.Misbehaves, Effect: inOneLine(script)}
-	if hint := c.contract.Hint(f); hint != "" {
+	if hint := c.part.Hint(f); hint != "" {
 		symptom.Effect = "(" + hint + ") " + symptom.Effect // the terminal cuts a long line of calls
 	}
 	if endsProcess(f) {

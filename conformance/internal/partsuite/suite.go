@@ -16,7 +16,7 @@ const protocol = "parts"
 func Suite() *conformance.Suite {
 	s := &conformance.Suite{
 		Name: protocol, Protocol: protocol, Title: "Part", Schemes: []string{"exec"}, Laws: suitedef.LawsOf(protocol), Probe: probe,
-		Parallel: 2, // the cases only compute
+		Parallel: 1, Share: oneAtATime(),
 		SelfTest: []string{"parts/*/{resume,gaps,below-cap,overflow,isolation,leaving,order,duplicates,window,repeats}"},
 		Reference: func(context.Context) (*conformance.Reference, error) {
 			return &conformance.Reference{
@@ -49,20 +49,52 @@ func newCase(role *parts.Role, check parts.Check, explores bool) conformance.Cas
 		Needs: conformance.Needs{Options: []string{role.Name}},
 		Run: func(_ context.Context, t *conformance.T) {
 			found := t.Capabilities().State.(*described)
-			(&checkRun{t: t, check: check, contract: found.contracts[role], language: found.language, explores: explores}).run()
+			(&checkRun{t: t, check: check, part: found.parts[role], language: found.language, explores: explores}).run()
 		},
 	}
 }
 
 // described is what an adapter has said of its parts.
 type described struct {
-	contracts map[*parts.Role]parts.Contract
-	language  *parts.Language
+	parts    map[*parts.Role]*describedPart
+	language *parts.Language
+}
+
+// A describedPart gets its traits from the first case of its role.
+type describedPart struct {
+	parts.Contract
+	newReply
+	namespaced, calibrated bool
+}
+
+// request returns what makes a new part.
+func (p *describedPart) request() roleRequest {
+	request := roleRequest{Role: p.Role.Name}
+	if p.namespaced {
+		request.Namespace = parts.NewNamespace()
+	}
+	return request
+}
+
+type turnKey struct{}
+
+// oneAtATime lets no case run beside another, whatever the run allows. The parts of all processes may be in one store, which a factory
+// empties, and then cases would both cause and hide each other's failures.
+func oneAtATime() func(context.Context, conformance.Capabilities, *conformance.Case, conformance.Start) conformance.CaseResult {
+	turn := make(chan struct{}, 1)
+	return func(ctx context.Context, _ conformance.Capabilities, c *conformance.Case, start conformance.Start) conformance.CaseResult {
+		// A trial has the turn of its case.
+		if ctx.Value(turnKey{}) == nil {
+			turn <- struct{}{}
+			defer func() { <-turn }()
+		}
+		return start(context.WithValue(ctx, turnKey{}, true), c.Run)
+	}
 }
 
 func probe(_ context.Context, t *conformance.T) conformance.Capabilities {
 	hello := t.Greet(protocol, nil)
-	found := &described{contracts: map[*parts.Role]parts.Contract{}, language: parts.Python}
+	found := &described{parts: map[*parts.Role]*describedPart{}, language: parts.Python}
 	caps := conformance.Capabilities{Software: hello.Software, State: found, Pointless: map[string]string{}}
 	var names []string
 	for _, role := range parts.Roles() {
@@ -72,22 +104,26 @@ func probe(_ context.Context, t *conformance.T) conformance.Capabilities {
 			continue
 		}
 		var reply description
-		if err := t.TryAsk("describe", roleRequest{role.Name}, &reply); err != nil {
+		if err := t.TryAsk("describe", roleRequest{Role: role.Name}, &reply); err != nil {
 			t.Inconclusive("the adapter does not describe its %s: %v", role.Name, err)
 		}
 		contract, err := parseContract(role, reply.Contract)
 		if err != nil {
 			t.Inconclusive("the contract of the %s is invalid: %v", role.Name, err)
 		}
-		if err := t.TryAsk("new", roleRequest{role.Name}, nil); err != nil {
+		if contract.SurvivesKill && !reply.Namespace {
+			t.Inconclusive("the contract of the %s has survivesKill, so its factory has to take a namespace, by which a new process finds the storage", role.Name)
+		}
+		part := &describedPart{Contract: contract, namespaced: reply.Namespace}
+		if err := t.TryAsk("new", part.request(), &part.newReply); err != nil {
 			t.Inconclusive("the adapter cannot make a %s: %v", role.Name, err)
 		}
-		found.contracts[role] = contract
+		found.parts[role] = part
 		if reply.Language == "javascript" {
 			found.language = parts.JavaScript
 		}
 	}
-	if len(found.contracts) == 0 || len(found.contracts) != len(hello.Roles) {
+	if len(found.parts) == 0 || len(found.parts) != len(hello.Roles) {
 		t.Inconclusive("the adapter has the roles %q, which must be some of %q", hello.Roles, names)
 	}
 	return caps

@@ -2,6 +2,8 @@ package partsuite
 
 import (
 	"encoding/json"
+	"errors"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -12,6 +14,7 @@ import (
 	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/conformance/adapters"
 	"github.com/assay/assay/conformance/internal/parts"
+	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
 )
 
@@ -108,17 +111,124 @@ func TestBugsBehindAnAdapter(t *testing.T) {
 	testtier.Long(t)
 	for _, bug := range []struct{ fault, check, program, old, replacement, calls string }{
 		{"collides", "dedupe-table/related-keys", "python3", "(scope, message_id)", "scope + message_id", `part.claim("ab", "c") | part.claim("a", "bc")`},
-		{"blocks", "queues/leaving", "python3", "self.poll()  #", "#", "subs[1].close()"},
+		{"blocks", "queues/leaving", "python3", "self.changed.notify_all()  #", "#", "subs[1].close()"},
+		{"left-waiting", "queues/wake-up", "python3", "self.changed.notify_all()  #", "#", "reads[1] = subs[1].next()"},
+		{"never-expires", "dedupe-table/expiry", "python3", "self.now += ms", "pass", "part.advance(60001)"},
+		{"grows", "dedupe-table/bounded", "python3", "if end > self.now}", "}", "for i in range("},
+		{"grows", "dedupe-table/bounded", "node", "this.keys.size > 100", "false", "await part.claim("},
 		{"error", "sequencer/order", "python3", "self.held.pop(self.expected)", "self.held.pop(0)", `part.push(1, "m1")`},
 		{"race", "dedupe-table/concurrent", "node", "this.keys.add(key)", "await null; this.keys.add(key)", "concurrently, in thread 4"},
 		{"race", "dedupe-table/concurrent", "python3", "with self.lock:", raisesIfLocked, "state retryable"},
 		{"exit", "queues/overflow", "node", "else this.queues.delete(queue)", "else process.exit(1)", "i < 5"},
-		{"hang", "dedupe-table/repeats", "node", "return false", "await new Promise(() => {})", `part.claim("p", "k1")`},
+		{"hang", "dedupe-table/repeats", "node", "return false", "await new Promise(() => {})", `await part.claim("p", "k1")`},
 	} {
 		t.Run(bug.fault, func(t *testing.T) {
 			c := run(t, example(t, bug.program, bug.old, bug.replacement), bug.check)[0]
 			if c.Verdict != conformance.Fail || c.Findings[0].Check != bug.fault || !strings.Contains(c.Findings[0].Effect, bug.calls) {
 				t.Errorf("%s: %s: %+v", c.Verdict, c.Reason, c.Findings)
+			}
+		})
+	}
+}
+
+// alone returns the target of a program beside which there is nothing but its helper.
+func alone(t *testing.T, program, source string) string {
+	names := map[string][2]string{"python3": {"assay_parts.py", "own.py"}, "node": {"assay-parts.mjs", "own.mjs"}}[program]
+	helper, err := adapters.Scripts.ReadFile("parts/" + names[0])
+	dir := t.TempDir()
+	err = errors.Join(err, os.WriteFile(filepath.Join(dir, names[0]), helper, 0o644), os.WriteFile(filepath.Join(dir, names[1]), []byte(source), 0o644))
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("STORAGE", dir)
+	return "exec:" + program + " " + filepath.Join(dir, names[1])
+}
+
+const tableWithItsOwnClock = `
+import time
+from assay_parts import serve
+class Table:
+    def __init__(self):
+        self.ends = {}
+    def claim(self, *key):
+        first = self.ends.get(key, 0) <= time.monotonic()
+        if first:
+            self.ends[key] = time.monotonic() + %d
+        return first
+    def %s(self, ms):
+        pass
+serve("own", {"dedupe-table": (Table, {"retentionMs": %[3]d, "forgetsAfterMs": %[3]d})})
+`
+
+const tableInAFile = `
+import os
+from assay_parts import serve
+class Table:
+    def __init__(self, namespace):
+        self.file = open(os.path.join(os.environ["STORAGE"], namespace), "a+", buffering=%d)
+        self.file.seek(0)
+        self.keys = set(self.file)
+    def claim(self, *key):
+        line = ascii(key) + "\n"
+        first = line not in self.keys
+        self.keys.add(line)
+        self.file.write(line)
+        return first
+    def dispose(self):
+        self.file.close()
+serve("own", {"dedupe-table": (Table, {"survivesKill": True})})
+`
+
+const topicsInNode = `
+import { serveParts } from './assay-parts.mjs';
+function topic() {
+  const open = new Set();
+  return {
+    subscribe() {
+      const s = { events: [], wake() {} };
+      const poll = () => ({ data: s.events.shift(), ended: !open.has(s) });
+      open.add(s);
+      return {
+        poll,
+        close() { open.delete(s); s.wake(); },
+        async next() { if (s.events.length === 0) await new Promise((wake) => (s.wake = wake)); return poll(); },
+      };
+    },
+    publish(data) { for (const s of open) { s.events.push(data); %s } },
+  };
+}
+function bus() {
+  const topics = {};
+  return { topic: (name) => (topics[%s] ??= topic()) };
+}
+await serveParts('own', { queues: [bus, { policy: 'unbounded', topics: true, blockingReader: true }] });
+`
+
+func TestVerdictsOnProgramsOfTheirOwn(t *testing.T) {
+	testtier.Long(t)
+	for name, row := range map[string]struct {
+		program, source, check string
+		want                   conformance.Verdict
+	}{
+		"seconds for hours":      {"python3", fmt.Sprintf(tableWithItsOwnClock, 24, "advance", 86_400_000), "retention", conformance.Unsupported},
+		"advance does nothing":   {"python3", fmt.Sprintf(tableWithItsOwnClock, 60, "advance", 60_000), "expiry", conformance.Inconclusive},
+		"no advance":             {"python3", fmt.Sprintf(tableWithItsOwnClock, 60, "unused", 60_000), "expiry", conformance.Unsupported},
+		"short enough to wait":   {"python3", fmt.Sprintf(tableWithItsOwnClock, 1, "advance", 1000), "expiry", conformance.Pass},
+		"writes each line":       {"python3", fmt.Sprintf(tableInAFile, 1), "kill", conformance.Pass},
+		"writes when it closes":  {"python3", fmt.Sprintf(tableInAFile, 4096), "kill", conformance.Fail},
+		"wakes its readers":      {"node", fmt.Sprintf(topicsInNode, "s.wake();", "name"), "wake-up", conformance.Pass},
+		"wakes nobody":           {"node", fmt.Sprintf(topicsInNode, "", "name"), "wake-up", conformance.Fail},
+		"keeps topics apart":     {"node", fmt.Sprintf(topicsInNode, "", "name"), "topics", conformance.Pass},
+		"folds the case of them": {"node", fmt.Sprintf(topicsInNode, "", "name.toLowerCase()"), "topics", conformance.Fail},
+	} {
+		t.Run(name, func(t *testing.T) {
+			target, err := conformance.ParseTarget(alone(t, row.program, row.source))
+			if err != nil {
+				t.Fatal(err)
+			}
+			role := map[string]string{"python3": "dedupe-table", "node": "queues"}[row.program]
+			if got := suitetest.One(t, Suite(), conformance.Config{Target: target}, "parts/"+role+"/"+row.check); got.Verdict != row.want {
+				t.Error(suitetest.Told(got))
 			}
 		})
 	}

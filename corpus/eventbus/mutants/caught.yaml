@@ -498,6 +498,10 @@
   hash: e02b85a111a2
   law: PARTS-REPLAY-001
   by: case parts/replay-buffer/generated
+- mutant: parts-ring-never-evicts
+  hash: de48042d9bb5
+  law: PARTS-BOUND-001
+  by: case parts/replay-buffer/bounded
 - mutant: parts-slot-is-never-freed
   hash: 60d9a03a51ce
   law: PARTS-QUEUE-004

@@ -44,3 +44,8 @@
   find: "b.append(e, size, known, &after)"
   replace: "id := b.lastID() + 1\n\tb.mu.Unlock()\n\tturn := make(chan struct{})\n\tgo close(turn)\n\tgo func() {}() // sends the first goroutine to the back of the run queue\n\t<-turn\n\tb.mu.Lock()\n\tb.append(e, size, known, &after)\n\te.ID = id"
   breaks: [PARTS-CALL-002]
+- name: parts-ring-never-evicts
+  file: impl/eventbus/publish.go
+  find: "if place-b.first >= int64(b.config.RingSize) {"
+  replace: "if place-b.first >= MaxRingSize {"
+  breaks: [PARTS-BOUND-001]

@@ -1,0 +1,238 @@
+package parts
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/assay/assay/model/partlaw"
+)
+
+// A bound is what a contract implies about the size of a part. Without kinds it implies nothing.
+type bound struct {
+	entries   int
+	byTime    bool    // only expiry bounds the part
+	bytesEach int     // of an entry's data, if it is padded
+	kinds     []int64 // of traffic, which the role's player knows
+}
+
+const (
+	// A part is measured after one round and after firstRounds. Only if it has grown are there more rounds, which outlast a lazy cleanup.
+	firstRounds = 10
+	mostRounds  = 120
+	mostUnits   = 400_000
+	// largestBound keeps the first rounds within about a second.
+	largestBound = mostUnits / (2 * firstRounds)
+	// lazyPause is the least virtual time after each of the later rounds.
+	lazyPause = time.Minute
+)
+
+func (r *Role) bounded() Check {
+	return Check{
+		Name: "bounded", Title: "ten times the traffic that the contract has room for", Laws: []string{partlaw.Bounded},
+		skips: func(c Contract) string {
+			switch b := r.bound(c); {
+			case b.kinds == nil:
+				return "the contract implies no bound"
+			case b.byTime && (c.Clock != VirtualClock || c.Unfollowed):
+				return "only time bounds the part, and it was not seen to follow the test's clock"
+			case b.entries > min(largestBound, c.Volume()) || b.entries*b.bytesEach > maxBytes/(2*firstRounds):
+				return "the bound is too large to exceed twenty times: configure a smaller one"
+			}
+			return ""
+		},
+		scripts: func(c Contract) (scripts [][]Step) {
+			b := r.bound(c)
+			for _, kind := range b.kinds {
+				scripts = append(scripts, []Step{{Op: stepFlood, N: max(b.entries, min(1100, c.Volume()/60), 25), At: kind}})
+			}
+			return scripts
+		},
+	}
+}
+
+// A traffic is an endless series of calls that a bounded part can take. They are neither judged nor kept, so that only the part grows.
+type traffic struct {
+	unit string // what next adds one of, in the plural
+	next func() []Call
+	seen func(Result) // may be nil
+	// keeps reports whether the part still answers for nearly all units so far. It is nil if no answer tells.
+	keeps func(units int) bool
+}
+
+// A gauge is one measure of a part.
+type gauge struct {
+	name string
+	// perUnit and floor are the least growth that counts. At ceiling more rounds would endanger the machine.
+	perUnit        float64
+	floor, ceiling int
+	ofProcess      bool
+	readings       []int
+}
+
+// grows reports whether the gauge has risen with the traffic, and has never fallen by much.
+func (g *gauge) grows(units int) bool {
+	rise := g.readings[len(g.readings)-1] - g.readings[0]
+	fell := slices.Max(g.readings)-g.readings[len(g.readings)-1] > rise/10
+	return rise >= max(g.floor, int(g.perUnit*float64(units))) && !fell
+}
+
+// goesOn reports whether the last two thirds of the traffic have had a good share of the growth. A table may double its room at once.
+func (g *gauge) goesOn() bool {
+	last := len(g.readings) - 1
+	return 4*(g.readings[last]-g.readings[last/3]) >= g.readings[last]-g.readings[0]
+}
+
+type flood struct {
+	*session
+	traffic
+	perRound, rounds int
+	accepted         int // calls without an error
+
+	size, heap, goroutines *gauge
+	first                  *usage
+	gauges                 []*gauge // those that can be read, and later those that still grow
+}
+
+func (s *session) flood(step Step, t traffic) {
+	f := &flood{
+		session: s, traffic: t, perRound: max(1, step.N),
+		size:       &gauge{name: "its size", perUnit: 0.01, floor: 10, ceiling: 1 << 30},
+		heap:       &gauge{name: "the live heap in bytes", perUnit: 4, floor: 24 << 10, ceiling: 256 << 20, ofProcess: true},
+		goroutines: &gauge{name: "the number of goroutines", perUnit: 0.01, floor: 50, ceiling: 25_000, ofProcess: true},
+	}
+	f.gauges = []*gauge{f.size, f.heap, f.goroutines}
+	f.play(1)
+	f.play(firstRounds)
+	switch {
+	case !f.ok():
+		return
+	case f.accepted == 0:
+		f.unreached = "the part refuses all of the traffic"
+		return
+	// The heap of this process says nothing about a store.
+	case f.keeps == nil && !slices.Contains(f.gauges, f.size) && (len(f.gauges) == 0 || f.first.networked):
+		f.unreached = "nothing tells what the part retains: give it a method that returns its size"
+		return
+	}
+	keeps := f.keeps != nil && f.keeps(f.units())
+	last := min(mostRounds, max(2*firstRounds, min(mostUnits, maxBytes/max(1, s.Role.bound(s.Contract).bytesEach))/f.perRound))
+	for f.dropSteady(); f.ok() && f.rounds < last && (keeps || len(f.gauges) > 0) && !f.atCeiling(); f.dropSteady() {
+		f.play(min(last, f.rounds+firstRounds))
+	}
+	f.conclude(keeps)
+}
+
+func (f *flood) units() int { return f.rounds * f.perRound }
+
+// play plays on up to a round, and reads the gauges. Only the first round is among the printed calls.
+func (f *flood) play(upTo int) {
+	for ; f.rounds < upTo && f.ok(); f.rounds++ {
+		var calls []Call
+		for range f.perRound {
+			calls = append(calls, f.next()...)
+		}
+		if f.rounds == 0 {
+			f.do(func(_ Call, r Result) *partlaw.Violation {
+				f.note(r)
+				return nil
+			}, calls...)
+		} else {
+			for _, r := range f.alone(calls) {
+				f.note(r)
+			}
+		}
+		f.pause()
+	}
+	f.read()
+}
+
+func (f *flood) note(r Result) {
+	if r.Error == "" {
+		f.accepted++
+	}
+	if f.seen != nil {
+		f.seen(r)
+	}
+}
+
+// pause lets everything expire, since a part may apply its other limits only when it sweeps.
+func (f *flood) pause() {
+	if !f.advances() {
+		return
+	}
+	pause := max(f.period(), f.Dedupe.ForgetsAfter) + time.Millisecond
+	if f.rounds == 0 {
+		f.advance(advance(pause))
+		return
+	}
+	if f.rounds >= firstRounds {
+		pause = max(pause, lazyPause)
+	}
+	f.inspect(Call{Method: Advance, Number: uint64(pause.Milliseconds())})
+}
+
+func (f *flood) read() {
+	size, u := f.inspect(Call{Method: Size}), f.inspect(Call{Method: Measure}).usage
+	if f.first == nil {
+		f.first = u
+	}
+	if size.Error != "" && size.Error != NoSize.Error {
+		f.unreached = fmt.Sprintf("asking for the size gives the error %.200q", size.Error)
+	}
+	f.gauges = slices.DeleteFunc(f.gauges, func(g *gauge) bool {
+		switch {
+		case g == f.size && size.Error == "":
+			g.readings = append(g.readings, size.Size)
+		// Timers that are not yet due are no leak.
+		case !g.ofProcess || u == nil || u.cleanups > f.first.cleanups+firstRounds || f.Timed() && !f.advances():
+			return true
+		case g == f.heap:
+			g.readings = append(g.readings, u.heap)
+		default:
+			g.readings = append(g.readings, u.goroutines)
+		}
+		return false
+	})
+}
+
+func (f *flood) dropSteady() {
+	f.gauges = slices.DeleteFunc(f.gauges, func(g *gauge) bool { return !g.grows(f.units()) })
+}
+
+func (f *flood) atCeiling() bool {
+	return slices.ContainsFunc(f.gauges, func(g *gauge) bool {
+		return len(g.readings) > 3 && g.readings[len(g.readings)-1]-g.readings[0] > g.ceiling
+	})
+}
+
+func (f *flood) conclude(keeps bool) {
+	if !f.advances() && f.Role != Queues && (keeps || len(f.gauges) > 0) && f.ok() {
+		time.Sleep(time.Second) // for a store that trims in the background
+		f.play(f.rounds + 1)
+		f.dropSteady()
+	}
+	f.gauges = slices.DeleteFunc(f.gauges, func(g *gauge) bool { return !g.goesOn() })
+	var (
+		seen     string
+		doubtful bool
+	)
+	switch {
+	case keeps && f.keeps(f.units()):
+		seen = fmt.Sprintf("it still answers for nearly all of %d %s", f.units(), f.unit)
+	case len(f.gauges) > 0:
+		g := f.gauges[0]
+		seen = fmt.Sprintf("%s rises from %d after %d %s to %d after %d", g.name, g.readings[0], f.perRound, f.unit, g.readings[len(g.readings)-1], f.units())
+		doubtful = g.ofProcess
+	}
+	switch {
+	case !f.ok():
+	case seen == "":
+		f.reached[partlaw.Bounded] = true
+	case f.first != nil && f.first.unseenTimers:
+		f.unreached = seen + ", but it has a goroutine that may clean up later. State a time, so that the test can let it pass"
+	default:
+		f.fail(Grows.With(fmt.Sprintf("about as much after %d rounds of these calls as after one", f.rounds), seen))
+		f.failure.doubtful = doubtful
+	}
+}
