@@ -166,6 +166,7 @@ bench: ## Print the speed ratios of codec, broker, client, event bus, data bus, 
 	measure ./conformance/ssetest/internal/sseserver -run '^$$' -bench SoundFeed -benchtime 1x; \
 	measure ./conformance/deliverytest -run '^$$' -bench Memory -benchtime 1x; \
 	measure ./conformance/partstest -run '^$$' -bench . -benchtime 1s; \
+	measure ./conformance/lab -run '^$$' -bench PartsInStores -benchtime 1x; \
 	measure ./impl/eventbus/bench -run '^$$' -bench Ratios -benchtime 11x; \
 	measure ./impl/databus/growth -run '^$$' -bench Growth -benchtime 1x; \
 	measure ./impl/databus/growth -run '^$$' -bench Ratios -benchtime 7x -v; \

@@ -1,0 +1,19 @@
+module example.com/releases
+
+go 1.26.0
+
+require (
+	github.com/ThreeDotsLabs/watermill v1.2.0
+	github.com/pion/transport/v3 v3.0.8
+	github.com/assay/assay v0.0.0
+)
+
+require (
+	github.com/anishathalye/porcupine v1.3.1 // indirect
+	github.com/google/uuid v1.6.0 // indirect
+	github.com/lithammer/shortuuid/v3 v3.0.7 // indirect
+	github.com/oklog/ulid v1.3.1 // indirect
+	github.com/pkg/errors v0.9.1 // indirect
+)
+
+replace github.com/assay/assay => ../../../..
