@@ -6,64 +6,82 @@ import (
 	"time"
 )
 
-// begin makes a call that may block on a goroutine of its own. Its result is kept under key.
-func (r *localRun) begin(key, call Call) {
-	done := make(chan returned, 1)
-	r.pending[key] = done
-	if call.Method == Publish {
-		r.publishing.Add(1)
-	}
-	go func() {
-		result, err := r.instance.Call(call)
-		if call.Method == Publish {
-			r.publishing.Add(-1)
-		}
-		done <- returned{result, err}
-	}()
+// A caller makes calls that may block on a goroutine of its own, one at a time.
+type caller struct {
+	calls   chan Call
+	done    chan returned
+	pending bool
 }
 
-// collect returns the result of a call that was begun, if there is one by now.
-func (r *localRun) collect(key Call) (done returned, waiting bool) {
+// callerOf returns the publisher of a topic, or the reader of a subscriber.
+func (r *localRun) callerOf(topicOrSubscriber any) *caller {
+	if c := r.callers[topicOrSubscriber]; c != nil {
+		return c
+	}
+	c := &caller{calls: make(chan Call), done: make(chan returned, 1)}
+	r.callers[topicOrSubscriber] = c
+	go func() {
+		for call := range c.calls {
+			result, err := r.instance.Call(call)
+			if call.Method == Publish {
+				r.publishing.Add(-1)
+			}
+			c.done <- returned{result, err}
+		}
+	}()
+	return c
+}
+
+func (c *caller) begin(call Call) {
+	c.pending = true
+	c.calls <- call
+}
+
+// collect returns the result of the pending call, if there is one by now.
+func (c *caller) collect() (done returned) {
 	select {
-	case done = <-r.pending[key]:
-		delete(r.pending, key)
+	case done = <-c.done:
+		c.pending = false
 	default:
 	}
-	return done, r.pending[key] != nil
+	return done
 }
 
 func (r *localRun) callQueues(call Call) (result Result, err error) {
-	if call.Method == Topic {
-		r.topic = call.Text.Value
-	}
-	publish := Call{Method: Publish, Text: literal(r.topic)}
 	switch call.Method {
 	case Publish:
-		r.begin(publish, call)
+		// Only calls that are not judged go on after a publish has blocked.
+		if r.publisher.pending {
+			return Result{Blocked: true, Error: "an earlier publish still waits"}, nil
+		}
+		r.publishing.Add(1)
+		r.publisher.begin(call)
 		r.settle(publishing)
 	case Wait:
-		r.begin(call, call)
+		r.callerOf(call.Number).begin(call)
 		r.settle(settling)
 	case Woken:
-		done, waiting := r.collect(Call{Method: Wait, Number: call.Number})
-		result = done.Result
-		result.Waiting = waiting
-		if done.err != nil {
-			return result, done.err
-		}
+		reader := r.callerOf(call.Number)
+		done := reader.collect()
+		result, err = done.Result, done.err
+		result.Waiting = reader.pending
+	case Topic:
+		r.publisher = r.callerOf(call.Text.Value)
+		fallthrough
 	default:
-		if result, err = r.callAtOnce(call); err != nil {
-			return result, err
-		}
+		result, err = r.callAtOnce(call)
 	}
-	done, blocked := r.collect(publish)
+	if err != nil {
+		return result, err
+	}
+	done := r.publisher.collect()
 	if call.Method == Publish {
 		result = done.Result
 	}
 	if r.late.Load() {
 		return result, ErrTooSlow // settle may have given up
 	}
-	result.Blocked = blocked
+	result.Blocked = r.publisher.pending
 	return result, done.err
 }
 

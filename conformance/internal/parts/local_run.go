@@ -34,8 +34,8 @@ type localRun struct {
 	goroutines []goroutine // of the part, at the end
 	background bool        // the factory has started a goroutine
 
-	topic      string
-	pending    map[Call]chan returned // calls that may block: a publish by its topic, and a read by its subscriber
+	callers    map[any]*caller
+	publisher  *caller // of the present topic
 	publishing atomic.Int32
 	left       map[uint64]bool // by subscriber
 
@@ -83,7 +83,8 @@ func (r *localRun) play(t *testing.T) {
 		fmt.Fprintln(r.Trace, "// a new part")
 	}
 	if r.Role == Queues {
-		r.pending, r.left = map[Call]chan returned{}, map[uint64]bool{}
+		r.callers, r.left = map[any]*caller{}, map[uint64]bool{}
+		r.publisher = r.callerOf(firstTopic)
 	}
 	r.scope = newScope(t)
 	// A call that ends its goroutine, as t.Fatal does, must not end that of synctest.Test.
@@ -136,6 +137,9 @@ func (r *localRun) bubbleGoroutines() []goroutine {
 func (r *localRun) cleanUp() {
 	r.enter(making)
 	if r.Role == Queues {
+		for _, c := range r.callers {
+			close(c.calls)
+		}
 		for number, left := range r.left {
 			if !left && r.session.failure == nil && r.publishing.Load() == 0 {
 				_, _ = r.instance.Call(Call{Method: Close, Number: number})
