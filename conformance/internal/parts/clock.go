@@ -61,12 +61,12 @@ func (c Contract) ClockAdvice() string {
 	const unseen = "the part was not seen to forget anything as the test's clock moved"
 	realTime, virtualTime := c.Spell("RealTime"), c.Spell("VirtualTime")
 	switch {
+	case c.Undecided && !c.RealTime, c.Clock == NoClock && c.period() <= realTimeLimit:
+		return fmt.Sprintf("the part has failed or was too slow before its clock was known: try again, or state %s or %s", realTime, virtualTime)
 	case c.RealTime:
 		return fmt.Sprintf("%v is too long to wait for: %s", c.period(), realTimeAdvice)
 	case c.Clock == VirtualClock:
 		return fmt.Sprintf("%s: it keeps everything, or has another clock. For real time, %s, and state %s", unseen, realTimeAdvice, realTime)
-	case c.period() <= realTimeLimit:
-		return fmt.Sprintf("the part has failed or was too slow before its clock was known: state %s or %s", realTime, virtualTime)
 	}
 	return fmt.Sprintf("%s, and %v is too long to wait for. For real time, %s. If the part does follow the test's clock, state %s",
 		unseen, c.period(), realTimeAdvice, virtualTime)
@@ -76,14 +76,17 @@ func (c Contract) ClockAdvice() string {
 func (c *Contract) findClock(play func(Contract, []Step) Outcome, in Surroundings) {
 	short := c.period() <= realTimeLimit
 	if !c.RealTime && in.Advances() {
-		switch out := c.tryVirtualTime(play); {
+		out := c.tryVirtualTime(play)
+		// A pause of the machine looks like a hang, and must not put a part with a clock of its own on virtual time.
+		c.Undecided = out.Undecided != nil || out.Stuck || out.Failure != nil && out.Failure.Fault == Hangs && !in.Trusted()
+		switch {
 		case out.Reached[markExpired]:
 			c.Clock, c.Unfollowed = VirtualClock, false
 			return
-		case out.Failure != nil, c.VirtualTime, out.Undecided == nil && !short && in.Trusted():
+		case c.VirtualTime, !c.Undecided && (out.Failure != nil || !short && in.Trusted()):
 			c.Clock = VirtualClock // what the part does wrong under virtual time is still found
 			return
-		case out.Undecided != nil:
+		case c.Undecided:
 			return // it may follow virtual time alone
 		}
 	}

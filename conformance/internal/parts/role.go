@@ -149,12 +149,18 @@ func (k Check) Missed(c Contract, out Outcome) string {
 	switch {
 	case k.Timed && c.Unfollowed:
 		return c.ClockAdvice()
+	case k.Late(c, out):
+		return "no call came in the second half of the stated time"
 	case !out.Reached[k.Laws[0]] || k.mark != "" && !out.Reached[k.mark]:
 		return cmp.Or(out.unreached, k.Unreached, k.Laws[0])
-	case k.Timed && c.Clock == RealClock && k.Laws[0] != partlaw.DedupeExpiry && !out.Reached[markAged]:
-		return "no call came in the second half of the stated time"
 	}
 	return ""
+}
+
+// Late reports whether a check in real time has missed its moment, which another try may meet.
+func (k Check) Late(c Contract, out Outcome) bool {
+	return k.Timed && c.Clock == RealClock && k.Laws[0] != partlaw.DedupeExpiry && !out.Reached[markAged] &&
+		c.Replay.Count != 1 // such a buffer promises no replay at any age
 }
 
 // Marks are situations that no law stands for. They are kept among the reached laws.

@@ -10,6 +10,8 @@ type Traits struct {
 	Clock ClockKind
 	// Unfollowed says that the part was not seen to forget as virtual time passed, so that no law about time can pass.
 	Unfollowed bool
+	// Undecided says that the calibration ended before the clock was known, as on a slow machine.
+	Undecided bool
 
 	volume       int
 	formedScopes bool // scopes have the form of the keys
@@ -64,6 +66,7 @@ func (c *Contract) Calibrate(in Surroundings) {
 	cost, fails := c.callCost(play)
 	// A part that has not completed a sequence may be one whose server is slow or down.
 	networked := cost == unknownCost || cost > networkCost && in.Networked(*c)
+	c.Undecided = cost == unknownCost && !fails
 	if c.Timed() && (cost != unknownCost || c.RealTime || c.VirtualTime) {
 		c.findClock(play, in)
 	}

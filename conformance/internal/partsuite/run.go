@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"iter"
 	"math/rand/v2"
 	"slices"
@@ -52,15 +53,25 @@ func (c *checkRun) run() {
 		t.OutOfTime("out of time after %d calls, all of them right", out.Calls)
 	case out.Undecided != nil:
 		t.Inconclusive("%v", out.Undecided)
+	case c.check.Late(c.part.Contract, out):
+		t.OutOfTime("%s", c.check.Missed(c.part.Contract, out))
 	case c.check.Missed(c.part.Contract, out) != "":
 		t.Untested(c.check.Laws...)
 		c.untested("not reached: " + c.check.Missed(c.part.Contract, out))
+	case c.part.Volume() < parts.MaxCount:
+		t.Event("calls", fmt.Sprintf("at the speed of this part, the largest sequences have %d entries", c.part.Volume()))
 	}
 }
 
-// untested ends the case. A table that has a clock and promises to forget, but never does, may well be broken, so that the run must not pass.
+// untested ends the case. It lets the run pass only if the reason lies in the part or its contract.
 func (c *checkRun) untested(why string) {
-	if c.check.Timed && c.check.Laws[0] == partlaw.DedupeExpiry && c.part.Dedupe.ForgetsAfter > 0 && c.part.Unfollowed && !c.part.NoClock && !c.part.RealTime {
+	part := c.part
+	switch unseen := c.check.Timed && c.check.Needs(part.Contract) == "" && part.Unfollowed && !part.RealTime; {
+	case unseen && part.Undecided:
+		part.calibrated = false // the next attempt tries again
+		c.t.OutOfTime("%s", why)
+	// A table that has a clock and promises to forget, but never does, may well be broken.
+	case unseen && c.check.Laws[0] == partlaw.DedupeExpiry && !part.NoClock:
 		c.t.Inconclusive("%s", why)
 	}
 	c.t.Unsupported("%s", why)

@@ -160,6 +160,25 @@ class Table:
 serve("own", {"dedupe-table": (Table, {"retentionMs": %[3]d, "forgetsAfterMs": %[3]d})})
 `
 
+const tableThatPausesOnce = `
+import os, time
+from assay_parts import serve
+class Table:
+    def __init__(self):
+        self.ends = {}
+    def claim(self, *key):
+        first = self.ends.get(key, 0) <= time.monotonic()
+        if first:
+            self.ends[key] = time.monotonic() + 1
+        return first
+    def advance(self, ms):
+        paused = os.path.join(os.environ["STORAGE"], "paused")
+        if not os.path.exists(paused):
+            os.mkdir(paused)
+            time.sleep(2.5)
+serve("own", {"dedupe-table": (Table, {"retentionMs": 1000, "forgetsAfterMs": 1000})})
+`
+
 const tableInAFile = `
 import os
 from assay_parts import serve
@@ -210,16 +229,17 @@ func TestVerdictsOnProgramsOfTheirOwn(t *testing.T) {
 		program, source, check string
 		want                   conformance.Verdict
 	}{
-		"seconds for hours":      {"python3", fmt.Sprintf(tableWithItsOwnClock, 24, "advance", 86_400_000), "retention", conformance.Unsupported},
-		"advance does nothing":   {"python3", fmt.Sprintf(tableWithItsOwnClock, 60, "advance", 60_000), "expiry", conformance.Inconclusive},
-		"no advance":             {"python3", fmt.Sprintf(tableWithItsOwnClock, 60, "unused", 60_000), "expiry", conformance.Unsupported},
-		"short enough to wait":   {"python3", fmt.Sprintf(tableWithItsOwnClock, 1, "advance", 1000), "expiry", conformance.Pass},
-		"writes each line":       {"python3", fmt.Sprintf(tableInAFile, 1), "kill", conformance.Pass},
-		"writes when it closes":  {"python3", fmt.Sprintf(tableInAFile, 4096), "kill", conformance.Fail},
-		"wakes its readers":      {"node", fmt.Sprintf(topicsInNode, "s.wake();", "name"), "wake-up", conformance.Pass},
-		"wakes nobody":           {"node", fmt.Sprintf(topicsInNode, "", "name"), "wake-up", conformance.Fail},
-		"keeps topics apart":     {"node", fmt.Sprintf(topicsInNode, "", "name"), "topics", conformance.Pass},
-		"folds the case of them": {"node", fmt.Sprintf(topicsInNode, "", "name.toLowerCase()"), "topics", conformance.Fail},
+		"seconds for hours":        {"python3", fmt.Sprintf(tableWithItsOwnClock, 24, "advance", 86_400_000), "retention", conformance.Unsupported},
+		"advance does nothing":     {"python3", fmt.Sprintf(tableWithItsOwnClock, 60, "advance", 60_000), "expiry", conformance.Inconclusive},
+		"no advance":               {"python3", fmt.Sprintf(tableWithItsOwnClock, 60, "unused", 60_000), "expiry", conformance.Unsupported},
+		"short enough to wait":     {"python3", fmt.Sprintf(tableWithItsOwnClock, 1, "advance", 1000), "expiry", conformance.Pass},
+		"pauses while it is tried": {"python3", tableThatPausesOnce, "expiry", conformance.Pass},
+		"writes each line":         {"python3", fmt.Sprintf(tableInAFile, 1), "kill", conformance.Pass},
+		"writes when it closes":    {"python3", fmt.Sprintf(tableInAFile, 4096), "kill", conformance.Fail},
+		"wakes its readers":        {"node", fmt.Sprintf(topicsInNode, "s.wake();", "name"), "wake-up", conformance.Pass},
+		"wakes nobody":             {"node", fmt.Sprintf(topicsInNode, "", "name"), "wake-up", conformance.Fail},
+		"keeps topics apart":       {"node", fmt.Sprintf(topicsInNode, "", "name"), "topics", conformance.Pass},
+		"folds the case of them":   {"node", fmt.Sprintf(topicsInNode, "", "name.toLowerCase()"), "topics", conformance.Fail},
 	} {
 		t.Run(name, func(t *testing.T) {
 			target, err := conformance.ParseTarget(alone(t, row.program, row.source))
