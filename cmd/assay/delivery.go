@@ -27,14 +27,14 @@ type deliveryFlags struct {
 
 	ShowHandshake bool `help:"Show in reports what a side writes on a connection before a message. Only for a broker without logins."`
 
-	// Cases is set by test, as no other command has them.
+	// Cases is set by test and fuzz, as no other command has them.
 	Cases deliveryCases `kong:"-" json:",omitzero"`
 }
 
-// deliveryCases are the flags that only the fixed cases use.
+// deliveryCases are the flags that add cases and generators.
 type deliveryCases struct {
 	Crash     []string      `help:"Also kill and restart these processes: broker (needs --start), receiver, sender." placeholder:"WHO"`
-	Keepalive time.Duration `help:"Also silence a link; the library must give it up within this time." placeholder:"D"`
+	Keepalive time.Duration `help:"In test, also silence a link; the library must give it up within this time." placeholder:"D"`
 	Backlog   int           `help:"The most messages sent during one outage (default 600), and if given also in one burst." placeholder:"N"`
 	Receivers int           `help:"Also let so many workers compete, each in a process, and kill, stop, pause and cut off one of them." placeholder:"N" json:",omitempty"`
 	Work      time.Duration `help:"The longest that a worker's handler is told to take (default 2s)." placeholder:"D" json:",omitempty"`

@@ -35,6 +35,7 @@ type fuzzCommand struct {
 	Campaign      campaign      `embed:""`
 	Access        access        `embed:"" group:"Access"`
 	Delivery      deliveryFlags `embed:"" group:"Delivery"`
+	DeliveryCases deliveryCases `embed:"" group:"Delivery"`
 }
 
 // Help is shown below the flags.
@@ -45,7 +46,7 @@ func (fuzzCommand) Help() string {
   assay fuzz stomp --list --only 'property/*'
   assay fuzz stomp-client -- python3 testee.py
   assay fuzz eventbus -- node adapter.mjs
-  assay fuzz delivery tcp://127.0.0.1:1883 --expect exactly-once -- node driver.mjs
+  assay fuzz delivery tcp://127.0.0.1:1883 --expect exactly-once --crash sender,receiver -- node driver.mjs
 
 Exit status: 0 nothing new found; 1 a law is broken; 2 inconclusive; 3 a defect of the baseline has expired; 64 usage.`
 }
@@ -58,13 +59,16 @@ func (c *fuzzCommand) Run(ctx context.Context, s streams) error {
 	if c.NewTriggers && c.Baseline == "" {
 		return exit.Usage(errors.New("--new-triggers needs --baseline FILE"))
 	}
+	if c.DeliveryCases.Keepalive != 0 {
+		return exit.Usage(errors.New("--keepalive is for assay test delivery; fuzz silences no link"))
+	}
 	whole, err := findSuite("fuzz", c.Suite)
 	if err != nil {
 		return err
 	}
 	suite := whole.Campaign()
 	t := &runFlags{Protocol: c.Suite, Target: c.Target, Command: c.Command, Profile: c.Profile, Version: c.Version, Only: c.Only, Skip: c.Skip, Parallel: c.Parallel, Listen: c.Listen, Launch: c.Launch, Access: c.Access, Delivery: c.Delivery}
-	t.Baseline, t.WriteBaseline = c.Baseline, c.WriteBaseline
+	t.Baseline, t.WriteBaseline, t.DeliveryCases = c.Baseline, c.WriteBaseline, c.DeliveryCases
 	if c.List {
 		return t.list(suite, conformance.Config{Selection: conformance.Selection{Only: c.Only, Skip: c.Skip, Version: c.Version}}, s)
 	}

@@ -45,6 +45,9 @@ var programs = map[string]deliverytest.Library{
 	"shop": shop{}, "shop without an outbox": shop{noOutbox: true}, "shop that posts first": shop{postsFirst: true},
 	"shop without a scan": shop{noScan: true}, "shop that checks first": shop{checksFirst: true},
 	"dies of many faults": &fragile{},
+
+	"journal": &journal{}, "journal that empties": &journal{emptiesAtStart: true}, "journal with two recoveries": &journal{recoveries: 2},
+	"journal with a page": &journal{page: 100}, "journal with segments": &journal{segment: 64}, "journal that takes EOF": &journal{eofIsAck: true},
 }
 
 // crowded hangs for good, or dies, once too many runs are open.
@@ -337,8 +340,8 @@ func TestBrokerIsKilledAndPaused(t *testing.T) {
 		}
 		cfg.Pause = broker.pause
 		res, headlines := run(t, deliverytest.SuiteFor(echoing{"me", new(sync.Map)}), cfg)
-		// One kill serves the twelve schedules, and one the repeats.
-		if !slices.Equal(headlines, []string{"Delivers a message twice after the broker is killed"}) || kills != 2 || res.Footer.Counts[conformance.Pass] != 1 {
+		// One kill serves the twelve schedules, and one the repeats. The library does the same after a mere cut.
+		if !slices.Equal(headlines, []string{"Delivers a message twice" + onTheLink}) || kills != 2 || res.Footer.Counts[conformance.Pass] != 1 {
 			t.Errorf("%d kills, defects %q\n%s", kills, headlines, told(res))
 		}
 	})

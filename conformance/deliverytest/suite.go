@@ -149,7 +149,7 @@ func SuiteFor(library Library) *conformance.Suite {
 	return &conformance.Suite{
 		Name: "delivery", Protocol: "delivery", Title: "Delivery", Schemes: schemes, Section: Section{}, Parallel: 32,
 		Laws:  suitedef.LawsOf("delivery"),
-		Cases: sweep.Cases(), Generators: append([]conformance.Case{sweep.Generator()}, sweep.TimerGenerators()...),
+		Cases: sweep.Cases(), Generators: sweep.Generators(),
 		SelfTest: []string{"delivery/*/{bursts,reset,half-open,held-handshake,long-outage,second-cut,backlog,keepalive,no-fault,rollback}"},
 		Check:    sweep.Check, Probe: sweep.Probe(library), Alive: sweep.Alive, Crash: "DELIVERY-CRASH-001",
 		Reference: func(context.Context) (*conformance.Reference, error) {

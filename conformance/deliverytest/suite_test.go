@@ -138,8 +138,8 @@ func TestSoundLibraryPassesEveryKindOfFault(t *testing.T) {
 		passes   int
 	}
 	each(t, map[string]row{
-		"toy":       {deliverytest.SuiteFor(toy{}), suitetest.InGo(), 0, 10},
-		"reference": {deliverytest.Suite(), suitetest.Target(t, "ref"), testtier.Pick(8, 0), 11},
+		"toy":       {deliverytest.SuiteFor(toy{}), suitetest.InGo(), 0, 11},
+		"reference": {deliverytest.Suite(), suitetest.Target(t, "ref"), testtier.Pick(8, 0), 12},
 	}, func(t *testing.T, want row) {
 		cfg := config(want.target, sound)
 		cfg.Selection, cfg.Sessions = conformance.Selection{}, want.sessions

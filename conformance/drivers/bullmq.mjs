@@ -21,8 +21,9 @@ serve({
   },
   async receiver(side) {
     // A job whose reply was lost stays locked. By default it comes again after about a minute, so competing workers get a shorter lease.
-    const lease = side.worker ? { lockDuration: 3000, stalledInterval: 1000, maxStalledCount: 10 } : {};
-    const worker = new Worker(side.run, (job) => side.handle(job.data), { connection: connectionOf(side), ...lease });
+    const lease = side.worker ? { lockDuration: 3000, stalledInterval: 1000 } : {};
+    // By default a job fails for good when it has stalled twice.
+    const worker = new Worker(side.run, (job) => side.handle(job.data), { connection: connectionOf(side), maxStalledCount: 10, ...lease });
     side.onClose(() => worker.close(true));
     side.onStop(() => worker.close());
     worker.on("error", () => {});

@@ -36,6 +36,8 @@ type Delivery struct {
 	NoExcuse bool `json:"no_excuse,omitempty"`
 	// Database is the address of the database, for the command that a report prints.
 	Database string `json:"database,omitempty"`
+	// Unready says that the fault is a side that does not get ready after a kill.
+	Unready bool `json:"unready,omitempty"`
 	// WaitMS is how long something must stay away to show the fault.
 	WaitMS int64          `json:"wait_ms"`
 	Moves  []DeliveryMove `json:"moves"`
@@ -50,6 +52,7 @@ type DeliveryMove struct {
 	At       int            `json:"at,omitempty"`
 	Paddings []int          `json:"paddings,omitempty"` // one for each message
 	Millis   int64          `json:"ms,omitempty"`
+	Again    bool           `json:"again,omitempty"` // a kill is followed by RecoverUntilStopped
 }
 
 // A DeliveryAction is what a move does.
@@ -75,6 +78,11 @@ const (
 	SendUntilAcked DeliveryAction = "acked"
 	StayIdle       DeliveryAction = "idle"        // until nothing is owed, or for the whole wait
 	ResetOlder     DeliveryAction = "reset-older" // all connections but the newest
+
+	AgeStream           DeliveryAction = "age"     // by At messages, a few at a time
+	MarkMessage         DeliveryAction = "mark"    // the next one, for the two actions below
+	StopAtMessage       DeliveryAction = "stop"    // the link drops all from that message on, or if Kind is "passed" behind it
+	RecoverUntilStopped DeliveryAction = "recover" // by a link, or at the point Kind
 )
 
 // What a broken link does with new connections.
@@ -107,7 +115,10 @@ var showsInPython = map[string][]string{
 // shows returns the lines that end a try; nil for an anomaly that is not known.
 func (d *Delivery) shows() []string {
 	lines := showsInPython[d.Anomaly]
-	killsReceiver := slices.ContainsFunc(d.Moves, func(m DeliveryMove) bool { return m.Do == KillProcess && m.Link == "receiver" })
+	kills := d.kills("receiver")
+	if kills > 1 && d.Anomaly == "duplicated" {
+		lines = []string{awaitAll, `return [text for text in SENT if SEEN["got"].count(text) > 1 + SEEN["may come again"].count(text)]`}
+	}
 	switch lost := d.Anomaly == "lost"; {
 	case lost && d.Reads():
 		return []string{
@@ -116,8 +127,8 @@ func (d *Delivery) shows() []string {
 			`    await asyncio.sleep(1)`,
 			`return deadline and missing and not SEEN["gap"]`,
 		}
-	case lost && killsReceiver && !d.NoExcuse: // one message may have been handled, and not reported
-		return []string{`return await resumes(WAIT) and not await until(WAIT, lambda: SEEN["gap"] or len({*SEEN["acked"]} - {*SEEN["got"], *SEEN["failed"]}) <= 1)`}
+	case lost && kills > 0 && !d.NoExcuse: // at each, one message may have been handled, and not reported
+		return []string{fmt.Sprintf(`return await resumes(WAIT) and not await until(WAIT, lambda: SEEN["gap"] or len({*SEEN["acked"]} - {*SEEN["got"], *SEEN["failed"]}) <= %d)`, kills)}
 	case d.Outbox && d.Anomaly == "duplicated":
 		return []string{awaitAll, "await read()", lines[1] + ` or len(SEEN["committed"]) > len(set(SEEN["committed"]))`}
 	case d.Reads() && len(lines) > 1:
@@ -125,6 +136,24 @@ func (d *Delivery) shows() []string {
 	}
 	return lines
 }
+
+// Marks reports whether a kill is placed by a message, or during a recovery.
+func (d *Delivery) Marks() bool {
+	return slices.ContainsFunc(d.Moves, func(m DeliveryMove) bool { return m.Do == MarkMessage })
+}
+
+// kills counts those of a process.
+func (d *Delivery) kills(process string) (n int) {
+	for _, m := range d.Moves {
+		if m.Do == KillProcess && m.Link == process {
+			n++
+		}
+	}
+	return n
+}
+
+// KillsReceiverAgain reports whether a message may come again more than once.
+func (d *Delivery) KillsReceiverAgain() bool { return d.kills("receiver") > 1 }
 
 // Reads reports whether either side has a store.
 func (d *Delivery) Reads() bool { return d.Store || d.Outbox }
@@ -180,7 +209,7 @@ func (d *Delivery) python(h Heading) (string, error) {
 		}
 		data.Body = append(data.Body, lines...)
 		data.Notices = data.Notices || m.Do == AwaitNotice
-		if m.Do == SendToPoint || m.Do == RaiseAtPoint {
+		if m.Do == SendToPoint || m.Do == RaiseAtPoint || m.Do == RecoverUntilStopped && m.Kind != "" {
 			data.Points = textLiteral(cmp.Or(m.Link, "receiver"))
 		}
 		if m.Do == KillProcess {
@@ -194,6 +223,9 @@ func (d *Delivery) python(h Heading) (string, error) {
 		data.Processes = `["broker", "driver"]`
 	}
 	data.Body = append(data.Body, shows...)
+	if d.Marks() || d.kills("sender")+d.kills("receiver")+d.kills("broker") > 1 || len(d.Moves) > 0 && d.Moves[0].Do == AgeStream {
+		return render(deliveryTemplate, MaxDeliveryLines+2*storeLines, true, data)
+	}
 	if d.Reads() || data.Points != "" || slices.ContainsFunc(d.Moves, func(m DeliveryMove) bool { return m.Do == ResetOlder || m.Do == StayIdle }) || d.Database != "" {
 		return render(deliveryTemplate, MaxDeliveryLines+storeLines, true, data)
 	}
@@ -218,6 +250,15 @@ func (m DeliveryMove) python(d *Delivery) []string {
 		m.Do = SendToPoint
 		return slices.Concat(m.python(d), line(`SEEN["may come again"] = SEEN["held"][:1]`), line(`for n, text in enumerate(SEEN["held"]):`),
 			line(`    write(%s, op="continue" if n else "raise", point=%s, text=text)`, textLiteral(m.Link), textLiteral(m.Kind)))
+	case AgeStream:
+		return slices.Concat(line("while len(SENT) < %d:", m.At), line("    await send([0] * min(10, %d - len(SENT)))", m.At),
+			line(`    await until(10, lambda: SENT[-1] in SEEN["got"])`))
+	case MarkMessage:
+		return []string{`SEEN["marked"] = [f"m{len(SENT) + 1}-0001"]`}
+	case StopAtMessage:
+		return line("%s.stop = %s", link, textLiteral(m.Kind))
+	case RecoverUntilStopped:
+		return line("await recover(%s, [*links.values()], point=%s, lease=%s)", textLiteral(m.Link), textLiteral(m.Kind), pause)
 	case SendUntilAcked:
 		return append(line("await send(%s)", paddings(m.Paddings)), `await until(10, lambda: SENT[-1] in SEEN["acked"])`)
 	case StayIdle:
@@ -254,6 +295,9 @@ func (m DeliveryMove) python(d *Delivery) []string {
 			link += ", links[" + textLiteral(m.Link+"-database") + "]"
 		case all:
 			link = "*links.values()"
+		}
+		if m.Again {
+			return line("await kill(%s, [%s], meanwhile=%s, again=True)", textLiteral(m.Link), link, paddings(m.Paddings))
 		}
 		return line("await kill(%s, [%s], meanwhile=%s)", textLiteral(m.Link), link, paddings(m.Paddings))
 	case PauseBroker:

@@ -129,6 +129,19 @@ func (o *Outcome) Failed(text string) bool {
 	return slices.Contains(o.evidence.events, deliverymodel.Event{Kind: deliverymodel.Failed, Text: text})
 }
 
+// Readable reports whether the text of the first message was seen on a link, as it is not if the library encodes or compresses it.
+func (o *Outcome) Readable(link string) bool {
+	return slices.ContainsFunc(o.evidence.records, func(r record) bool { return r.link == link && bytes.Contains(r.data, []byte("m1-")) })
+}
+
+// Resent reports whether a text was seen to pass a link both before and after the first fault.
+func (o *Outcome) Resent(text string) bool {
+	records := o.evidence.records
+	passes := func(r record) bool { return !r.dropped && bytes.Contains(r.data, []byte(text)) }
+	fault := slices.IndexFunc(records, func(r record) bool { return r.event != "" })
+	return fault >= 0 && slices.ContainsFunc(records[:fault], passes) && slices.ContainsFunc(records[fault:], passes)
+}
+
 // Commits returns how often the sender's store holds a text.
 func (o *Outcome) Commits(text string) (n int) {
 	for _, committed := range o.Committed {

@@ -54,7 +54,8 @@ func (h *Hold) String() string {
 // hold plays a step with a [Hold].
 func (r *run) hold(ctx context.Context, step Step) {
 	// A handler that waits may block its whole process, so all runs of the round get ready first.
-	r.arrive()
+	r.nextRound()
+	r.round.arrive()
 	if !reached(ctx, r.round.planned) {
 		return
 	}

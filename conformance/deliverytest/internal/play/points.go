@@ -3,6 +3,7 @@ package play
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/assay/assay/conformance"
 )
@@ -24,6 +25,7 @@ type points struct {
 	visits map[visit]int
 	armed  string // the point at which handlers are held; empty: none
 	toPass int    // how many get past it before that
+	only   string // if not empty, all other messages get past it
 	held   []heldHandler
 }
 
@@ -80,7 +82,7 @@ func (s side) arriveAt(point Point, text string) (release chan error) {
 	if len(p.visits) < s.maxEvents {
 		p.visits[visit{point.Name, text}]++
 	}
-	if p.armed != point.Name {
+	if p.armed != point.Name || s.history.WasSent(text) && !strings.HasPrefix(text, p.only) {
 		return nil
 	}
 	if p.toPass > 0 {
@@ -96,7 +98,22 @@ func (s side) arriveAt(point Point, text string) (release chan error) {
 func (r *run) arm(point string, toPass int) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.points.armed, r.points.toPass, r.points.visits = point, toPass, map[visit]int{}
+	r.points.armed, r.points.toPass, r.points.only, r.points.visits = point, toPass, "", map[visit]int{}
+}
+
+// armFor is arm for one message, named without its padding. A point that names no message stops a side too.
+func (r *run) armFor(point, message string) {
+	r.arm(point, 0)
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.points.only = message
+}
+
+// forgetHeld drops the handlers of a process that has been killed.
+func (r *run) forgetHeld() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.points.held = nil
 }
 
 func (r *run) held() []heldHandler {

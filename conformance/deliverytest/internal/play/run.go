@@ -48,6 +48,10 @@ type Options struct {
 	Unjudged bool
 	// FindsPoints is the side that is to name its points. Both then get a state folder, as under a crash.
 	FindsPoints string
+	// Aging, if not nil, reports whether the stream is to go on towards the age of its schedule.
+	Aging func(spent time.Duration) bool
+	// JudgesRestart makes a stall, and not an error, of a side that does not get ready after a kill.
+	JudgesRestart bool
 
 	// patient makes a run wait for the patience where it would else guess, after a short wait, that nothing more will come.
 	patient bool
@@ -78,9 +82,10 @@ type run struct {
 	maxEvents    int
 	lastTaken    atomic.Int64 // when the library last took a message, in Unix nanoseconds
 
-	round  *round // if it has a crash
-	arrive func() // tells the round not to wait for this run
-	waited func() // tells it that a paused worker may go on, or that the burst before a kill is acknowledged
+	round       member // that of its latest crash
+	laterRounds []member
+	met         string // the message that the latest crash has met, without its padding
+	aging       atomic.Bool
 
 	mu         sync.Mutex
 	history    deliverymodel.History
@@ -111,7 +116,7 @@ func (s *Setup) newRun(g *generation, schedule Schedule, o Options, a attempt) *
 		// Names and texts have one length in all runs, so that byte offsets mean the same.
 		name: fmt.Sprintf("%s%07d", "r"+s.nonce, serial), tag: fmt.Sprintf("-%04d", serial%10000),
 	}
-	r.outcome.Schedule, r.log.masker = schedule.clone(), s.Masker
+	r.outcome.Schedule, r.log.masker = schedule.Clone(), s.Masker
 	stopped, _ := schedule.Point()
 	r.points.role = cmp.Or(stopped, o.FindsPoints)
 	if schedule.Workers > 0 {
@@ -159,12 +164,17 @@ func (r *run) play(ctx context.Context) *Outcome {
 }
 
 func (r *run) playSteps(ctx context.Context, steps []Step) {
+	if !r.age(ctx) && !r.settle(ctx, false) {
+		return
+	}
 	for i, step := range steps {
+		last := i == len(steps)-1
+		again := !last && steps[i+1].Crash != nil && steps[i+1].Crash.Recovering
 		switch {
 		case step.Crash != nil && step.Crash.Process == Worker:
-			r.meetWorkerFault(ctx, step)
+			r.meetWorkerFault(ctx, step, again)
 		case step.Crash != nil:
-			r.meetCrash(ctx, step)
+			r.meetCrash(ctx, step, again)
 		case step.Hold != nil:
 			r.hold(ctx, step)
 		case step.Fault != nil:
@@ -174,19 +184,24 @@ func (r *run) playSteps(ctx context.Context, steps []Step) {
 			r.await(ctx, r.timing.Quiet, func() bool { c := r.counts(); return c.Arrived == c.Sent })
 		}
 		// The next step is to meet a channel that works.
-		last, faulty := i == len(steps)-1, step.Fault != nil || step.Crash != nil
-		if r.outcome.Err != nil || (last || faulty) && !r.settle(ctx, last) {
+		faulty := step.Fault != nil || step.Crash != nil && !again
+		if r.outcome.Err != nil || r.outcome.Stall == Unready || ctx.Err() != nil || (last || faulty) && !r.settle(ctx, last) {
 			return
 		}
 	}
 }
 
+// text returns that of the n-th message, without its padding.
+func (r *run) text(n int) string { return fmt.Sprint("m", n, r.tag) }
+
 func (r *run) send(messages ...int) {
 	if r.outcome.voidedBy > 0 {
 		return // its waits end at once, so all that is left would be one burst
 	}
-	for _, padding := range messages {
-		text := fmt.Sprint("m", r.counts().Sent+1, r.tag, strings.Repeat("x", padding))
+	first := r.counts().Sent + 1
+	r.sent.Add(int64(len(messages)))
+	for i, padding := range messages {
+		text := r.text(first+i) + strings.Repeat("x", padding)
 		r.add(deliverymodel.Sent, text)
 		select {
 		case r.outbox <- text:
@@ -260,6 +275,9 @@ func (r *run) record(link string, p proxy.Record) {
 	// Among workers the evidence is who has handled what, which the polling of several would crowd out.
 	if r.outcome.Schedule.Workers == 0 || p.Event != "" {
 		r.log.add(link, p, time.Since(r.began))
+	}
+	if r.aging.Load() {
+		r.log.records = nil // so many would leave no room for those of the fault
 	}
 	if p.Dropped == 0 && p.Event == "" {
 		return

@@ -20,7 +20,7 @@ const (
 // Broker is the third process that can crash.
 const Broker = "broker"
 
-// Worker is the process of a crash that meets the first of several receivers.
+// Worker is the process of a crash that meets one of several receivers.
 const Worker = "worker"
 
 // What can be done to a worker other than killing it.
@@ -36,6 +36,10 @@ type Schedule struct {
 	// Workers compete in place of the receiver, and take WorkMS for each message.
 	Workers int `json:"workers,omitempty"`
 	WorkMS  int `json:"work_ms,omitempty"`
+	// Age is how many messages are delivered before the first step, a few at a time.
+	Age int `json:"age,omitempty"`
+	// Bystander says that the schedule has no fault, and sends those messages slowly while other runs have theirs.
+	Bystander bool `json:"bystander,omitempty"`
 }
 
 // A Step sends a burst. Its fault counts bytes from the start of that burst.
@@ -63,28 +67,28 @@ type Crash struct {
 	Idle bool `json:"idle,omitempty"`
 	// AfterAck, with Offline, has the kill come the moment that the burst is acknowledged.
 	AfterAck bool `json:"after_ack,omitempty"`
+	// Message, which is Dropped or Passed, stops the link at the first message of the burst, and not at a byte.
+	Message string `json:"message,omitempty"`
+	// Recovering has the crash come during the recovery from that of the step before. Its own step has no burst: At counts from the
+	// restart, and Point and Message wait until the message that the earlier crash has met comes again.
+	Recovering bool `json:"recovering,omitempty"`
+	Worker     int  `json:"worker,omitempty"` // the one that it meets; 0: the first
 }
 
-var workerVerbs = map[string]string{
-	"": "kill worker 1 for good (SIGKILL)", Stop: "stop worker 1 for good (SIGTERM)", Pause: "pause worker 1 (SIGSTOP)", Cut: "cut the link of worker 1",
-}
+// What becomes of the message at which a link stops.
+const (
+	Dropped = "dropped"
+	Passed  = "passed" // and its answer is dropped
+)
 
-func (c *Crash) verb() string {
-	if c.Process == Worker {
-		return workerVerbs[c.How]
-	}
-	if c.PauseMS > 0 {
-		return fmt.Sprintf("pause the broker for %v (SIGSTOP)", time.Duration(c.PauseMS)*time.Millisecond)
-	}
-	return "kill the " + c.Process + " (SIGKILL)"
-}
+func (c *Crash) victim() int { return max(1, c.Worker) }
 
-// Like reports whether one crash can serve for both.
-func (c *Crash) Like(other *Crash) bool {
-	if c == nil || other == nil {
-		return c == other
-	}
-	return c.Process == other.Process && c.PauseMS == other.PauseMS && c.How == other.How && c.AfterAck == other.AfterAck
+// Like reports whether the same processes and crashes can serve both schedules.
+func (s Schedule) Like(other Schedule) bool {
+	return s.Workers == other.Workers && slices.EqualFunc(s.Crashes(), other.Crashes(), func(a, b *Crash) bool {
+		return a.Process == b.Process && a.PauseMS == b.PauseMS && a.How == b.How && a.AfterAck == b.AfterAck &&
+			a.Recovering == b.Recovering && a.victim() == b.victim()
+	})
 }
 
 // Messages has an element for each message: the bytes by which its text is padded.
@@ -115,6 +119,7 @@ const (
 	maxFaults   = 20
 	maxOutageMS = 20 * 60_000
 	MaxWorkers  = 16
+	MaxAge      = 70_000
 )
 
 // Validate reports why s cannot be played on these links.
@@ -122,8 +127,11 @@ func (s Schedule) Validate(links []string) error {
 	if err := s.validateWorkers(); err != nil {
 		return err
 	}
-	faults, crashes := 0, 0
-	for _, step := range s.Steps {
+	if s.Age < 0 || s.Age > MaxAge || s.Bystander && (s.Faults() > 0 || s.Workers > 0) {
+		return fmt.Errorf("a schedule has an age of up to %d messages, and a bystander has no fault", MaxAge)
+	}
+	faults := 0
+	for i, step := range s.Steps {
 		if (step.Fault != nil || step.Crash != nil && step.Link != "") && !slices.Contains(links, step.Link) {
 			return fmt.Errorf("it breaks the link %q, and this set-up has only: %s", step.Link, strings.Join(links, ", "))
 		}
@@ -139,8 +147,10 @@ func (s Schedule) Validate(links []string) error {
 		if step.Crash == nil {
 			continue
 		}
-		crashes++
-		if crashes > 1 || step.Fault != nil || !step.Crash.valid() || step.Crash.Offline && step.Link == "" || step.Crash.Point != "" && step.Link != "" {
+		if step.Crash.Recovering && (i == 0 || s.Steps[i-1].Crash == nil || len(step.Burst) > 0 || step.Crash.Offline || step.Crash.How != "") {
+			return errors.New("a crash during a recovery follows another crash, and has no burst")
+		}
+		if step.Crash.Process != s.Crash().Process || step.Crash.Message != "" && step.Link == "" || step.Fault != nil || !step.Crash.valid() || step.Crash.Offline && step.Link == "" || step.Crash.Point != "" && step.Link != "" {
 			return errors.New("its crash is not one that Assay knows")
 		}
 		if own := step.Crash.Process; step.Link != "" && SideOf(step.Link) != own && slices.Contains(links, own) {
@@ -148,7 +158,7 @@ func (s Schedule) Validate(links []string) error {
 		}
 	}
 	all := s.messages()
-	if len(all)+faults == 0 || len(all) > maxMessages || faults > maxFaults || slices.ContainsFunc(all, func(n int) bool { return n < 0 || n > maxPadding }) {
+	if len(all)+faults == 0 || len(all) > maxMessages || s.Faults() > maxFaults || slices.ContainsFunc(all, func(n int) bool { return n < 0 || n > maxPadding }) {
 		return fmt.Errorf("a schedule has up to %d faults and %d messages of up to %d bytes, and is not empty", maxFaults, maxMessages, maxPadding)
 	}
 	return nil
@@ -164,6 +174,13 @@ func (s Schedule) validateWorkers() error {
 	case s.Links() != nil || crash != nil && !ofWorker:
 		return errors.New("a schedule with workers has no other fault than that of a worker")
 	}
+	gone := map[int]bool{}
+	for _, c := range s.Crashes() {
+		if c.victim() >= s.Workers || gone[c.victim()] {
+			return errors.New("a fault meets neither the last worker nor one that is gone")
+		}
+		gone[c.victim()] = c.How == "" || c.How == Stop
+	}
 	return nil
 }
 
@@ -178,6 +195,7 @@ func (c *Crash) valid() bool {
 	return c.At >= 0 && validTime(c.PauseMS) && c.LeadMS >= 0 && int64(c.LeadMS) <= MaxLead.Milliseconds() &&
 		(c.Process == Broker || c.PauseMS == 0 && slices.Contains([]string{Sender, Receiver, Worker}, c.Process)) &&
 		(c.Point == "" || c.Process == Receiver || c.Process == Sender) && (!c.AfterAck || c.Offline) &&
+		slices.Contains([]string{"", Dropped, Passed}, c.Message) && c.Worker >= 0 &&
 		(c.How == "" || c.Process == Worker && workerVerbs[c.How] != "")
 }
 
@@ -205,9 +223,37 @@ func (s Schedule) longestFault() (d time.Duration) {
 }
 
 // MessageCount returns how many messages s names.
-func (s Schedule) MessageCount() int { return len(s.messages()) }
+func (s Schedule) MessageCount() int { return s.Age + len(s.messages()) }
 
-// Crash returns the crash of s; nil if it has none.
+// Faults returns how often s breaks a link, disturbs a process or holds a side.
+func (s Schedule) Faults() (n int) {
+	for _, step := range s.Steps {
+		for f := step.Fault; f != nil; f = f.Then {
+			n++
+		}
+		if step.Crash != nil || step.Hold != nil {
+			n++
+		}
+	}
+	return n
+}
+
+// Crashes returns those of s, in order. They all meet the same kind of process.
+func (s Schedule) Crashes() (all []*Crash) {
+	for _, step := range s.Steps {
+		if step.Crash != nil {
+			all = append(all, step.Crash)
+		}
+	}
+	return all
+}
+
+// DisturbsRecovery reports whether s has a crash during the recovery from another.
+func (s Schedule) DisturbsRecovery() bool {
+	return slices.ContainsFunc(s.Crashes(), func(c *Crash) bool { return c.Recovering })
+}
+
+// Crash returns the first crash of s; nil if it has none.
 func (s Schedule) Crash() *Crash {
 	for _, step := range s.Steps {
 		if step.Crash != nil {
@@ -225,19 +271,21 @@ func (s Schedule) Hold() *Hold {
 	return s.Steps[0].Hold
 }
 
-// Point returns the point at which s stops a side; both are empty if there is none.
+// Point returns the last point at which s stops a side; both are empty if there is none.
 func (s Schedule) Point() (side, point string) {
 	if h := s.Hold(); h != nil {
 		return h.Side, h.Point
 	}
-	if c := s.Crash(); c != nil && c.Point != "" {
-		return c.Process, c.Point
+	for _, c := range slices.Backward(s.Crashes()) {
+		if c.Point != "" {
+			return c.Process, c.Point
+		}
 	}
 	return "", ""
 }
 
-// clone copies faults and crash, whose offsets a run corrects.
-func (s Schedule) clone() Schedule {
+// Clone copies steps, faults and crashes, so that they can be changed.
+func (s Schedule) Clone() Schedule {
 	s.Steps = slices.Clone(s.Steps)
 	for i, step := range s.Steps {
 		for f := &s.Steps[i].Fault; *f != nil; f = &(*f).Then {
@@ -259,106 +307,4 @@ func (s Schedule) Links() (links []string) {
 	}
 	slices.Sort(links)
 	return slices.Compact(links)
-}
-
-var verbs = map[proxy.Kind]string{
-	proxy.Cut: "cut %s", proxy.Swallow: "drop bytes on %s", proxy.Reset: "reset %s",
-	proxy.StaleServer: "leave %s half-open at the server", proxy.StaleClient: "leave %s half-open at the client",
-	proxy.Silent: "silence %s", proxy.LostAnswer: "cut %s",
-}
-
-// String describes s for a report.
-func (s Schedule) String() string {
-	var parts []string
-	if s.Workers > 0 && s.WorkMS == 0 {
-		parts = append(parts, fmt.Sprint(s.Workers, " workers"))
-	} else if s.Workers > 0 {
-		parts = append(parts, fmt.Sprintf("%d workers take %v for a message", s.Workers, time.Duration(s.WorkMS)*time.Millisecond))
-	}
-	for _, step := range s.Steps {
-		link := LinkName(step.Link)
-		if step.Crash != nil && step.Crash.Offline {
-			parts = append(parts, "cut "+link+" and keep it down")
-		}
-		if len(step.Burst) > 0 {
-			parts = append(parts, step.Burst.String())
-		}
-		if step.Crash != nil {
-			parts = append(parts, step.Crash.describe(step, link))
-		}
-		if step.Hold != nil {
-			parts = append(parts, step.Hold.String())
-		}
-		for f := step.Fault; f != nil; f, link = f.Then, "the reconnect" {
-			parts = append(parts, f.describe(link, Way(step.Link, f.Back)))
-		}
-		if step.Fault != nil && len(step.Fault.After) > 0 {
-			parts = append(parts, step.Fault.After.String()+" during the recovery")
-		}
-	}
-	if last := len(s.Steps) - 1; last >= 0 && (s.Steps[last].Fault != nil || s.Steps[last].Crash != nil) {
-		parts = append(parts, "send more")
-	}
-	return strings.Join(parts, "; ")
-}
-
-func (m Messages) String() string {
-	padding := 0
-	for _, n := range m {
-		padding += n
-	}
-	if padding < 1000 {
-		return fmt.Sprint("send ", len(m))
-	}
-	return fmt.Sprintf("send %d (%d KB)", len(m), padding/1000)
-}
-
-func (f *Fault) describe(link, way string) string {
-	text := fmt.Sprintf(verbs[f.Kind]+" after byte %d %s", link, f.At, way)
-	if f.Kind == proxy.LostAnswer {
-		text = fmt.Sprintf("let request %d on %s arrive, and cut the link in place of its answer", f.At+1, link)
-	}
-	if f.Kind == proxy.Swallow {
-		text += ", then cut it"
-	}
-	if f.OutageMS > 0 {
-		text += fmt.Sprintf(", refuse connections for %v", time.Duration(f.OutageMS)*time.Millisecond)
-	}
-	if f.Hold != "" {
-		text += ", hold the " + f.Hold + " of the reconnect's handshake"
-	}
-	if f.HoldMS > 0 {
-		text += fmt.Sprint(" for ", time.Duration(f.HoldMS)*time.Millisecond)
-	}
-	if len(f.During) > 0 {
-		text += ", " + f.During.String() + " meanwhile"
-	}
-	if f.HoldMS > 0 {
-		text += ", and later reset all connections but the newest"
-	}
-	return text
-}
-
-func (c *Crash) describe(step Step, link string) string {
-	text := c.verb()
-	switch {
-	case c.AfterAck:
-		text += " right behind the last acknowledgement"
-	case c.Offline:
-	case c.Process == Worker:
-		text = "keep the workers busy; " + text + " while its handler runs"
-	case c.Point != "":
-		text = fmt.Sprintf("%s while it waits at %s with message %d of these", text, Quoted(c.Point), c.At+1)
-	case step.Link != "":
-		text = fmt.Sprintf("drop bytes on %s after byte %d %s, then %s", link, c.At, Way(step.Link, c.Back), text)
-	case len(step.Burst) > 0:
-		text = fmt.Sprintf("%d ms later %s", c.LeadMS, text)
-	}
-	if len(c.During) > 0 && c.Process != Sender {
-		text += ", " + c.During.String() + " meanwhile"
-	}
-	if c.Idle {
-		text += "; send nothing while a message is owed"
-	}
-	return text
 }

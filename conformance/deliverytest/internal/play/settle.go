@@ -23,6 +23,7 @@ const (
 	Idle               // an owed message stayed away after a restart while nothing was sent, and came once something was
 	Missing            // a later message has arrived, an acknowledged one has not
 	Silent             // the link is up, and nothing arrives
+	Unready            // a side that was killed does not get ready again
 	Disconnected       // the library has not reconnected
 	Refusing           // the sender reports every new message as failed
 )
@@ -54,6 +55,8 @@ type Outcome struct {
 	CommitAnswers map[string][]int
 	// SharedExits is how often the driver has exited in the same way while it served many runs, if no single schedule repeats that.
 	SharedExits int
+	// Worn is how many messages all runs had sent when a schedule that held at first came to fail every time. The caller sets it.
+	Worn int
 	// HeldBack says that a backlog was left unfinished, because the sender stopped answering.
 	HeldBack bool
 	// Broke says that a fault has hit a connection. On a busy machine it may come before the first is accepted.
@@ -82,6 +85,8 @@ type Outcome struct {
 	Silence time.Duration
 	// Output is the end of the log of a driver that has crashed.
 	Output string
+	// Printed is the last error of a driver that stays Unready, as the end of a sentence.
+	Printed string
 	// Recovery is the longest that the run waited for something that then came.
 	Recovery time.Duration
 

@@ -57,7 +57,8 @@ type Setup struct {
 	base                 context.Context // has the network, and never ends
 	open, opening, alone chan struct{}
 	nonce                string
-	serial               atomic.Int64
+	serial, sent         atomic.Int64
+	resumed              sync.Map               // the processes that have got ready after a kill
 	foreign              atomic.Pointer[string] // a text that reached the receiver of another run
 	first                atomic.Pointer[handshakes]
 	active               atomic.Int64   // when a run last got ready or heard from the library, in Unix nanoseconds
@@ -163,7 +164,7 @@ func (r *run) connect(ctx context.Context) error {
 			return err
 		}
 		r.endpoints[s.name()] = e
-		if err := r.openSide(ctx, s.name(), e, r.ReadyWithin(r.timing)); err != nil {
+		if err := r.awaitSide(ctx, s.name(), r.startSide(ctx, s.name()), r.ReadyWithin(r.timing)); err != nil {
 			return err
 		}
 	}
@@ -250,12 +251,14 @@ func (r *run) stateFolder(role string) (dir string, err error) {
 	return dir, os.MkdirAll(dir, 0o700)
 }
 
-func (r *run) openSide(ctx context.Context, role string, e driver.Endpoint, within time.Duration) error {
-	library := r.Library
+// startSide begins to open a side. The channel gets the result.
+func (r *run) startSide(ctx context.Context, role string) <-chan error {
+	library, e, opened := r.Library, r.endpoints[role], make(chan error, 1)
 	if p := r.life.process(role); p != nil {
 		library = p
 	} else if library == nil {
-		return cmp.Or(context.Cause(r.life.ctx), errors.New("the driver does not run"))
+		opened <- cmp.Or(context.Cause(r.life.ctx), errors.New("the driver does not run"))
+		return opened
 	}
 	ctx, r.closeSide[role] = context.WithCancel(network.ForTarget(ctx))
 	if role == Sender && e.Resume {
@@ -263,7 +266,6 @@ func (r *run) openSide(ctx context.Context, role string, e driver.Endpoint, with
 		r.outbox = make(chan string, cap(r.outbox))
 	}
 	outbox := r.outbox
-	opened := make(chan error, 1)
 	go func() {
 		switch {
 		case e.Worker > 0:
@@ -288,6 +290,10 @@ func (r *run) openSide(ctx context.Context, role string, e driver.Endpoint, with
 			}
 		}
 	}()
+	return opened
+}
+
+func (r *run) awaitSide(ctx context.Context, role string, opened <-chan error, within time.Duration) error {
 	select {
 	case err := <-opened:
 		if err != nil && r.Err() == nil {
@@ -298,7 +304,7 @@ func (r *run) openSide(ctx context.Context, role string, e driver.Endpoint, with
 		if err := r.unreachable(); err != nil {
 			return err
 		}
-		return r.notReady(role, e, within)
+		return r.notReady(role, r.endpoints[role], within)
 	case <-ctx.Done():
 		return ctx.Err()
 	}
@@ -322,7 +328,8 @@ func (r *run) notReady(role string, e driver.Endpoint, within time.Duration) err
 // unreachable returns the error of a proxy that cannot reach its server.
 func (r *run) unreachable() error {
 	for name, link := range r.links {
-		if name == workerName(victim) && !r.Dials(Receiver) {
+		meets := func(c *Crash) bool { return name == workerName(c.victim()) }
+		if slices.ContainsFunc(r.outcome.Schedule.Crashes(), meets) && !r.Dials(Receiver) {
 			continue // it may have been killed for good
 		}
 		if err := link.Status().Unreachable; err != nil {

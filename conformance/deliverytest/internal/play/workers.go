@@ -12,9 +12,6 @@ import (
 	"github.com/assay/assay/model/deliverymodel"
 )
 
-// victim is the worker that a fault meets.
-const victim = 1
-
 // maxFed bounds the messages that keep the workers of a run busy until the other runs of its round are ready for the fault.
 const maxFed = 300
 
@@ -65,42 +62,53 @@ func (*run) Started(string)         {}
 func (r *run) Finished(text string) { r.Got(text) }
 func (*run) Aborted(string)         {}
 
-// running returns the messages that the victim works on, and whether the driver reports such things at all.
-func (r *run) running() (texts []string, timed bool) {
+// running returns the messages that a worker works on, and whether the driver reports such things at all.
+func (r *run) running(worker int) (texts []string, timed bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return r.history.Running(victim), r.history.Timed()
+	return r.history.Running(worker), r.history.Timed()
 }
 
-// meetWorkerFault keeps the workers busy until the round's fault has met the victim, and gives the others the time to take over.
-func (r *run) meetWorkerFault(ctx context.Context, step Step) {
-	c, name := step.Crash, r.queueLink(victim)
+// meetWorkerFault keeps the workers busy until the round's fault has met its victim, and gives the others the time to take over. With
+// again, the next step meets that takeover.
+func (r *run) meetWorkerFault(ctx context.Context, step Step, again bool) {
+	c, name, before := step.Crash, r.queueLink(step.Crash.victim()), r.counts()
+	r.nextRound()
+	r.disarm(name)
 	feed := func() {
-		if n := r.counts(); n.Sent-n.Arrived < len(step.Burst) && n.Sent < maxFed {
+		if n := r.counts(); n.Sent-n.Arrived < len(step.Burst) && n.Sent < before.Sent+maxFed {
 			r.send(0)
 		}
 	}
 	r.send(step.Burst...)
-	r.await(ctx, r.Patience+time.Duration(r.outcome.Schedule.WorkMS)*time.Millisecond, func() bool {
-		feed()
-		held, timed := r.running()
-		return held != nil || !timed && r.counts().Arrived >= len(step.Burst)
-	})
+	if c.Recovering {
+		r.stopTakeover(ctx, r.links[name])
+	} else {
+		r.await(ctx, r.Patience+time.Duration(r.outcome.Schedule.WorkMS)*time.Millisecond, func() bool {
+			feed()
+			held, timed := r.running(c.victim())
+			return held != nil || !timed && r.counts().Arrived >= before.Arrived+len(step.Burst)
+		})
+	}
 	r.round.arrived.Add(1)
-	r.arrive()
+	r.round.arrive()
 	if !r.await(ctx, math.MaxInt64, func() bool { feed(); return isClosed(r.round.down) }) {
 		return
 	}
 	r.record(name, proxy.Record{Event: c.verb()})
-	if c.How == Cut {
+	if c.How == Cut || c.Recovering {
 		r.links[name].Break()
 		r.links[name].Refuse()
 	}
-	held, timed := r.running()
+	held, timed := r.running(c.victim())
 	r.outcome.InVain = timed && held == nil
 	r.send(c.During...)
-	r.awaitTakeover(ctx, c, held)
-	r.waited()
+	if again && held != nil {
+		r.met = held[0]
+	} else if !again {
+		r.awaitTakeover(ctx, c, held)
+	}
+	r.round.waited()
 	if !reached(ctx, r.round.up) {
 		return
 	}
@@ -116,7 +124,23 @@ func (r *run) meetWorkerFault(ctx context.Context, step Step) {
 	case Pause:
 		r.record(name, proxy.Record{Event: "let it go on (SIGCONT)"})
 	}
-	r.afterFault(ctx, nil, recovers)
+	if !again {
+		r.afterFault(ctx, nil, recovers)
+	}
+}
+
+// stopTakeover stops a worker's link when it carries the message of a worker that is gone. Another worker may get that message first.
+func (r *run) stopTakeover(ctx context.Context, link *proxy.Link) {
+	if r.met == "" {
+		return
+	}
+	link.Arm(proxy.Fault{Kind: proxy.Swallow, Text: r.met})
+	r.await(ctx, r.Lease(r.timing.Reply), func() bool {
+		stopped := link.Status().Triggered
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		return stopped || r.history.Starts(r.met) > 1
+	})
 }
 
 // awaitTakeover waits until the messages that the victim had have been started again, or for as long as a lease may last. That is also
@@ -144,7 +168,7 @@ func (s *Setup) Lease(margin time.Duration) time.Duration {
 
 // disturbWorker does to the victim's process what a round's crash says.
 func (s *Setup) disturbWorker(ctx context.Context, g *generation, c *Crash, together *round) error {
-	name, wentDown := workerName(victim), func() { close(together.down) }
+	name, wentDown := workerName(c.victim()), func() { close(together.down) }
 	switch c.How {
 	case Cut: // each run has a link of its own
 		wentDown()

@@ -1,6 +1,7 @@
 package proxy
 
 import (
+	"bytes"
 	"errors"
 	"io"
 	"net"
@@ -183,6 +184,7 @@ func (l *Link) admit(c *conn, d Direction, data []byte) (pass int, breaks *Fault
 	if len(data) == 0 {
 		return 0, nil, !c.broken
 	}
+	readable := c.view.of(d, data)
 	if !c.broken {
 		pass, l.status.LastByte = len(data), time.Now()
 		answers := d == Down && c.asked
@@ -192,6 +194,12 @@ func (l *Link) admit(c *conn, d Direction, data []byte) (pass int, breaks *Fault
 		c.asked = d == Up
 		switch f := l.fault; {
 		case f == nil || l.broken:
+		case f.Text != "":
+			found := bytes.Contains(readable, []byte(f.Text))
+			if l.status.Triggered || found && !f.Behind {
+				pass = 0
+			}
+			l.status.Triggered = l.status.Triggered || found
 		case f.Kind == LostAnswer:
 			if answers && l.status.Answers >= f.At {
 				pass, l.status.Triggered, breaks = 0, true, f
@@ -220,6 +228,6 @@ func (l *Link) admit(c *conn, d Direction, data []byte) (pass int, breaks *Fault
 			}
 		}
 	}
-	l.log(Record{Conn: c.id, Direction: d, Data: c.view.of(d, data), Dropped: len(data) - pass})
+	l.log(Record{Conn: c.id, Direction: d, Data: readable, Dropped: len(data) - pass})
 	return pass, breaks, !c.broken
 }

@@ -39,6 +39,10 @@ type Fault struct {
 	Kind      Kind
 	Direction Direction
 	At        int
+	// Text, if not empty, takes the place of Direction and At in a Swallow: all bytes vanish both ways, from the read that has the
+	// text, or with Behind from the next.
+	Text   string
+	Behind bool
 }
 
 // A Record is bytes that one side wrote, or an event of a connection.

@@ -182,7 +182,7 @@ func Cases() []conformance.Case {
 		c.Needs.Options, c.Alone = []string{link + "-link", "keepalive"}, true
 		cases = append(cases, c)
 	}
-	return slices.Concat(cases, databaseCases(), raiseCases(), workerCases(), crashCases())
+	return slices.Concat(cases, databaseCases(), raiseCases(), workerCases(), crashCases(), []conformance.Case{lastCase()})
 }
 
 // awaitHealthy lets the case without faults go first, so that it meets an idle target. It may not be selected, or wait for long.
@@ -195,11 +195,14 @@ func (w *sweep) awaitHealthy() {
 
 // A kind says what a case does beyond breaking links, and so which laws it cites.
 type kind struct {
-	crash    string // the process
-	silent   bool
-	slow     bool   // its faults outlast the library's own timers
-	held     string // the side that is held at its points, and not killed
-	database bool   // it breaks a link to the database
+	crash string // the process
+	// generated says that the schedules are those of a campaign, and so longer than they need be.
+	generated bool
+	last      bool // it repeats the first exchange, which is also what a control would play
+	silent    bool
+	slow      bool   // its faults outlast the library's own timers
+	held      string // the side that is held at its points, and not killed
+	database  bool   // it breaks a link to the database
 	// competing says that there are workers, and how what is done to one of them, if it is the crash's process.
 	competing bool
 	how       string
@@ -230,11 +233,20 @@ const longestCase = 24 * time.Hour
 func newCase(id, title string, k kind, run func(*sweep)) conformance.Case {
 	start := func(t *conformance.T) *sweep { return newSweep(t, path.Dir(id), k) }
 	// With Lasts the runner does not repeat the case: a recorded duplicate is proof, and a sweep confirms the rest itself.
-	c := conformance.Case{ID: id, Title: title, Lasts: longestCase, Run: conformance.With(start)(run)}
+	return conformance.Case{ID: id, Title: title, Laws: k.laws(), Lasts: longestCase, Run: conformance.With(start)(run)}
+}
+
+func (k kind) laws() (all []string) {
 	for _, a := range deliverymodel.Anomalies() {
-		if law := k.law(a); law != "" && !slices.Contains(c.Laws, law) {
-			c.Laws = append(c.Laws, law)
+		laws := []string{k.law(a)}
+		if k.generated {
+			laws = append(laws, kind{}.law(a)) // it also plays streams that meet no crash
+		}
+		for _, law := range laws {
+			if law != "" && !slices.Contains(all, law) {
+				all = append(all, law)
+			}
 		}
 	}
-	return c
+	return all
 }

@@ -6,10 +6,10 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/deliverytest/internal/play"
-	"github.com/assay/assay/conformance/deliverytest/internal/proxy"
 	"github.com/assay/assay/model/deliverymodel"
 )
 
@@ -64,13 +64,18 @@ func (w *sweep) killsAfterAck() (all []series) {
 	if !w.Acks {
 		w.t.Unsupported("the driver reports no message as acked")
 	}
+	all = w.afterAcks()
+	w.perRound = len(all)
+	return all
+}
+
+func (w *sweep) afterAcks() (all []series) {
 	links := w.LinksOf(play.Broker)
 	for _, size := range []int{1, 3} {
 		all = append(all, series{name: fmt.Sprintf("behind a burst of %d, by the number of the kill", size), offsets: []int{1, 2, 3, 4}, schedule: func(int) play.Schedule {
 			return crashing(play.Crash{Process: play.Broker, Offline: true, AfterAck: true}, links[len(links)-1], make(play.Messages, size))
 		}})
 	}
-	w.perRound = len(all)
 	return all
 }
 
@@ -100,46 +105,44 @@ func (w *sweep) kills() []series {
 
 // playRounds is playAll for schedules that need processes of their own.
 func (w *sweep) playRounds(schedules []play.Schedule, going func() bool) []*play.Outcome {
-	outcomes := make([]*play.Outcome, 0, len(schedules))
-	for round := range slices.Chunk(schedules, min(w.RoundSize(), cmp.Or(w.perRound, math.MaxInt))) {
-		if !w.going() || len(outcomes) > 0 && going != nil && !going() {
+	outcomes, slots := make([]*play.Outcome, len(schedules)), make(chan struct{}, w.roundsAtOnce())
+	var wg sync.WaitGroup
+	for from, to := 0, 0; from < len(schedules); from = to {
+		to += w.sharing(schedules[from:])
+		slots <- struct{}{}
+		if !w.going() || from > 0 && going != nil && !going() {
 			break
 		}
-		for _, o := range w.PlayRound(w.ctx, round, w.timing.Quiet, w.options) {
-			outcomes = append(outcomes, w.kept(o))
-		}
+		round, into := schedules[from:to], outcomes[from:to]
+		wg.Go(func() {
+			defer func() { <-slots }()
+			for i, o := range w.PlayRound(w.ctx, round, w.timing.Quiet, w.options) {
+				into[i] = w.kept(o)
+			}
+		})
 	}
-	return outcomes[:len(schedules)]
+	wg.Wait()
+	return outcomes
 }
 
-// needsCrash plays the schedule with a cut link in place of its crash. If the anomaly still shows, the crash is not needed, and link is
-// the one that was cut.
-func (w *sweep) needsCrash(a deliverymodel.Anomaly, s play.Schedule) (link string, needed bool) {
-	if !w.going() || a == deliverymodel.Crashed || a == deliverymodel.Stranded || s.Crash().PauseMS > 0 || s.Crash().Point != "" || w.competing {
-		return "", true
+// sharing returns how many of the first schedules are played in one round.
+func (w *sweep) sharing(schedules []play.Schedule) (n int) {
+	most := min(len(schedules), w.RoundSize(), cmp.Or(w.perRound, math.MaxInt))
+	for n < most && schedules[n].Like(schedules[0]) {
+		n++
 	}
-	var cuts []play.Schedule
-	for _, link := range w.LinksOf(w.crash) {
-		steps := slices.Clone(s.Steps)
-		for i, step := range steps {
-			if c := step.Crash; c != nil {
-				f := &play.Fault{At: play.AtTheEnd, During: c.During}
-				switch {
-				case step.Link != link:
-				case c.Offline:
-					f.During, f.OutageMS, step.Burst = slices.Concat(step.Burst, c.During), int(w.timing.Quiet.Milliseconds()), nil
-				default:
-					f.Kind, f.Back, f.At = proxy.Swallow, c.Back, c.At
-				}
-				steps[i] = play.Step{Burst: step.Burst, Link: link, Fault: f}
-			}
-		}
-		cuts = append(cuts, play.Schedule{Steps: steps})
+	return n
+}
+
+// fewRuns is the number of runs at a time below which the user has asked for as little load as possible.
+const fewRuns = 8
+
+// roundsAtOnce is more than one in a campaign, whose rounds mostly wait for restarts and leases.
+func (w *sweep) roundsAtOnce() int {
+	if !w.generated || w.crash == play.Broker || w.RoundSize() < fewRuns {
+		return 1
 	}
-	if shown := w.showing(w.playAll(slices.Repeat(cuts, 3), nil), a); len(shown) > 0 {
-		return shown[0].Schedule.Links()[0], false
-	}
-	return "", true
+	return 2
 }
 
 // repeatCrash is repeat for a crash or a long wait, without shrinking, since each try would take one.

@@ -1,77 +1,132 @@
 package sweep
 
 import (
-	"math/rand/v2"
+	"slices"
+	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/deliverytest/internal/play"
-	"github.com/assay/assay/conformance/deliverytest/internal/proxy"
-	"github.com/assay/assay/conformance/generate"
 	"github.com/assay/assay/conformance/internal/casecontext"
 )
 
-// Generator returns the case of a campaign. A round plays random schedules with several faults, on either link.
-func Generator() conformance.Case {
-	c := newCase("delivery/fuzz/schedules", "random bursts and faults", kind{}, func(w *sweep) {
-		// Rounds break either link, so a long wait in one says nothing of another.
-		w.generated, w.group = true, w.t.Unique("round")
+// Generators returns the cases of a campaign.
+func Generators() []conformance.Case {
+	generators := []conformance.Case{generator("schedules", "random bursts and faults", kind{})}
+	for _, process := range processes {
+		c := generator(process+"-kills", "the "+process+" is killed: once, during its recovery, many times, and when it is old", kind{crash: process})
+		c.Needs.Options, c.Alone = []string{process + "-crash"}, process == play.Broker
+		generators = append(generators, c)
+	}
+	c := generator("workers", "workers are killed, stopped, paused and cut off, also as they take over", kind{crash: play.Worker, competing: true})
+	c.Needs.Options = []string{"workers"}
+	return append(append(generators, c), timerGenerators()...)
+}
+
+func generator(name, title string, k kind) conformance.Case {
+	k.generated = true
+	c := newCase("delivery/fuzz/"+name, title, k, func(w *sweep) {
+		// Rounds have all kinds of faults, so a long wait in one says nothing of another.
+		w.group = w.t.Unique("round")
+		if w.crash == play.Broker {
+			defer w.takeBroker(cap(w.brokerUp))()
+		}
 		if w.replay() {
 			return
 		}
-		schedules := make([]play.Schedule, w.t.Sessions(128))
-		for i := range schedules {
-			schedules[i] = w.draw(w.t.Rand())
+		plan, begun := w.agendas.Load(name)
+		if !begun {
+			plan = w.newAgenda()
+			w.agendas.Store(name, plan)
 		}
-		outcomes := w.decide(schedules, func() bool { return !w.t.TimeUp() })
-		for _, o := range outcomes {
-			if o != nil {
-				casecontext.From(w.ctx).Search.Coverage.Played()
-			}
-		}
-		w.report(outcomes)
+		w.search(plan.(*agenda))
 	})
 	c.Explores = true
 	return c
 }
 
-func (w *sweep) draw(r *rand.Rand) (s play.Schedule) {
-	messages := func(least, most int) (m play.Messages, padding int) {
-		for range least + r.IntN(most-least+1) {
-			// The larger ones pass the lengths at which frames get a longer header, and the usual buffers.
-			m = append(m, generate.OneOf(r, 0, 0, 0, 0, 0, r.IntN(300), r.IntN(300), r.IntN(20_000)))
-			padding += m[len(m)-1]
+// An agenda is what a generator keeps between its rounds.
+type agenda struct {
+	// lists have the shortest schedules that are still to be played. They take turns, so that a short campaign plays the first of each.
+	lists   [][]play.Schedule
+	left    []play.Schedule // for which the last round had no time
+	points  []play.Point
+	slowest time.Duration // recovery
+	oldest  int           // the greatest age that a stream has reached
+}
+
+// agedMessages is about how many messages the schedules of one turn send to reach their ages.
+const agedMessages = 5000
+
+// firstAges is the greatest age that is tried before anything is known of the target's speed.
+const firstAges = 1024
+
+// take removes up to so many schedules from each list.
+func (plan *agenda) take(each int) (schedules []play.Schedule) {
+	reachable := max(firstAges, 16*plan.oldest) // a slow target does not get to the greater ages
+	for i, list := range plan.lists {
+		n := 0
+		for messages := 0; n < min(each, len(list)) && messages < agedMessages && list[n].Age <= reachable; n++ {
+			messages += list[n].MessageCount()
 		}
-		return m, padding
+		schedules, plan.lists[i] = append(schedules, list[:n]...), list[n:]
 	}
-	for range 1 + r.IntN(4) {
-		var step play.Step
-		var padding int
-		step.Burst, padding = messages(1, 8)
-		if r.IntN(5) > 0 {
-			step.Link = generate.OneOf(r, w.Links()...)
-			next := &step.Fault
-			for first := true; first || r.IntN(3) == 0 && step.Fault.Then == nil && !play.IsDatabase(step.Link); first = false {
-				f := &play.Fault{Kind: generate.OneOf(r, proxy.Cut, proxy.Cut, proxy.Swallow, proxy.Swallow, proxy.Reset, proxy.StaleServer, proxy.StaleClient)}
-				way := r.IntN(2)
-				size := w.measured.Passed[step.Link][way]*len(step.Burst)/len(exchange) + padding*(1-way)
-				if !first {
-					size += r.IntN(500) // the handshake
-				}
-				f.Back, f.At, f.Hold = way == 1, r.IntN(size+1), generate.OneOf(r, "", "", "", "", "request", "reply")
-				if play.IsDatabase(step.Link) {
-					f.Hold = "" // see databaseFaults
-				}
-				f.During, _ = messages(1, 4)
-				if f.Hold == "" && r.IntN(6) == 0 {
-					f.OutageMS = r.IntN(w.outageMS())
-				}
-				*next, next = f, &f.Then
-			}
-			if r.IntN(3) == 0 {
-				step.Fault.After, _ = messages(1, 8)
-			}
+	return schedules
+}
+
+// next returns the schedules of a round: the shortest that have not been played, and then random ones.
+func (w *sweep) next(plan *agenda) []play.Schedule {
+	const ofLinks, ofEachList = 128, 12
+	r, schedules := w.t.Rand(), plan.left
+	switch {
+	case w.crash == "":
+		if schedules == nil {
+			schedules = plan.take(ofEachList)
 		}
-		s.Steps = append(s.Steps, step)
+		for len(schedules) < w.t.Sessions(ofLinks) {
+			s := w.drawFaults(r)
+			s.Age = drawAge(r, 16)
+			schedules = append(schedules, s)
+		}
+	case len(schedules) > w.RoundSize():
+	case w.competing:
+		schedules = slices.Concat(schedules, plan.take(w.RoundSize()), w.drawWorkerFaults(r), w.drawWorkerFaults(r))
+	default:
+		schedules = slices.Concat(schedules, plan.take(w.RoundSize()), w.drawKills(r, plan.points), w.drawKills(r, plan.points))
 	}
-	return s
+	n := min(len(schedules), w.t.Sessions(len(schedules)))
+	plan.left = append([]play.Schedule(nil), schedules[n:]...)
+	return schedules[:n]
+}
+
+// search plays one round.
+func (w *sweep) search(plan *agenda) {
+	schedules, inTime := w.next(plan), w.budget()
+	// A long campaign can afford older streams.
+	w.slowest, w.ageWithin = plan.slowest, max(w.timing.Case/2, time.Since(w.began)/4)
+	outcomes := w.besideBystanders(schedules, func() bool { return !w.t.TimeUp() && inTime() })
+	plan.slowest = w.slowest
+	for i, o := range outcomes {
+		if o == nil {
+			plan.left = append(plan.left, schedules[i])
+			continue
+		}
+		casecontext.From(w.ctx).Search.Coverage.Played()
+		plan.oldest = max(plan.oldest, o.Schedule.Age)
+		w.learnPoints(plan, o.Points)
+	}
+	if !w.competing {
+		w.t.Note("oldest stream", "%d messages", plan.oldest)
+	}
+	w.report(outcomes)
+}
+
+// learnPoints adds kills at the points that a side names only while it recovers, or when it is old.
+func (w *sweep) learnPoints(plan *agenda, named []play.Point) {
+	for _, point := range named {
+		if len(plan.points) < play.MaxPoints && !slices.Contains(plan.points, point) {
+			plan.points = append(plan.points, point)
+			there := w.killAt("", play.Crash{Point: point.Name})
+			plan.left = slices.Concat(pairs(w.killPlaces(nil), []play.Step{duringRecovery(there)}), aged([]play.Step{there}, 100, 128, 1000, 1024), plan.left)
+		}
+	}
 }

@@ -41,8 +41,9 @@ func atPoint(point play.Point, schedule func(passed int) play.Schedule) series {
 	return series{name: "at " + play.Quoted(point.Name) + ", by the messages that pass before", offsets: []int{0, 1, 2}, schedule: schedule}
 }
 
-func (w *sweep) killsAtPoints() (all []series) {
-	pilot := w.findPoints(w.crash)
+func (w *sweep) killsAtPoints() []series { return w.killsAtPointsOf(w.findPoints(w.crash)) }
+
+func (w *sweep) killsAtPointsOf(pilot *play.Outcome) (all []series) {
 	for _, point := range pilot.Points {
 		all = append(all, atPoint(point, func(passed int) play.Schedule {
 			return crashing(play.Crash{Process: w.crash, Point: point.Name, At: passed}, "", exchange)

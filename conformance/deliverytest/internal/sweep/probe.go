@@ -32,6 +32,10 @@ type state struct {
 	once         sync.Once
 	longStalls   sync.Map // by stallKey
 
+	agendas sync.Map // by generator
+	// brokerUp has a place for each generator of timers. That of broker kills takes them all, since those run beside every round.
+	brokerUp chan struct{}
+
 	shrinking sync.Mutex
 	smallest  map[string]play.Schedule // by defect
 }
@@ -145,6 +149,7 @@ func newState(t *conformance.T, settings Settings) *state {
 	s := &state{healthy: make(chan struct{}), smallest: map[string]play.Schedule{}, settings: settings, began: time.Now()}
 	s.Listens, s.Expect, s.ShowHandshake = settings.Listens, settings.Expect, settings.ShowHandshake
 	s.Patience, s.HalfOpen, s.Redelivery = time.Duration(settings.Patience), time.Duration(settings.HalfOpen), time.Duration(settings.Redelivery)
+	s.brokerUp = make(chan struct{}, len(timerLinks))
 	s.Masker, s.Target, s.Stalled = runner.Masker, runner.Target, runner.Stalled
 	// A run mostly waits, so several fit where one case of another suite does.
 	s.Init(t.Context(), t.Parallel()*min(t.Parallel(), 4))

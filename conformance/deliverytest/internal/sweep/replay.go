@@ -27,16 +27,28 @@ type carried struct {
 	HalfOpenMS   int64    `json:"half_open_ms,omitempty"`
 	RedeliveryMS int64    `json:"redelivery_ms,omitempty"`
 	Database     bool     `json:"database,omitempty"`
+	// Crash and Receivers are those of a generator, whose schedules may have been shrunk to need neither.
+	Crash     []string `json:"crash,omitempty"`
+	Receivers int      `json:"receivers,omitempty"`
 }
 
 const maxReplayed = 64
 
 func (w *sweep) attachReplay(schedules []play.Schedule) {
+	schedules = schedules[:min(len(schedules), maxReplayed)]
 	steps := make([]replayed, len(schedules))
 	for i, s := range schedules {
 		steps[i].Schedule = s
 	}
-	steps[0].Settings = &carried{w.Expect, w.Broker != "", w.Listens, w.Patience.Milliseconds(), w.HalfOpen.Milliseconds(), w.Redelivery.Milliseconds(), w.Database != ""}
+	steps[0].Settings = &carried{
+		Expect: w.Expect, Broker: w.Broker != "", Listens: w.Listens, Database: w.Database != "",
+		PatienceMS: w.Patience.Milliseconds(), HalfOpenMS: w.HalfOpen.Milliseconds(), RedeliveryMS: w.Redelivery.Milliseconds(),
+	}
+	if w.generated && w.competing {
+		steps[0].Settings.Receivers = w.settings.Receivers
+	} else if w.generated && w.crash != "" {
+		steps[0].Settings.Crash = []string{w.crash}
+	}
 	if w.competing && w.t.Target().Reference() {
 		steps[0].Settings = nil // its queue has its own
 	}
@@ -69,6 +81,10 @@ func settingsOf(p conformance.Profile, steps json.RawMessage) (Settings, error) 
 		if s.Expect == nil {
 			s.Expect = c.Expect
 		}
+		if s.Crash == nil {
+			s.Crash = c.Crash
+		}
+		s.Receivers = cmp.Or(s.Receivers, c.Receivers)
 		if s.Broker == "" {
 			s.Listens = cmp.Or(s.Listens, c.Listens)
 		}
@@ -98,20 +114,35 @@ func (w *sweep) replay() bool {
 	}
 	for _, s := range schedules {
 		err = cmp.Or(err, s.Validate(w.Links()), w.fits(s))
-		if !s.Crash().Like(schedules[0].Crash()) || s.Workers != schedules[0].Workers {
+		if !w.generated && !s.Like(schedules[0]) {
 			err = cmp.Or(err, errors.New("they differ in their crashes"))
 		}
 	}
 	if err != nil {
 		w.t.Inconclusive("the schedules of the replay cannot be played: %v", err)
 	}
-	outcomes := w.decide(slices.Repeat(schedules, repeats), nil)
+	if slices.ContainsFunc(schedules, isBystander) {
+		w.report(w.besideBystanders(repeated(slices.DeleteFunc(schedules, isBystander)), nil))
+		return true
+	}
+	outcomes := w.decide(repeated(schedules), nil)
 	// The repeats share one kill, so they all miss if a process has stood still just before it.
 	for kills := 1; kills < replayedKills && schedules[0].Crash() != nil && !slices.ContainsFunc(outcomes, w.recorded); kills++ {
-		outcomes = append(outcomes, w.decide(slices.Repeat(schedules, repeats), nil)...)
+		outcomes = append(outcomes, w.decide(repeated(schedules), nil)...)
 	}
 	w.report(outcomes)
 	return true
+}
+
+// repeated keeps the repeats of each schedule together, so that they can share a round.
+func repeated(schedules []play.Schedule) (all []play.Schedule) {
+	if !inRounds(schedules) {
+		return slices.Repeat(schedules, repeats)
+	}
+	for _, s := range schedules {
+		all = append(all, slices.Repeat([]play.Schedule{s}, repeats)...)
+	}
+	return all
 }
 
 // replayedKills is how many crashes a replay tries before it passes.
@@ -124,6 +155,9 @@ func (w *sweep) fits(s play.Schedule) error {
 		return errors.New("what they do at a point does not fit the case")
 	}
 	crash := s.Crash()
+	if w.generated && (crash == nil || crash.Process == w.crash) && (s.Workers == 0 || w.competing) {
+		return nil
+	}
 	if (crash == nil) != (w.crash == "") || crash != nil && (crash.Process != w.crash || crash.How != w.how) || (s.Workers > 0) != w.competing {
 		return errors.New("their crash is not that of the case")
 	}

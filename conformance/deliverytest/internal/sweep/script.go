@@ -32,10 +32,14 @@ func (w *sweep) program(a deliverymodel.Anomaly, o *play.Outcome) *repro.Repro {
 	if o.Lead > slowLead {
 		p.lead = o.Lead.Round(slowLead)
 	}
+	if s.Age > 0 {
+		p.add(repro.DeliveryMove{Do: repro.AgeStream, At: s.Age})
+	}
+	d.Unready = o.Stall == play.Unready
 	for i, step := range s.Steps {
 		switch {
 		case step.Crash != nil:
-			p.crash(step)
+			p.crash(step, s.Steps[i+1:])
 		case step.Hold != nil:
 			p.add(repro.DeliveryMove{Do: repro.RaiseAtPoint, Link: step.Hold.Side, Kind: step.Hold.Point, At: step.Hold.At, Paddings: step.Burst})
 			p.send(play.Messages{0}, 0)
@@ -49,7 +53,7 @@ func (w *sweep) program(a deliverymodel.Anomaly, o *play.Outcome) *repro.Repro {
 		}
 	}
 	d.Moves = p.moves
-	if w.crash == play.Broker {
+	if w.crash == play.Broker && s.Crash() != nil {
 		d.Start = w.Target.Command
 	}
 	return &repro.Repro{Delivery: d}
@@ -138,10 +142,34 @@ func (p *program) outage(link string, f *play.Fault) {
 	}
 }
 
-func (p *program) crash(step play.Step) {
+// stop has the link of a step drop bytes from the place of its crash on.
+func (p *program) stop(step play.Step) {
+	if c := step.Crash; c.Message != "" {
+		p.add(repro.DeliveryMove{Do: repro.StopAtMessage, Link: step.Link, Kind: c.Message})
+	} else {
+		p.arm(step.Link, proxy.Swallow, c.Back, c.At)
+	}
+}
+
+func (p *program) crash(step play.Step, later []play.Step) {
 	c := step.Crash
-	p.add(repro.DeliveryMove{Do: repro.Rest, Millis: p.timing.Reply.Milliseconds()})
+	again := len(later) > 0 && later[0].Crash != nil && later[0].Crash.Recovering
+	if !c.Recovering {
+		p.add(repro.DeliveryMove{Do: repro.Rest, Millis: p.timing.Reply.Milliseconds()})
+		if again || c.Message != "" {
+			p.add(repro.DeliveryMove{Do: repro.MarkMessage})
+		}
+	}
 	switch {
+	case c.Recovering:
+		if step.Link != "" {
+			p.stop(step)
+		}
+		m := repro.DeliveryMove{Do: repro.RecoverUntilStopped, Link: c.Process, Kind: c.Point}
+		if step.Link != "" || c.Point != "" {
+			m.Millis = p.Lease(p.timing.Reply).Milliseconds()
+		}
+		p.add(m)
 	case c.Point != "":
 		p.add(repro.DeliveryMove{Do: repro.SendToPoint, Link: c.Process, Kind: c.Point, At: c.At, Paddings: step.Burst})
 	case step.Link == "":
@@ -151,11 +179,14 @@ func (p *program) crash(step play.Step) {
 		p.add(repro.DeliveryMove{Do: repro.BreakLink, Link: step.Link, Kind: repro.Refusing})
 		if c.AfterAck {
 			p.add(repro.DeliveryMove{Do: repro.SendUntilAcked, Paddings: step.Burst})
+		} else if len(step.Burst) >= play.Backlog {
+			p.add(repro.DeliveryMove{Do: repro.SendPaced, Paddings: step.Burst, Millis: scriptPause / 5})
+			p.send(nil, p.timing.Reply.Milliseconds())
 		} else {
 			p.send(step.Burst, p.timing.Reply.Milliseconds()/4)
 		}
 	default:
-		p.arm(step.Link, proxy.Swallow, c.Back, c.At)
+		p.stop(step)
 		p.send(step.Burst, (p.lead + p.timing.Reply/4).Milliseconds())
 	}
 	during := c.During
@@ -165,7 +196,10 @@ func (p *program) crash(step play.Step) {
 	if c.PauseMS > 0 {
 		p.add(repro.DeliveryMove{Do: repro.PauseBroker, Paddings: during, Millis: int64(c.PauseMS)})
 	} else {
-		p.add(repro.DeliveryMove{Do: repro.KillProcess, Link: c.Process, Paddings: during})
+		p.add(repro.DeliveryMove{Do: repro.KillProcess, Link: c.Process, Paddings: during, Again: again})
+	}
+	if again {
+		return
 	}
 	if c.Idle {
 		p.add(repro.DeliveryMove{Do: repro.StayIdle})

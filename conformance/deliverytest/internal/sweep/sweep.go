@@ -16,16 +16,18 @@ import (
 type sweep struct {
 	*state
 	kind
-	t      *conformance.T
-	ctx    context.Context
-	timing conformance.Timing
-	group  string // of the case's id
-	// generated says that the schedules are random, and so longer than they need be.
-	generated bool
-	backlog   bool                                            // they differ in the size of their backlog
-	thorough  bool                                            // each schedule meets another step of the application
-	perRound  int                                             // how many of the planned schedules share a crash; 0: as many as can
-	known     func(play.Schedule, deliverymodel.Anomaly) bool // a campaign has reported it
+	t         *conformance.T
+	ctx       context.Context
+	timing    conformance.Timing
+	group     string        // of the case's id
+	backlog   bool          // they differ in the size of their backlog
+	thorough  bool          // each schedule meets another step of the application
+	perRound  int           // how many of the planned schedules share a crash; 0: as many as can
+	ageWithin time.Duration // after which a stream goes on at the age that it has reached; 0: no limit
+	// explained are the anomalies that this round has reported of a stream without faults, and repeating has the schedules for that.
+	explained []deliverymodel.Anomaly
+	repeating []play.Schedule
+	undecided string // why the case cannot pass, although its own schedules leave no doubt
 
 	mu sync.Mutex
 	stalls
@@ -33,9 +35,6 @@ type sweep struct {
 }
 
 func newSweep(t *conformance.T, group string, k kind) *sweep {
-	reported := func(a deliverymodel.Anomaly, links ...string) bool {
-		return t.Reported(a.Law(), rule(a, circumstance{links: links}))
-	}
 	s := t.Capabilities().State.(*state)
 	if k.competing && s.queue != nil {
 		s = s.queue
@@ -43,21 +42,32 @@ func newSweep(t *conformance.T, group string, k kind) *sweep {
 	return &sweep{
 		state: s, kind: k, t: t, ctx: t.Context(), timing: t.Timing(), group: group,
 		stalls: stalls{confirmed: map[play.Stall]bool{}, patient: map[*play.Outcome]bool{}, waiters: map[play.Stall]int{}},
-		known: func(s play.Schedule, a deliverymodel.Anomaly) bool {
-			return reported(a) || reported(a, s.Links()...) || slices.ContainsFunc(s.Links(), func(link string) bool { return reported(a, link) })
-		},
 	}
+}
+
+// known reports whether a campaign has reported an anomaly of that schedule, or of a part of it.
+func (w *sweep) known(s play.Schedule, a deliverymodel.Anomaly) bool {
+	whole := circumstanceOf(s)
+	parts := append(whole.simpler(), whole)
+	for _, link := range s.Links() {
+		parts = append(parts, circumstance{links: []string{link}})
+	}
+	return slices.Contains(w.explained, a) || slices.ContainsFunc(parts, func(c circumstance) bool { return w.t.Reported(c.law(a), rule(a, c)) })
 }
 
 // options returns the options for one run.
 func (w *sweep) options(s play.Schedule) play.Options {
 	r := &waiter{sweep: w, schedule: s, full: map[play.Stall]bool{}}
 	o := play.Options{Timing: w.timing, Linger: 2 * w.timing.Quiet, Waits: r.waits, Ended: r.ended, Slow: w.slow}
+	o.JudgesRestart, o.Unjudged = w.generated, w.last
+	if limit := w.ageWithin; limit > 0 {
+		o.Aging = func(spent time.Duration) bool { return spent < limit }
+	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	// A duplicate that waits for a timer needs a longer watch than all runs can afford.
 	w.started++
-	if w.started%16 == 1 || w.crash != "" || w.competing || w.held != "" || w.slow {
+	if w.started%16 == 1 && !w.last || w.crash != "" || w.competing || w.held != "" || w.slow {
 		o.Linger = w.timing.Reply
 	}
 	return o
@@ -83,7 +93,7 @@ func (w *sweep) kept(o *play.Outcome) *play.Outcome {
 
 // inRounds reports whether schedules need processes of their own.
 func inRounds(schedules []play.Schedule) bool {
-	return len(schedules) > 0 && (schedules[0].Crash() != nil || schedules[0].Workers > 0 || schedules[0].Hold() != nil)
+	return slices.ContainsFunc(schedules, func(s play.Schedule) bool { return s.Crash() != nil || s.Workers > 0 || s.Hold() != nil })
 }
 
 // betweenStarts lets cases that begin together take turns. Otherwise the first would reserve every run, and on a slow target keep them

@@ -56,80 +56,14 @@ var wording = map[deliverymodel.Anomaly]struct {
 	},
 }
 
-// A circumstance is what came before an anomaly.
-type circumstance struct {
-	links []string
-	crash *play.Crash
-	hold  *play.Hold
-	// competing says that there are workers.
-	competing bool
-}
-
-func circumstanceOf(s play.Schedule) circumstance {
-	if c := s.Crash(); c != nil {
-		return circumstance{crash: c, competing: s.Workers > 0}
-	}
-	if h := s.Hold(); h != nil {
-		return circumstance{hold: h, competing: s.Workers > 0}
-	}
-	return circumstance{links: s.Links()}
-}
-
-// before returns what came before an anomaly of a run.
-func before(o *play.Outcome, a deliverymodel.Anomaly) circumstance {
-	if slices.Contains(o.Early, a) || !o.Faulted {
-		return circumstance{competing: o.Schedule.Workers > 0}
-	}
-	return circumstanceOf(o.Schedule)
-}
-
-func (c circumstance) none() bool { return c.crash == nil && c.hold == nil && c.links == nil }
-
-var afterWorkerFault = map[string]string{
-	"": "after a worker is killed", play.Stop: "after a worker is stopped with SIGTERM", play.Pause: "after a worker is paused",
-	play.Cut: "after a worker's link is cut",
-}
-
-func (c circumstance) String() string {
-	switch {
-	case c.hold != nil && c.competing:
-		return "when a second worker gets it while the first is held"
-	case c.hold != nil:
-		return "after the " + c.hold.Side + " fails"
-	case c.competing && c.crash == nil:
-		return "among workers, without any fault"
-	case c.competing:
-		return afterWorkerFault[c.crash.How]
-	case c.crash != nil && c.crash.PauseMS > 0:
-		return "after the broker is paused"
-	case c.crash != nil:
-		return "after the " + c.crash.Process + " is killed"
-	case len(c.links) == 0:
-		return "without any network fault"
-	case len(c.links) == 1:
-		return "after a fault on " + play.LinkName(c.links[0])
-	case slices.ContainsFunc(c.links, play.IsDatabase):
-		return "after faults on several links"
-	}
-	return "after faults on both links"
-}
-
 // rule is the reason of a finding, by which baselines and campaigns know it.
 func rule(a deliverymodel.Anomaly, c circumstance) string { return wording[a].rule + " " + c.String() }
 
 func symptom(a deliverymodel.Anomaly, c circumstance) conformance.Symptom {
 	s := conformance.Symptom{Kind: wording[a].kind, Consequence: wording[a].consequence, Headline: wording[a].headline + " " + c.String()}
 	s.Cause = s.Headline
-	if !c.none() || c.competing {
-		s = s.After(symptom(a, circumstance{}))
-	}
-	if !c.none() && c.competing {
-		s = s.After(symptom(a, circumstance{competing: true}))
-	}
-	if len(c.links) > 1 {
-		for _, link := range c.links {
-			s = s.After(symptom(a, circumstance{links: []string{link}}))
-		}
+	for _, part := range c.simpler() {
+		s = s.After(conformance.Symptom{Cause: wording[a].headline + " " + part.String()})
 	}
 	// An error and a kill between the same two steps show one defect: that they are not one transaction.
 	if c.hold != nil {
@@ -148,6 +82,9 @@ func symptom(a deliverymodel.Anomaly, c circumstance) conformance.Symptom {
 	// A library that loses or holds back the last messages of a run also looks stuck.
 	if a == deliverymodel.Stuck {
 		s = s.After(symptom(deliverymodel.Lost, circumstance{}))
+		if c.aged || c.queued || c.crashes > 1 {
+			s = s.After(symptom(deliverymodel.Lost, c))
+		}
 	}
 	return s
 }
@@ -170,10 +107,8 @@ func (w *sweep) diagnose(a deliverymodel.Anomaly, least *play.Outcome, played []
 		s.Headline = "Does not reconnect " + c.String()
 	case a == deliverymodel.Stuck && least.Mute:
 		s.Headline = "Dials again but writes nothing " + c.String()
-	case c.crash != nil:
-		if link, needed := w.needsCrash(a, least.Schedule); !needed {
-			s = s.After(symptom(a, circumstance{links: []string{link}}))
-		}
+	case a == deliverymodel.Stuck && least.Stall == play.Unready:
+		s.Headline = "Does not start again " + c.String()
 	case w.slow && !c.none():
 		s = s.After(s)
 		s.Headline = fmt.Sprintf("%s after a long outage of %s", wording[a].headline, play.LinkName(c.links[0]))
@@ -189,7 +124,7 @@ func (w *sweep) diagnose(a deliverymodel.Anomaly, least *play.Outcome, played []
 			s = s.After(symptom(a, circumstance{hold: &play.Hold{Side: play.Sender}}))
 		}
 	}
-	s.Headline = w.refined(s.Headline, a, least)
+	s.Headline, s.When = c.numbered(w.refined(s.Headline, a, least), least), c.numbered(s.When, least)
 	return s
 }
 
@@ -218,7 +153,9 @@ func (w *sweep) refined(headline string, a deliverymodel.Anomaly, o *play.Outcom
 		headline = verb + strings.TrimPrefix(headline, wording[a].headline)
 	}
 	if _, point := o.Schedule.Point(); point != "" && !c.none() && a != deliverymodel.Crashed {
-		headline += " at " + play.Quoted(point)
+		young := c
+		young.aged = false
+		headline = strings.Replace(headline, young.String(), young.String()+" at "+play.Quoted(point), 1)
 	}
 	if a == deliverymodel.Lost && w.mayBeLeased(c) {
 		headline += fmt.Sprint(", or does not redeliver them within ", w.longWait(play.Missing))
@@ -229,17 +166,6 @@ func (w *sweep) refined(headline string, a deliverymodel.Anomaly, o *play.Outcom
 // mayBeLeased reports whether a broker may be keeping a missing message for a receiver that has gone, for a time that nobody has named.
 func (w *sweep) mayBeLeased(c circumstance) bool {
 	return c.ofReceiver() && (w.Broker != "" || w.QueueIsDatabase()) && w.Redelivery == 0
-}
-
-// ofReceiver reports whether the fault has met a receiver.
-func (c circumstance) ofReceiver() bool {
-	switch {
-	case c.crash != nil:
-		return c.crash.Process == play.Receiver || c.crash.Process == play.Worker
-	case c.hold != nil:
-		return c.hold.Side == play.Receiver
-	}
-	return slices.ContainsFunc(c.links, func(link string) bool { return play.SideOf(link) == play.Receiver })
 }
 
 // seen says how a run shows an anomaly.
@@ -265,6 +191,9 @@ func (w *sweep) seen(a deliverymodel.Anomaly, o *play.Outcome) string {
 	}
 	switch a {
 	case deliverymodel.Lost:
+		if c := before(o, a); c.crashes > 1 && c.ofReceiver() {
+			within += " (if the system gives a message up after some attempts, raise that limit)"
+		}
 		return text + arrives + within
 	case deliverymodel.Duplicated:
 		if o.Commits(o.Shows[a][0]) > 1 {
@@ -284,6 +213,9 @@ func (w *sweep) seen(a deliverymodel.Anomaly, o *play.Outcome) string {
 	case deliverymodel.Corrupted:
 		return text + " arrived and was never sent"
 	case deliverymodel.Stuck:
+		if o.Stall == play.Unready {
+			return "it was not ready " + within + ", as it is after other kills" + o.Printed
+		}
 		return "neither " + text + " nor any later message arrived " + within
 	case deliverymodel.Unanswered:
 		return text + " was not answered " + within

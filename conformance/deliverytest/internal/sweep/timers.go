@@ -3,6 +3,7 @@ package sweep
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/assay/assay/conformance"
@@ -13,12 +14,16 @@ import (
 // pastTimers are just longer than the timeouts that libraries commonly have: 1, 5, 10, 30 and 60 s.
 var pastTimers = []time.Duration{1500 * time.Millisecond, 6 * time.Second, 12 * time.Second, 32 * time.Second, 63 * time.Second}
 
+var timerLinks = []string{play.Sender, play.Receiver}
+
 // timerCases have few schedules, which mostly wait. They start first, and so cost next to nothing beside the others.
 func timerCases() (cases []conformance.Case) {
-	for _, link := range []string{play.Sender, play.Receiver} {
+	for _, link := range timerLinks {
 		title := play.LinkName(link) + " is down, or its handshake is held, for longer than common timeouts"
 		c := newCase(fmt.Sprintf("delivery/%s-link/timers", link), title, kind{slow: true}, func(w *sweep) {
-			w.judge(func(w *sweep) []series { return w.timers(link) })
+			all := w.timers(link)
+			defer w.keepBrokerUp()()
+			w.judge(func(*sweep) []series { return all })
 		})
 		c.Needs.Options = []string{link + "-link"}
 		cases = append(cases, c)
@@ -26,8 +31,8 @@ func timerCases() (cases []conformance.Case) {
 	return cases
 }
 
-// TimerGenerators play the schedules of timerCases once in a campaign, beside its rounds.
-func TimerGenerators() (generators []conformance.Case) {
+// timerGenerators play the schedules of timerCases once in a campaign, beside its rounds.
+func timerGenerators() (generators []conformance.Case) {
 	for _, c := range timerCases() {
 		run := c.Run
 		c.ID, c.Explores, c.Idles = "delivery/fuzz/"+c.Needs.Options[0]+"-timers", true, true
@@ -38,6 +43,26 @@ func TimerGenerators() (generators []conformance.Case) {
 		generators = append(generators, c)
 	}
 	return generators
+}
+
+// keepBrokerUp lets the first broker kills of a campaign go first, and prevents further ones until release.
+func (w *sweep) keepBrokerUp() (release func()) {
+	if slices.Contains(w.settings.Crash, play.Broker) && !casecontext.From(w.ctx).Search.Until.IsZero() {
+		time.Sleep(w.timing.Quiet)
+	}
+	return w.takeBroker(1)
+}
+
+// takeBroker waits for so many places in brokerUp.
+func (w *sweep) takeBroker(places int) (release func()) {
+	for range places {
+		w.brokerUp <- struct{}{}
+	}
+	return func() {
+		for range places {
+			<-w.brokerUp
+		}
+	}
 }
 
 // longestTimer returns for how long a link may stay unusable without making the run longer.

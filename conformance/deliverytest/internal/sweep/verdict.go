@@ -9,10 +9,8 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/deliverytest/internal/play"
-	"github.com/assay/assay/conformance/deliverytest/internal/proxy"
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/repro"
-	"github.com/assay/assay/conformance/internal/shrink"
 	"github.com/assay/assay/model/deliverymodel"
 )
 
@@ -27,6 +25,8 @@ func (w *sweep) breaks(o *play.Outcome, a deliverymodel.Anomaly) bool {
 	switch {
 	case a == deliverymodel.Rejected && slices.ContainsFunc(o.Schedule.Links(), play.IsDatabase):
 		return false // as in kind.law, for generated schedules
+	case (a == deliverymodel.Rejected || a == deliverymodel.Overlapped) && o.Schedule.DisturbsRecovery():
+		return false // its link stays stopped until all runs of the round have got that far, which may outlast a timeout or a lease
 	case a != deliverymodel.Lost && a != deliverymodel.Stranded && a != deliverymodel.Stuck && a != deliverymodel.Unanswered:
 		return true
 	case !w.confirmed[o.Stall] || !w.proven(o.Stall):
@@ -127,7 +127,7 @@ func (w *sweep) report(outcomes []*play.Outcome) {
 	slices.SortStableFunc(played, func(a, b *play.Outcome) int { return compareSize(a.Schedule, b.Schedule) })
 	t.Note("schedules", "%d played of %d", len(played), len(outcomes))
 	t.Watched(2 * w.timing.Quiet)
-	var replay []play.Schedule
+	replay := w.repeating
 	for _, a := range deliverymodel.Anomalies() {
 		t.Step()
 		replay = append(replay, w.reportAnomaly(a, played)...)
@@ -158,6 +158,9 @@ func (w *sweep) report(outcomes []*play.Outcome) {
 		}
 		t.Inconclusive("%s", w.doubt(doubts[0]))
 	}
+	if w.undecided != "" {
+		t.Inconclusive("%s", w.undecided)
+	}
 	if len(played) == 0 && slices.ContainsFunc(outcomes, func(o *play.Outcome) bool { return w.inVain(o) && afterAck(o.Schedule) }) {
 		t.Unsupported("the sender gets no acknowledgement while the receiver is away")
 	}
@@ -180,7 +183,7 @@ func (w *sweep) reportAnomaly(a deliverymodel.Anomaly, played tally) (replay []p
 		w.t.Untested(law)
 		return nil
 	case !w.Expect.Forbid(a):
-		w.t.Untested(law)
+		w.t.Untested(law, a.Law())
 		if allowed := played.where(func(o *play.Outcome) bool { return o.Shows[a] != nil }); len(allowed) > 0 {
 			happens := fmt.Sprint("messages are ", a)
 			if a == deliverymodel.Overlapped {
@@ -195,7 +198,7 @@ func (w *sweep) reportAnomaly(a deliverymodel.Anomaly, played tally) (replay []p
 		return nil
 	}
 	replay = w.fail(a, bad, played)
-	if !w.generated || len(replay) == 0 || len(replay[0].Links()) != 1 {
+	if !w.generated || w.crash != "" || len(replay) == 0 || len(replay[0].Links()) != 1 {
 		return replay
 	}
 	// Generated schedules break either link, and the other one may have a defect of its own.
@@ -234,7 +237,18 @@ func (w *sweep) reportAllowed(played tally) {
 // fail reports an anomaly by its smallest schedule, and returns the schedules that repeat it. bad is sorted by size.
 func (w *sweep) fail(a deliverymodel.Anomaly, bad, played tally) []play.Schedule {
 	least, again, shown := bad[0], "", true
+	searched := w.generated && w.t.Replaying() == nil && w.going()
 	switch {
+	case least.Worn > 0, least.Schedule.Bystander:
+	case searched && a == deliverymodel.Crashed && least.Schedule.Age > 0:
+		young := least.Schedule
+		young.Age = 0
+		least = append(w.showing(w.playAll([]play.Schedule{young}, nil), a), least)[0]
+	case searched && a != deliverymodel.Crashed && (w.crash != "" || least.Schedule.Age > 0):
+		if least, again = w.reduceAndConfirm(a, bad); least == nil {
+			w.undecided = fmt.Sprintf("a run stalled, and its repeats did not: %s (%s)", bad[0].Schedule, bad[0].Story())
+			return nil
+		}
 	case a == deliverymodel.Stuck:
 		// Only a run that was waited out proves it, and each try of a smaller one would take as long.
 		patient := bad.where(func(o *play.Outcome) bool { return w.patient[o] })
@@ -248,15 +262,27 @@ func (w *sweep) fail(a deliverymodel.Anomaly, bad, played tally) []play.Schedule
 	case !w.going():
 	case w.crash != "" || w.competing || w.held != "" || w.slow:
 		least, again = w.repeatCrash(a, bad)
+	case w.generated:
+		least, again = w.repeat(a, w.reduce(a, least))
 	default:
 		least, again = w.repeat(a, least)
 	}
 	if again == "" && !w.going() {
 		again = "; the run ended before this schedule could be shrunk and repeated"
 	}
+	// Baselines know a finding by its law and reason, and a replay has to fit its case, whatever the anomaly turns out to need.
+	law, reason, replay := w.law(a), rule(a, before(least, a)), least.Schedule
 	s := w.diagnose(a, least, played)
+	if w.generated {
+		law = before(least, a).law(a)
+	} else if cut := w.withoutCrash(a, least); cut != nil && lacksOutbox(a, cut) {
+		s = s.After(symptom(a, before(cut, a)))
+	} else if cut != nil {
+		least, again, shown = cut, "; a cut link alone does the same, as shown here", w.smallestSoFar(a, cut)
+		s = w.diagnose(a, cut, played)
+	}
 	w.t.Broken(conformance.Break{
-		Law: w.law(a), Reason: rule(a, before(least, a)), Expected: wording[a].expected, Seen: w.seen(a, least) + ", " + played.share(bad) + again,
+		Law: law, Reason: reason, Expected: wording[a].expected, Seen: w.seen(a, least) + ", " + played.share(bad) + again,
 		Symptom: s, Recorded: true,
 	})
 	w.t.Exhibit(s.Headline, least.Exchange(least.Shows[a][0]))
@@ -265,6 +291,10 @@ func (w *sweep) fail(a deliverymodel.Anomaly, bad, played tally) []play.Schedule
 	case !shown: // a report shows the finding that has a program
 	case least.SharedExits > 0:
 		runner.Attach(s.Headline, &repro.Repro{None: "no single schedule repeats the exit"})
+	case least.Worn > 0, least.Schedule.Bystander:
+		runner.Attach(s.Headline, &repro.Repro{None: "it needs other streams, and a script plays one"})
+	case least.Schedule.Workers > 0 && (least.Schedule.Faults() > 1 || least.Schedule.Crash() != nil && least.Schedule.Crash().Worker > 1):
+		runner.Attach(s.Headline, &repro.Repro{None: "a script has one fault, of the first worker"})
 	case w.Library == nil:
 		runner.Attach(s.Headline, w.program(a, least))
 	default:
@@ -274,9 +304,12 @@ func (w *sweep) fail(a deliverymodel.Anomaly, bad, played tally) []play.Schedule
 		runner.SetOutput(least.Output)
 	}
 	if least.Stall == play.Disconnected && w.recovered != nil {
-		return []play.Schedule{least.Schedule, *w.recovered} // the second shows that the library is not just slow
+		return []play.Schedule{replay, *w.recovered} // the second shows that the library is not just slow
 	}
-	return []play.Schedule{least.Schedule}
+	if least.Worn > 0 {
+		replay.Age = min(play.MaxAge, least.Worn/repeats+1) // the repeats of a replay add up to as many messages
+	}
+	return []play.Schedule{replay}
 }
 
 // smallestSoFar reports whether no other case has a schedule as small for the same defect. Shrinking each case's would take minutes.
@@ -289,80 +322,4 @@ func (w *sweep) smallestSoFar(a deliverymodel.Anomaly, o *play.Outcome) bool {
 	}
 	w.smallest[key] = o.Schedule
 	return true
-}
-
-// repeat shrinks the schedule of an outcome, and says how reliable the result is.
-func (w *sweep) repeat(a deliverymodel.Anomaly, least *play.Outcome) (shrunk *play.Outcome, again string) {
-	shown := func(o *play.Outcome) int {
-		return len(w.showing(w.playAll(slices.Repeat([]play.Schedule{o.Schedule}, repeats), nil), a))
-	}
-	shrunk = w.shrink(a, least)
-	n := shown(shrunk)
-	// Shrinking may have left a race, where the schedule that it began with was reliable.
-	if 2*n < repeats && shrunk != least {
-		if before := shown(least); before > n {
-			shrunk, n = least, before
-		}
-	}
-	return shrunk, w.reliability(n)
-}
-
-func (w *sweep) reliability(shown int) string {
-	if !w.going() {
-		return ""
-	}
-	return fmt.Sprintf("; this schedule showed it again in %d of %d repeats", shown, repeats)
-}
-
-func (w *sweep) showing(outcomes []*play.Outcome, a deliverymodel.Anomaly) []*play.Outcome {
-	return slices.DeleteFunc(outcomes, func(o *play.Outcome) bool { return !w.breaks(o, a) })
-}
-
-// shrink removes from a schedule what the anomaly does not need.
-func (w *sweep) shrink(a deliverymodel.Anomaly, least *play.Outcome) *play.Outcome {
-	budget, first := 3*w.timing.Reply, least.Schedule
-	if w.generated {
-		budget = 5 * w.timing.Reply
-	}
-	shrink.Minimise(first, time.Now().Add(budget), func(s play.Schedule) bool {
-		// A fixed case stays about its own link, so that its finding is the same in every run.
-		if !w.going() || s.Validate(w.Links()) != nil || !w.generated && !slices.Equal(s.Links(), first.Links()) {
-			return false
-		}
-		// A schedule that shows it once by luck would make a poor replay.
-		shown := w.showing(w.playAll([]play.Schedule{s, s, s}, nil), a)
-		if len(shown) >= 2 {
-			least = shown[0]
-		}
-		return len(shown) >= 2
-	})
-	return least
-}
-
-// compareSize orders schedules by their faults, their messages and then their offsets.
-func compareSize(a, b play.Schedule) int {
-	size := func(s play.Schedule) []int {
-		var faults, offsets int
-		for _, step := range s.Steps {
-			for f := step.Fault; f != nil; f = f.Then {
-				faults, offsets = faults+1, offsets+f.At+f.OutageMS+f.HoldMS+slices.Max(append(play.Messages{0}, f.During...))
-			}
-			if step.Fault != nil && step.Fault.Kind == proxy.LostAnswer {
-				faults-- // an answer says more than a byte, and repeats better
-			}
-			if step.Crash != nil {
-				offsets += step.Crash.At
-				if step.Crash.Idle {
-					faults++ // a loss shows sooner if more is sent
-				}
-				if step.Crash.Point != "" || step.Crash.AfterAck {
-					faults -= 2 // these repeat best
-				} else if step.Link == "" && len(step.Burst) > 0 {
-					faults++ // a race repeats less well than an offset
-				}
-			}
-		}
-		return []int{faults, s.MessageCount(), offsets, -s.WorkMS} // a longer handler is met more surely
-	}
-	return slices.Compare(size(a), size(b))
 }

@@ -61,7 +61,7 @@ type waiter struct {
 
 var stallAnomalies = map[play.Stall]deliverymodel.Anomaly{
 	play.Unanswered: deliverymodel.Unanswered, play.Missing: deliverymodel.Lost, play.Idle: deliverymodel.Stranded,
-	play.Silent: deliverymodel.Stuck, play.Disconnected: deliverymodel.Stuck, play.Refusing: deliverymodel.Stuck,
+	play.Silent: deliverymodel.Stuck, play.Unready: deliverymodel.Stuck, play.Disconnected: deliverymodel.Stuck, play.Refusing: deliverymodel.Stuck,
 }
 
 func (r *waiter) waits(stall play.Stall, waited time.Duration) bool {
