@@ -258,7 +258,7 @@ func TestACampaignKillsTheSender(t *testing.T) {
 	}, func(t *testing.T, headline string) {
 		name := strings.ReplaceAll(filepath.Base(t.Name()), "_", " ")
 		cfg := configWith(program(name), deliverytest.Settings{Expect: []string{"at-least-once"}, Crash: []string{"sender"}})
-		cfg.Selection.Only, cfg.For, cfg.Out, cfg.Sessions = []string{"delivery/fuzz/sender-kills"}, 1, t.TempDir(), 100
+		cfg.Selection.Only, cfg.For, cfg.Out, cfg.Sessions = []string{"delivery/fuzz/sender-kills"}, 1, t.TempDir(), 110
 		cfg.Profile.Deadlines = conformance.ProfileDeadlines{Reply: conformance.Duration(time.Second), Case: conformance.Duration(time.Minute)}
 		res, headlines := run(t, deliverytest.Suite().Campaign(), cfg)
 		if wantDefect(t, res, headlines, headline); headline != "" {

@@ -19,6 +19,7 @@ type circumstance struct {
 	// crashes counts those of the schedule, and recovering says that one has met the recovery from another.
 	crashes    int
 	recovering bool
+	alsoCut    bool // a link has had a fault of its own, beside one crash
 	// The stream was aged first; all streams together have worn the target; only other streams had faults.
 	aged, worn, bystander bool
 	queued                bool // a crash has met a backlog
@@ -29,6 +30,7 @@ func circumstanceOf(s play.Schedule) circumstance {
 		crash: s.Crash(), hold: s.Hold(), competing: s.Workers > 0, crashes: len(s.Crashes()), recovering: s.DisturbsRecovery(),
 		aged: s.Age > 0 && !s.Bystander, bystander: s.Bystander, queued: backlogAtCrash(s) > 0,
 	}
+	c.alsoCut = c.crashes == 1 && s.Faults() > 1
 	if c.crash == nil && c.hold == nil {
 		c.links = s.Links()
 	}
@@ -84,7 +86,10 @@ func (c circumstance) simpler() (all []circumstance) {
 	if c.queued {
 		all = append(all, circumstance{crash: c.crash, aged: true})
 	}
-	if c.crashes > 1 || c.queued {
+	if c.alsoCut {
+		all = append(all, circumstance{crash: c.crash, crashes: 2})
+	}
+	if c.crashes > 1 || c.queued || c.alsoCut {
 		all = append(all, circumstance{crash: c.crash, competing: c.competing})
 	}
 	if c.crashes > 1 && c.competing {
@@ -120,6 +125,9 @@ func (c circumstance) String() string {
 	text := c.fault()
 	if c.crashes > 1 {
 		text += repeatedly
+	}
+	if c.alsoCut {
+		text += " and a link is broken"
 	}
 	if c.queued {
 		text += whenQueued

@@ -54,18 +54,18 @@ type agenda struct {
 	oldest  int           // the greatest age that a stream has reached
 }
 
-// agedMessages is about how many messages the schedules of one turn send to reach their ages.
+// agedMessages is about how many messages the schedules of one list send in a round to reach their ages.
 const agedMessages = 5000
 
 // firstAges is the greatest age that is tried before anything is known of the target's speed.
 const firstAges = 1024
 
-// take removes up to so many schedules from each list.
-func (plan *agenda) take(each int) (schedules []play.Schedule) {
+// take removes up to so many schedules from each list, and no more once they have so many messages.
+func (plan *agenda) take(each, mostMessages int) (schedules []play.Schedule) {
 	reachable := max(firstAges, 16*plan.oldest) // a slow target does not get to the greater ages
 	for i, list := range plan.lists {
 		n := 0
-		for messages := 0; n < min(each, len(list)) && messages < agedMessages && list[n].Age <= reachable; n++ {
+		for messages := 0; n < min(each, len(list)) && messages < mostMessages && list[n].Age <= reachable; n++ {
 			messages += list[n].MessageCount()
 		}
 		schedules, plan.lists[i] = append(schedules, list[:n]...), list[n:]
@@ -75,26 +75,27 @@ func (plan *agenda) take(each int) (schedules []play.Schedule) {
 
 // next returns the schedules of a round: the shortest that have not been played, and then random ones.
 func (w *sweep) next(plan *agenda) []play.Schedule {
-	const ofLinks, ofEachList = 128, 12
+	const turns, ofEachList, randomInTurn = 6, 2, 20
 	r, schedules := w.t.Rand(), plan.left
 	switch {
-	case w.crash == "":
-		if schedules == nil {
-			schedules = plan.take(ofEachList)
-		}
-		for len(schedules) < w.t.Sessions(ofLinks) {
-			s := w.drawFaults(r)
-			s.Age = drawAge(r, 16)
-			schedules = append(schedules, s)
-		}
 	case len(schedules) > w.RoundSize():
+	case w.crash == "":
+		// Short turns give a slow target some of every list, and random schedules too.
+		for range turns {
+			schedules = append(schedules, plan.take(ofEachList, agedMessages/turns)...)
+			for range randomInTurn {
+				s := w.drawFaults(r)
+				s.Age = drawAge(r, 16)
+				schedules = append(schedules, s)
+			}
+		}
 	case w.competing:
-		schedules = slices.Concat(schedules, plan.take(w.RoundSize()), w.drawWorkerFaults(r), w.drawWorkerFaults(r))
+		schedules = slices.Concat(schedules, plan.take(w.RoundSize(), agedMessages), w.drawWorkerFaults(r), w.drawWorkerFaults(r))
 	default:
-		schedules = slices.Concat(schedules, plan.take(w.RoundSize()), w.drawKills(r, plan.points), w.drawKills(r, plan.points))
+		schedules = slices.Concat(schedules, plan.take(w.RoundSize(), agedMessages), w.drawKills(r, plan.points), w.drawKills(r, plan.points))
 	}
 	n := min(len(schedules), w.t.Sessions(len(schedules)))
-	plan.left = append([]play.Schedule(nil), schedules[n:]...)
+	plan.left = slices.Clone(schedules[n:])
 	return schedules[:n]
 }
 

@@ -77,9 +77,15 @@ func (w *sweep) shortestKills(pilot *play.Outcome) [][]play.Schedule {
 			}
 		}
 	}
+	// A recovery may also fail between the messages that it finds.
+	inBurst := slices.Clone(places)
+	for i := range inBurst {
+		inBurst[i].Burst = exchange
+	}
+	twice := slices.Concat(pairs(places, inRecovery)[:len(places)], pairs(inBurst, inRecovery))
 	once := slices.Concat(times(places, 1), inTurns(append(w.killsAtPointsOf(pilot), w.kills()...)))
 	lists := [][]play.Schedule{
-		once, pairs(places, inRecovery), aged(places, boundaries[0]...), manyInRecovery, aged(places, boundaries[1]...), backlogs,
+		once, twice, aged(places, boundaries[0]...), manyInRecovery, aged(places, boundaries[1]...), backlogs,
 		times(places, 2), aged(places, boundaries[2]...), times(places, many), aged(places, boundaries[3]...),
 	}
 	if w.crash == play.Broker && w.Acks {

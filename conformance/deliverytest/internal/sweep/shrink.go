@@ -91,11 +91,14 @@ func compareSize(a, b play.Schedule) int {
 // tries is how often reduce plays each simpler schedule. One that shows the anomaly once by luck would make a poor replay.
 const tries = 3
 
+// passes is how many parts reduce takes away at most.
+const passes = 4
+
 // reduce takes away each fault of a generated schedule that the anomaly does not need, and its age. Every try needs restarts and
 // waits, so all simpler schedules are played side by side.
 func (w *sweep) reduce(a deliverymodel.Anomaly, least *play.Outcome) *play.Outcome {
 	tried := map[string]bool{}
-	for inTime := w.budget(); inTime() && w.going(); {
+	for pass := 0; pass < passes && w.going(); pass++ {
 		var schedules []play.Schedule
 		for _, s := range w.simpler(least.Schedule) {
 			if !tried[s.String()] && s.Validate(w.Links()) == nil {
@@ -130,7 +133,7 @@ func (w *sweep) simpler(s play.Schedule) (all []play.Schedule) {
 		if len(s.Steps) > 2 {
 			add(func(s *play.Schedule) { s.Steps = s.Steps[i : i+1] })
 		}
-		if step.Fault != nil || step.Crash != nil {
+		if len(s.Steps) == 1 && s.Faults() > 0 {
 			// The messages behind the fault are kept, since an anomaly of age may need their number.
 			add(func(s *play.Schedule) {
 				s.Steps[i] = play.Step{Burst: slices.Concat(step.Burst[:min(len(step.Burst), play.AgeWindow)], exchange)}
@@ -139,10 +142,10 @@ func (w *sweep) simpler(s play.Schedule) (all []play.Schedule) {
 		if step.Fault != nil && step.Fault.Then != nil {
 			add(func(s *play.Schedule) { s.Steps[i].Fault.Then = step.Fault.Then.Then })
 		}
-		if c := step.Crash; c != nil && (step.Link != "" || c.Point != "") {
+		if c := step.Crash; c != nil && c.Offline && !c.AfterAck {
 			add(func(s *play.Schedule) {
 				s.Steps[i].Link, s.Steps[i].Burst = "", step.Burst[:min(len(step.Burst), play.AgeWindow)]
-				s.Steps[i].Crash = &play.Crash{Process: c.Process, Recovering: c.Recovering, During: c.During}
+				s.Steps[i].Crash = &play.Crash{Process: c.Process, LeadMS: int(play.MaxLead.Milliseconds()), During: c.During}
 			})
 		}
 		if step.Crash != nil && len(step.Burst) > len(exchange) && s.Workers == 0 {
@@ -161,6 +164,9 @@ func (w *sweep) simpler(s play.Schedule) (all []play.Schedule) {
 // reduceAndConfirm returns the simplest outcome of a campaign's anomaly; nil if it is not confirmed. The tries of reduce give a stall
 // up early and may take a late message for lost, so the result is played again and waited out.
 func (w *sweep) reduceAndConfirm(a deliverymodel.Anomaly, bad tally) (least *play.Outcome, again string) {
+	if w.crash == play.Receiver || w.competing {
+		w.leastWait = max(w.Patience/3, w.Redelivery+w.timing.Reply)
+	}
 	least = w.reduce(a, bad[0])
 	if cut := w.withoutCrash(a, least); cut != nil && !lacksOutbox(a, cut) {
 		least = w.reduce(a, cut)

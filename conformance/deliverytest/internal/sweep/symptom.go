@@ -118,6 +118,13 @@ func (w *sweep) diagnose(a deliverymodel.Anomaly, least *play.Outcome, played []
 		s.Headline = fmt.Sprintf("%s after a backlog on the %s's link", wording[a].headline, c.links[0])
 		s.Cause = s.Headline
 	}
+	// What takes two faults of a side's link and also two kills of that side is one defect: a recovery that must not be interrupted.
+	if w.generated && len(c.links) == 1 && least.Schedule.Faults() > 1 && a != deliverymodel.Crashed {
+		s = s.After(symptom(a, circumstance{crash: &play.Crash{Process: play.SideOf(c.links[0])}, crashes: 2}))
+		if c.ofReceiver() {
+			s = s.After(symptom(a, circumstance{crash: &play.Crash{Process: play.Worker}, crashes: 2, competing: true}))
+		}
+	}
 	if !c.none() && (c.crash == nil || c.crash.Process != play.Sender) && lacksOutbox(a, least) {
 		s = s.After(symptom(a, circumstance{crash: &play.Crash{Process: play.Sender}}))
 		if w.held != play.Sender {
@@ -191,9 +198,6 @@ func (w *sweep) seen(a deliverymodel.Anomaly, o *play.Outcome) string {
 	}
 	switch a {
 	case deliverymodel.Lost:
-		if c := before(o, a); c.crashes > 1 && c.ofReceiver() {
-			within += " (if the system gives a message up after some attempts, raise that limit)"
-		}
 		return text + arrives + within
 	case deliverymodel.Duplicated:
 		if o.Commits(o.Shows[a][0]) > 1 {

@@ -281,6 +281,9 @@ func (w *sweep) fail(a deliverymodel.Anomaly, bad, played tally) []play.Schedule
 		least, again, shown = cut, "; a cut link alone does the same, as shown here", w.smallestSoFar(a, cut)
 		s = w.diagnose(a, cut, played)
 	}
+	if c := before(least, a); a == deliverymodel.Lost && c.crashes > 1 && c.ofReceiver() {
+		again += "; if the system gives a message up after a few attempts by design, raise that limit"
+	}
 	w.t.Broken(conformance.Break{
 		Law: law, Reason: reason, Expected: wording[a].expected, Seen: w.seen(a, least) + ", " + played.share(bad) + again,
 		Symptom: s, Recorded: true,

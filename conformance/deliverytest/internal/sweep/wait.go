@@ -21,6 +21,7 @@ type stalls struct {
 	patient   map[*play.Outcome]bool // those runs
 	waiters   map[play.Stall]int
 	allWait   bool
+	leastWait time.Duration  // of a run that gives up early, where a lease may have to run out
 	slowest   time.Duration  // recovery
 	recovered *play.Schedule // one that did
 }
@@ -67,7 +68,7 @@ var stallAnomalies = map[play.Stall]deliverymodel.Anomaly{
 func (r *waiter) waits(stall play.Stall, waited time.Duration) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	short := min(max(r.timing.Reply, 3*r.slowest), r.longWait(stall))
+	short := min(max(r.timing.Reply, 3*r.slowest, r.leastWait), r.longWait(stall))
 	r.full[stall] = false
 	switch {
 	case stall == play.NoStall:
