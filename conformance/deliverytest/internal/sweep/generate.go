@@ -1,12 +1,14 @@
 package sweep
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/deliverytest/internal/play"
 	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/model/deliverymodel"
 )
 
 // Generators returns the cases of a campaign.
@@ -60,9 +62,12 @@ const agedMessages = 5000
 // firstAges is the greatest age that is tried before anything is known of the target's speed.
 const firstAges = 1024
 
+// ageGrowth is how many times the age that a stream has reached is worth a try.
+const ageGrowth = 5
+
 // take removes up to so many schedules from each list, and no more once they have so many messages.
 func (plan *agenda) take(each, mostMessages int) (schedules []play.Schedule) {
-	reachable := max(firstAges, 16*plan.oldest) // a slow target does not get to the greater ages
+	reachable := max(firstAges, ageGrowth*plan.oldest) // a slow target does not get to the greater ages
 	for i, list := range plan.lists {
 		n := 0
 		for messages := 0; n < min(each, len(list)) && messages < mostMessages && list[n].Age <= reachable; n++ {
@@ -103,9 +108,10 @@ func (w *sweep) next(plan *agenda) []play.Schedule {
 func (w *sweep) search(plan *agenda) {
 	schedules, inTime := w.next(plan), w.budget()
 	// A long campaign can afford older streams.
-	w.slowest, w.ageWithin = plan.slowest, max(w.timing.Case/2, time.Since(w.began)/4)
+	w.slowest, w.ageWithin = plan.slowest, max(w.timing.Case, time.Since(w.began)/3)
 	outcomes := w.besideBystanders(schedules, func() bool { return !w.t.TimeUp() && inTime() })
 	plan.slowest = w.slowest
+	var tooYoung []play.Schedule
 	for i, o := range outcomes {
 		if o == nil {
 			plan.left = append(plan.left, schedules[i])
@@ -114,6 +120,15 @@ func (w *sweep) search(plan *agenda) {
 		casecontext.From(w.ctx).Search.Coverage.Played()
 		plan.oldest = max(plan.oldest, o.Schedule.Age)
 		w.learnPoints(plan, o.Points)
+		if wanted := schedules[i].Age; o.Schedule.Age < wanted && o.Stall == play.NoStall && wanted <= ageGrowth*o.Schedule.Age {
+			tooYoung = append(tooYoung, schedules[i])
+		}
+	}
+	// These ran out of time on the way to their ages, and later rounds have more.
+	last := &plan.lists[len(plan.lists)-1]
+	*last = append(tooYoung, *last...)
+	if first := boundaries[0][0]; !w.competing && w.t.TimeUp() && plan.oldest+1 < first {
+		w.t.Chose(w.law(deliverymodel.Stuck), fmt.Sprintf("age is not proven, since no stream got to %d messages before its fault; raise --for", first), "no time")
 	}
 	if !w.competing {
 		w.t.Note("oldest stream", "%d messages", plan.oldest)
