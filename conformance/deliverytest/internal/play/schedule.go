@@ -150,7 +150,9 @@ func (s Schedule) Validate(links []string) error {
 		if step.Crash.Recovering && (i == 0 || s.Steps[i-1].Crash == nil || len(step.Burst) > 0 || step.Crash.Offline || step.Crash.How != "") {
 			return errors.New("a crash during a recovery follows another crash, and has no burst")
 		}
-		if step.Crash.Process != s.Crash().Process || step.Crash.Message != "" && step.Link == "" || step.Fault != nil || !step.Crash.valid() || step.Crash.Offline && step.Link == "" || step.Crash.Point != "" && step.Link != "" {
+		c := step.Crash
+		needsLink := c.Offline || c.Message != ""
+		if c.Process != s.Crash().Process || step.Fault != nil || !c.valid() || needsLink && step.Link == "" || c.Point != "" && step.Link != "" {
 			return errors.New("its crash is not one that Assay knows")
 		}
 		if own := step.Crash.Process; step.Link != "" && SideOf(step.Link) != own && slices.Contains(links, own) {
