@@ -141,6 +141,12 @@ func (s *session) within(ctx context.Context, o Order) Report {
 	case r := <-done:
 		return r
 	case <-time.After(limit + grace):
+		go func() {
+			// No report is left to tell of a later panic, so it ends the process as it would end an application.
+			if r := <-done; r["panics"] == true {
+				panic(fmt.Sprint(o.Do, ": ", r["error"]))
+			}
+		}()
 		return Report{"n": o.N, "error": o.Do + " does not return", "hangs": true}
 	}
 }
@@ -150,7 +156,7 @@ func (s *session) carryOut(ctx context.Context, o Order) (r Report) {
 	r = Report{"n": o.N}
 	defer func() {
 		if p := recover(); p != nil {
-			r = Report{"n": o.N, "error": fmt.Sprint("panic: ", p)}
+			r = Report{"n": o.N, "error": fmt.Sprint("panic: ", p), "panics": true}
 		}
 	}()
 	err := s.try(ctx, o, r)

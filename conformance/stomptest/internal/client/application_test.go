@@ -25,7 +25,7 @@ import (
 func TestApplicationsAreQuietOnTheReference(t *testing.T) {
 	t.Parallel()
 	virtual.Simulate(t, testtier.Seeds(1, 20), func(t *testing.T, r *rand.Rand) {
-		if got := playRound(virtual.Context(t), t, Suite(), "fuzz/{callbacks,heart-beats}", r.Uint64(), 2); got.Verdict != conformance.Pass {
+		if got := playRound(virtual.Context(t), t, Suite(), "fuzz/{callbacks,heart-beats,ended}", r.Uint64(), 2); got.Verdict != conformance.Pass {
 			t.Error(suitetest.Told(got))
 		}
 	})
@@ -73,7 +73,7 @@ func (c *callbackClient) read(conn net.Conn, session int) {
 func (c *callbackClient) carryOut(ctx context.Context, o gotestee.Order) gotestee.Report {
 	switch o.Do {
 	case "hello":
-		return gotestee.Report{"can": strings.Fields("1.2 react throw reconnect closed-event beats")}
+		return gotestee.Report{"can": strings.Fields("1.2 react throw reconnect closed-event beats unread")}
 	case "connect", "reconnect":
 		conn, err := network.DialContext(ctx, "tcp", c.address)
 		if err != nil {
@@ -84,6 +84,9 @@ func (c *callbackClient) carryOut(ctx context.Context, o gotestee.Order) goteste
 		c.conn, c.sessions = conn, session
 		fmt.Fprintf(conn, "CONNECT\naccept-version:1.2\nhost:assay\nheart-beat:%d,%d\n\n\x00", beats[0], beats[1])
 		c.readers.Go(func() { c.read(conn, session) })
+		return gotestee.Report{"timeout": o.Timeout > 0}
+	case "unsubscribe":
+		return gotestee.Report{"error": "not connected", "panics": c.fault == "panics", "hangs": c.fault == "hangs"}
 	case "subscribe":
 		fmt.Fprintf(c.conn, "SUBSCRIBE\nid:%s\ndestination:%s\n\n\x00", o.ID, o.Destination)
 	case "react":
@@ -141,6 +144,10 @@ func TestApplicationsFindTheFaultsThatTheyProvoke(t *testing.T) {
 		{"ignores the call", "callbacks", `{"do":"send"}`, conformance.Lax, "Sends no SEND when a callback sends"},
 		{"none", "reuse", `{"repeats":2,"end":"half a frame"}`, conformance.Pass, ""},
 		{"tells of one end", "reuse", `{"repeats":1}`, conformance.Lax, "Does not report the end of the connection"},
+		{"none", "ended", `{"unread":16,"calls":["unsubscribe"]}`, conformance.Pass, ""},
+		{"panics", "ended", `{"unread":16,"calls":["unsubscribe"]}`, conformance.Lax, "Crashes in unsubscribe after the connection has ended"},
+		{"hangs", "ended", `{"calls":["unsubscribe"]}`, conformance.Lax, "Hangs in unsubscribe after the connection has ended"},
+		{"hangs", "ended", `{"unread":16,"calls":["unsubscribe"]}`, conformance.Pass, ""},
 		{"never beats", "heart-beats", `{}`, conformance.Fail, "heart-beats"},
 	} {
 		virtual.Run(t, c.fault, func(t *testing.T) {

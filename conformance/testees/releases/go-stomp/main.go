@@ -13,7 +13,7 @@ import (
 	"github.com/go-stomp/stomp/v3"
 )
 
-var can = []string{"beats", "binary", "headers", "nack", "ack-mode", "closed-event", "choose-version", "choose-id", "1.0", "1.1", "1.2"}
+var can = []string{"beats", "binary", "headers", "nack", "ack-mode", "closed-event", "choose-version", "choose-id", "unread", "1.0", "1.1", "1.2"}
 
 type order struct {
 	N           int               `json:"n"`
@@ -29,6 +29,7 @@ type order struct {
 	Body        []byte            `json:"body"`
 	ID          string            `json:"id"`
 	Ack         string            `json:"ack"`
+	Unread      bool              `json:"unread"`
 	Message     int               `json:"message"`
 }
 
@@ -60,7 +61,7 @@ func run(address string) error {
 			return fmt.Errorf("order %q: %w", m.Body, err)
 		}
 		if o.Do == "connect" {
-			s = &subject{shown: make(chan *stomp.Message, 100)}
+			s = &subject{shown: make(chan *stomp.Message, 100), subs: map[string]*stomp.Subscription{}}
 		}
 		r, err := s.carryOut(address, o)
 		if r == nil {

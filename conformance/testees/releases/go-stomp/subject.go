@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"reflect"
 	"time"
 
@@ -16,6 +17,8 @@ type subject struct {
 	conn     *stomp.Conn
 	shown    chan *stomp.Message
 	messages []*stomp.Message
+	subs     map[string]*stomp.Subscription
+	unread   chan *stomp.Message // of the subscription that only receive reads
 }
 
 func (s *subject) carryOut(address string, o order) (report, error) {
@@ -32,6 +35,8 @@ func (s *subject) carryOut(address string, o order) (report, error) {
 		return nil, s.conn.Send(o.Destination, "text/plain", o.Body, opts...)
 	case "subscribe":
 		return nil, s.subscribe(o)
+	case "unsubscribe":
+		return s.unsubscribe(o)
 	case "receive":
 		return s.next(time.Duration(o.Wait) * time.Millisecond), nil
 	case "ack":
@@ -81,6 +86,11 @@ func (s *subject) subscribe(o order) error {
 	if err != nil {
 		return err
 	}
+	s.subs[o.ID] = sub
+	if o.Unread {
+		s.unread = sub.C
+		return nil
+	}
 	go func() {
 		for m := range sub.C {
 			s.shown <- m
@@ -89,20 +99,38 @@ func (s *subject) subscribe(o order) error {
 	return nil
 }
 
+// unsubscribe abandons a call that does not return, since the library may wait for its messages to be read.
+func (s *subject) unsubscribe(o order) (report, error) {
+	sub, done := s.subs[o.ID], make(chan error, 1)
+	go func() { done <- sub.Unsubscribe() }()
+	select {
+	case err := <-done:
+		return nil, err
+	case <-time.After(time.Duration(o.Wait)*time.Millisecond + time.Second):
+		return report{"hangs": true}, errors.New("unsubscribe does not return")
+	}
+}
+
 func (s *subject) next(wait time.Duration) report {
+	var m *stomp.Message
 	select {
 	case <-time.After(wait):
 		return report{"event": "none"}
-	case m := <-s.shown:
-		if m.Err != nil {
-			return report{"event": "closed", "reason": m.Err.Error()}
-		}
-		s.messages = append(s.messages, m)
-		headers := map[string]string{}
-		for i := m.Header.Len() - 1; i >= 0; i-- { // of a repeated header the first
-			name, value := m.Header.GetAt(i)
-			headers[name] = value
-		}
-		return report{"event": "message", "message": len(s.messages), "headers": headers, "body": m.Body}
+	case m = <-s.shown:
+	case m = <-s.unread:
 	}
+	if m == nil {
+		s.unread = nil
+		return s.next(wait)
+	}
+	if m.Err != nil {
+		return report{"event": "closed", "reason": m.Err.Error()}
+	}
+	s.messages = append(s.messages, m)
+	headers := map[string]string{}
+	for i := m.Header.Len() - 1; i >= 0; i-- { // of a repeated header the first
+		name, value := m.Header.GetAt(i)
+		headers[name] = value
+	}
+	return report{"event": "message", "message": len(s.messages), "headers": headers, "body": m.Body}
 }

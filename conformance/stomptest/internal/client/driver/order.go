@@ -33,6 +33,7 @@ type Report struct {
 	Unsupported string            `json:"unsupported"`
 	Error       string            `json:"error"`
 	Hangs       bool              `json:"hangs"`
+	Panics      bool              `json:"panics"`
 	Receipt     bool              `json:"receipt"`
 	Timeout     bool              `json:"timeout"`
 	Library     string            `json:"library"`
@@ -235,6 +236,9 @@ func (o *Order) read(f *wire.Frame) (Report, error) {
 		c.Inconclusive("the testee breaks spec/testee.md: report %s on order %d: %v", wire.Quoted(string(f.Body), 200), o.n, err)
 	}
 	c.pending, c.Spent = nil, c.Spent || r.Hangs
+	if o.Text == "connect" {
+		c.Limited = r.Timeout
+	}
 	if r.Unsupported != "" {
 		c.Unsupported("the testee says: %s", r.Unsupported)
 	}

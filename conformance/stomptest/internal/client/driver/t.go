@@ -25,6 +25,7 @@ type T struct {
 	varied   variation
 
 	Spent       bool // the process is not kept for a later case
+	Limited     bool // the testee has set the time limits of its library for the latest session
 	Oversized   bool // the case is about a frame that may be over the client's limit
 	MayRefuseID bool // the orders from now on introduce an id that a seed has chosen
 	Breaks      int  // checks that have failed
