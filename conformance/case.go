@@ -53,6 +53,9 @@ type Case struct {
 	Waits time.Duration
 	// Feature makes the case a question of a compatibility report, which it answers with [T.Supports].
 	Feature *result.Feature
+	// Before, on a Last case, is called after the probe and before any case, to note how the target behaves while it is young. Its
+	// verdict is not recorded. Such a case also ends a campaign.
+	Before func(ctx context.Context, t *T)
 	// Run performs the test and reports through t. Methods of t such as [T.Stop] end it early. It must not use t after it has returned.
 	Run func(ctx context.Context, t *T)
 

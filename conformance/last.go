@@ -10,6 +10,32 @@ import (
 	"github.com/assay/assay/spec"
 )
 
+// prepareLast calls [Case.Before]. A replay has its steps, and needs nothing of the young target.
+func (r *run) prepareLast(ctx context.Context, last []Instance) {
+	for _, in := range last {
+		if in.Case.Before == nil || r.cfg.Steps != nil {
+			continue
+		}
+		c := *in.Case
+		c.Run = c.Before
+		_, fault := r.attempt(ctx, attempt{in: Instance{&c, in.Version}, number: 1})
+		if fault == nil {
+			r.health.Check(ctx) // or the first cases would be suspected of a crash
+		}
+	}
+}
+
+// endCampaign judges the cases that come last, unless an interrupt or a crash has ended the campaign.
+func (r *run) endCampaign(ctx context.Context, last []Instance) {
+	if r.health.Going(ctx) {
+		r.judgeLast(ctx, last)
+		return
+	}
+	for _, in := range last {
+		r.record(blank(in, NotRun, "the campaign ended first"))
+	}
+}
+
 // judgeLast records the results of the cases that come last. They mostly wait, so they are tried side by side. One that does not pass
 // there runs alone, and then knows what those before it have found.
 func (r *run) judgeLast(ctx context.Context, last []Instance) {

@@ -316,8 +316,10 @@ func (r *run) all(ctx context.Context) (*Result, error) {
 			parallel = append(parallel, in)
 		}
 	}
+	r.prepareLast(ctx, last)
 	if r.cfg.For > 0 {
 		r.campaign(ctx, append(parallel, alone...))
+		r.endCampaign(ctx, last)
 		return r.finish(ctx, r.windUp(ctx, alive))
 	}
 	if r.cfg.TimeLimit > 0 {
