@@ -18,13 +18,19 @@ import (
 // [suitetest.Options.Only] selects generators; `assay fuzz stomp --list` lists them. Under -fuzz the generators that take seconds run
 // only if no other is selected. An input in testdata/fuzz names its generator, and go test plays it whatever is selected.
 func FuzzBroker(f *testing.F, url string, o suitetest.Options) {
-	brokerInputs.Fuzz(f, Server(), o.Config(suitetest.Target(f, url)))
+	suite := Server()
+	// No input changes what these play.
+	fixed := func(c conformance.Case) bool {
+		return named("growth", "overflow", "at-the-end")(conformance.Instance{Case: &c})
+	}
+	suite.Cases, suite.Generators = slices.DeleteFunc(suite.Cases, fixed), slices.DeleteFunc(suite.Generators, fixed)
+	brokerInputs.Fuzz(f, suite, o.Config(suitetest.Target(f, url)))
 }
 
 var brokerInputs = gofuzz.Inputs{
 	SeedBytes: 41,
 	Slow:      named("heart-beats", "pauses", "counts"),
-	OnlyByID:  named("words", "related", "many", "hurried", "pauses", "counts"),
+	OnlyByID:  named("words", "related", "many", "hurried", "pauses", "counts", "repeats", "bystanders", "growth", "overflow", "at-the-end"),
 	SeedCount: func(in conformance.Instance) int {
 		if strings.Contains(in.ID(), "/property/") {
 			return 12 // the model's sessions are quick, and have the most to vary

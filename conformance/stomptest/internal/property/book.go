@@ -21,12 +21,13 @@ type book struct {
 
 // A pageSession is one session; the latest of a connection is the current one.
 type pageSession struct {
-	conn     int
-	greeted  bool
-	subs     []*pageSub
-	receipts map[string]receiptState
-	ended    bool // by DISCONNECT
-	gone     bool // in any way
+	conn        int
+	greeted     bool
+	subs        []*pageSub
+	receipts    map[string]receiptState
+	lastReceipt string // that has come
+	ended       bool   // by DISCONNECT
+	gone        bool   // in any way
 }
 
 type receiptState int
@@ -282,7 +283,7 @@ func (b *book) read(conn int, f *wire.Frame) {
 		b.hands, b.byBody[h.body] = append(b.hands, h), append(b.byBody[h.body], h)
 	case "RECEIPT":
 		id := f.Get("receipt-id")
-		s.receipts[id] = receiptAnswered
+		s.receipts[id], s.lastReceipt = receiptAnswered, id
 		for _, sub := range s.subs {
 			sub.removed = sub.removed || sub.closing && sub.receipt == id
 		}

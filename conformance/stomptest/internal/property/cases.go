@@ -23,6 +23,12 @@ type preset struct {
 	campaign func(w *swarm, r *rand.Rand)
 	// habits change each session after it is drawn.
 	habits []habit
+	// plan returns the sessions that come before any that are drawn. A sample with a plan plays no others.
+	plan func(*search) [][]move
+	// once says that it plays only its plan, which takes long, beside all others.
+	once bool
+	// extendsPaths says that it draws most sessions by changing a shortest path.
+	extendsPaths bool
 	// recordsInterpreted says that its result lists the headers that the broker has interpreted in any session.
 	recordsInterpreted bool
 	// unreached are the beginnings of the ids of the laws that its sessions do not test, without STOMP-.
@@ -79,7 +85,10 @@ func (p preset) dropsPrecautions() bool {
 func (p preset) asCase() conformance.Case {
 	c := conformance.Case{
 		ID: p.id, Title: p.title, Laws: p.laws(), Needs: p.needs, Run: p.run,
-		Explores: !p.sample, Last: p.sample, Endless: p.whole, Monitored: true, Idles: p.slow,
+		Explores: !p.sample, Last: p.sample, Endless: p.whole, Monitored: true, Idles: p.slow || p.once,
+	}
+	if p.once {
+		c.Waits = floodTime
 	}
 	c.Needs.Options = append([]string{wire.Delivery}, c.Needs.Options...)
 	if !p.anyVersion {
@@ -114,10 +123,35 @@ func Cases() []conformance.Case {
 		over("one-connection", "generated sessions over one connection do what the model allows", 1),
 		over("two-connections", "generated sessions over two connections do what the model allows", 2),
 		over("three-connections", "generated sessions over three connections do what the model allows", 3),
+		ageCase(), // before the samples, which leave out what it finds
 		preset{
 			id: "stomp/server/varied/sessions", title: "a sample of generated sessions does what the model allows", peers: 3, sample: true, anyVersion: true,
 		}.asCase(),
+		preset{
+			id: "stomp/server/varied/paths", title: "the shortest sessions that repeat a step, or in which others leave, do what the model allows",
+			peers: maxPeers, sample: true, plainFrames: true, anyVersion: true, plan: (*search).sampleOfPlans,
+		}.asCase(),
 	}
+}
+
+// sampleOfPlans returns the planned sessions that a plain run has the time for, and that leave nothing to a race.
+func (x *search) sampleOfPlans() [][]move {
+	modes := x.ackModes()
+	sessions := x.shortestPaths(modes[:min(1, len(modes))], rankAck)
+	// A broker that is known not to outlive its clients would only show that again.
+	if !x.shared.Earlier.Breaks("STOMP-DISCONNECT-004") {
+		for _, how := range []string{byClosing, "", byRefusal} {
+			sessions = append(sessions, x.amidVisitors(2, move{Leaves: how}))
+		}
+		sessions = append(sessions, x.besideConsumer(move{Leaves: byRefusal}))
+	}
+	// What needs a feature that other cases have found broken would be left out, after seconds of waiting and shrinking.
+	for _, f := range plainFeatures {
+		if slices.Contains([]string{"transaction", "NACK", "UNSUBSCRIBE"}, f.Family) && x.shared.Earlier.Breaks(f.Laws...) {
+			sessions = slices.DeleteFunc(sessions, f.in)
+		}
+	}
+	return slices.DeleteFunc(sessions, func(moves []move) bool { return moves == nil })
 }
 
 // Generators are those that only a campaign runs.
@@ -221,6 +255,29 @@ func Generators() (cases []conformance.Case) {
 			},
 		},
 		{
+			id: "repeats", title: "a step works the second time, and after any other, as it did at first", peers: 3, perRound: 8, plainFrames: true,
+			habits: []habit{application.repeatsSteps}, extendsPaths: true,
+			plan:   (*search).repetitions,
+			narrow: func(w *swarm, _ *rand.Rand) { w.counted, w.length = 0, min(w.length, 12) },
+		},
+		{
+			id: "bystanders", title: "subscribers lose nothing when others leave or are refused", peers: maxPeers, perRound: 8,
+			plainFrames: true, anyVersion: true, habits: []habit{application.hasVisitors}, plan: (*search).departures,
+			narrow: func(w *swarm, r *rand.Rand) {
+				w.unadorned()
+				w.peers, w.length, w.subscribesFirst = 3, min(w.length, 12), true
+				w.weights[opDrop] = 10
+				if w.topics && r.IntN(3) > 0 {
+					w.dests = []int{0, topicDest, topicDest}
+				}
+			},
+		},
+		{
+			id: "overflow", title: "subscribers lose nothing when others stop reading", peers: maxPeers, plainFrames: true, anyVersion: true,
+			plan: (*search).overflow, once: true,
+			unreached: []string{"NACK", "TX", "UNSUBSCRIBE", "SEND-003", "SUBSCRIBE-005", "SUBSCRIBE-006", "SUBSCRIBE-007", "SUBSCRIBE-008"},
+		},
+		{
 			id: "pauses", title: "a session goes on correctly after a pause, unless the broker ends it", peers: 2, slow: true, plainFrames: true, anyVersion: true,
 			unreached: []string{"NACK", "SEND-003"},
 		},
@@ -228,7 +285,7 @@ func Generators() (cases []conformance.Case) {
 		p.id = "stomp/server/fuzz/" + p.id
 		cases = append(cases, p.asCase())
 	}
-	return cases
+	return append(cases, growthCase())
 }
 
 // unadorned leaves texts, counts and sizes to a habit.
@@ -249,7 +306,7 @@ func abilitiesOf(s *wire.T, conns int) abilities {
 		nack: s.Has(wire.Nack) && s.Has(wire.Acks) && v != "1.0", txs: s.Has(wire.Transactions), topics: s.Has(wire.Topics),
 		reorders: s.Known.Reorders, noLoopback: !s.Has(wire.Loopback), binary: s.Has(wire.BinaryBodies) && v != "1.0",
 		stream: s.Has(wire.ByteStream), webSocket: strings.HasPrefix(s.Target().Scheme, "ws"), maxBody: s.Known.MaxBody, maxHeader: s.Known.MaxHeader,
-		maxHeaders: s.Known.MaxHeaders,
+		maxHeaders: s.Known.MaxHeaders, beats: s.Has(wire.HeartBeats) && v != "1.0", floods: s.OnThisMachine() && s.MakesUpNames(),
 	}
 }
 

@@ -42,10 +42,11 @@ func sequence(t *testing.T, a abilities, seed int64) []move {
 func TestSessionsHaveEveryFeatureAndEndOnce(t *testing.T) {
 	testtier.Slow(t)
 	counts := map[string]int{}
+	habits := append(slices.Clip(habits), application.repeatsSteps, application.hasVisitors)
 	for seed := range int64(200) {
 		for _, v := range wire.AllVersions {
 			moves := sequence(t, everything(v, maxPeers), seed)
-			app := application{abilities: everything(v, maxPeers), r: rand.New(rand.NewPCG(uint64(seed), 1))}
+			app := application{abilities: everything(v, maxPeers), r: rand.New(rand.NewPCG(uint64(seed), 1)), parallel: 32}
 			moves = app.possible(habits[int(seed)%len(habits)](app, moves))
 			if at := slices.IndexFunc(moves, func(m move) bool { return m.Op == opEnd }); at != len(moves)-1 {
 				t.Fatalf("the end is move %d of %d", at+1, len(moves))
@@ -53,6 +54,14 @@ func TestSessionsHaveEveryFeatureAndEndOnce(t *testing.T) {
 			for _, f := range plainFeatures {
 				counts[f.When] += one(f.in(moves))
 			}
+		}
+	}
+	// These take seconds, so they are planned and never drawn.
+	x := &search{abilities: everything("1.2", maxPeers)}
+	x.beats, x.floods = true, true
+	for _, f := range plainFeatures {
+		if (f.Family == "overflow" || f.Family == "silence") && slices.ContainsFunc(slices.Concat(x.departures(), x.overflow()), f.in) {
+			delete(counts, f.When)
 		}
 	}
 	for when, n := range counts {

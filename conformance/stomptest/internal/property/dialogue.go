@@ -46,6 +46,11 @@ type dialogue struct {
 	needless    func() bool     // reports that nobody waits for the outcome any more
 	resumed     time.Time       // when its pause ends; zero before a pause
 	mayExpire   map[string]bool // the keys of the messages that were not settled during a pause
+
+	visitors     []*wire.Conn
+	visitorsBeat bool // they promise heart-beats
+	withholds    bool // a delivery that a move has awaited did not come
+	redeliveries redeliveries
 }
 
 // A slot is a subscription or a transaction of a connection, as moves name it.
@@ -73,6 +78,7 @@ func newDialogue(s *wire.T, a abilities, moves []move, redelivers, reuses bool) 
 		names: map[slot]string{}, messages: map[string]*sentMessage{}, framed: map[*wire.Conn]string{},
 		reserved: map[reservedName]bool{}, mayExpire: map[string]bool{}, needless: func() bool { return false },
 	}
+	d.visitorsBeat = slices.ContainsFunc(moves, fallsSilent)
 	nested := s.MakesUpNames() && slices.ContainsFunc(moves, func(m move) bool { return m.Nested })
 	var topics []string
 	for dest := range d.dests {
@@ -161,6 +167,7 @@ func (d *dialogue) dial(c int) bool {
 
 // close ends what is still open.
 func (d *dialogue) close() {
+	d.closeVisitors()
 	for c, p := range d.peers {
 		if p != nil {
 			p.Close()
@@ -194,6 +201,9 @@ func (d *dialogue) play(m move) {
 		}
 		m.Bare = true
 	}
+	if d.awaitDeliveries(m); !d.going() {
+		return
+	}
 	d.played = append(d.played, m)
 	defer d.observer.step(d, m)()
 	d.perform(m)
@@ -221,6 +231,10 @@ func (d *dialogue) perform(m move) {
 		return
 	}
 	switch m.Op {
+	case opVisit:
+		d.visit(m)
+	case opLeave:
+		d.dismiss(m)
 	case opDrop:
 		d.drop(m)
 	case opDisconnect:
@@ -308,10 +322,14 @@ func (d *dialogue) write(m move, hand *handed, frames ...*wire.Frame) bool {
 		for n := d.serial; id == "" || d.judge.book.session(c).receipts[id] != neverAsked; n++ {
 			id = fmt.Sprintf("r%d", n)
 		}
+		if s := d.judge.book.session(c); m.SameReceipt && s.receipts[s.lastReceipt] == receiptAnswered {
+			id = s.lastReceipt
+		}
 		last.With("receipt", id)
 	}
 	for _, f := range frames {
 		d.judge.sent(c, d.modelled(f), hand)
+		d.observer.wrote(c, f, hand)
 	}
 	d.emit(d.peers[c], m, frames)
 	if d.peers[c].WriteTimedOut {
@@ -431,6 +449,10 @@ func (d *dialogue) drop(m move) {
 	if dest := cmp.Or(d.dests[:]...); m.Leaves == byCutting && dest != "" {
 		whole := p.Encode(wire.NewFrame("SEND", "destination", dest).Carrying(unfinished))
 		p.Raw(whole[:len(whole)-1-int(m.Cut)%4])
+	}
+	if m.Leaves == byRefusal {
+		// Other generators judge the answer. To the model this is a connection that is lost, with whatever was under way to it.
+		p.CloseAfter(invalidFrame(m))
 	}
 	if m.Leaves == "" {
 		p.Reset()

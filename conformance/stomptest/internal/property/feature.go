@@ -47,11 +47,17 @@ func weak(f feature) feature {
 	return f
 }
 
+// grouping makes one defect of all failures that need the feature.
+func grouping(f feature) feature {
+	f.Character = true
+	return f
+}
+
 // instead returns the edit that puts another op in the place of one. The empty one drops the move.
 func instead(op, other string) func(*move) {
 	return func(m *move) {
 		if m.Op == op {
-			*m = move{Op: other, Conn: m.Conn, Tx: m.Tx, Pick: m.Pick, More: m.More}
+			*m = move{Op: other, Conn: m.Conn, Tx: m.Tx, Pick: m.Pick, More: m.More, Awaits: m.Awaits}
 		}
 	}
 }
@@ -66,9 +72,16 @@ func insteadOfMode(mode, other string) func(*move) {
 
 func insteadOfLeaving(how, other string) func(*move) {
 	return func(m *move) {
-		if m.Op == opDrop && m.Leaves == how {
+		if (m.Op == opDrop || m.Op == opLeave) && m.Leaves == how {
 			m.Leaves = other
 		}
+	}
+}
+
+func both(first, second func(*move)) func(*move) {
+	return func(m *move) {
+		first(m)
+		second(m)
 	}
 }
 
@@ -77,6 +90,8 @@ var ackLaws = []string{"SUBSCRIBE-005", "SUBSCRIBE-006", "SUBSCRIBE-007", "SUBSC
 // insisting is left out of a headline about a missing RECEIPT, which implies that one was asked for.
 var insisting = ofSteps("a frame asks for a receipt", "RECEIPT", []string{"RECEIPT"}, func(m *move) { m.Insists = false })
 
+var overflowing = grouping(ofSteps("another subscriber stops reading", "overflow", nil, insteadOfLeaving(byOverflow, beforeFlood)))
+
 // plainFeatures are those without a number or a text. Shrinking takes them out in this order, and a headline names them in it.
 var plainFeatures = slices.Concat(framingFeatures(), []feature{
 	insisting,
@@ -84,12 +99,16 @@ var plainFeatures = slices.Concat(framingFeatures(), []feature{
 	ofMoves("UNSUBSCRIBE follows SUBSCRIBE at once", "churn", []string{"UNSUBSCRIBE"}, func(m *move) { m.Churn = 0 }),
 	ofSteps("UNSUBSCRIBE asks for no receipt", "unconfirmed", []string{"UNSUBSCRIBE"}, func(m *move) { m.Unconfirmed = false }),
 	ofMoves("the name of one destination begins with that of another", "nested", nil, func(m *move) { m.Nested = false }),
+	ofMoves("a receipt id is used again", "same receipt", []string{"RECEIPT"}, func(m *move) { m.SameReceipt = false }),
 	ofMoves("a header is repeated", "repeated header", []string{"HDR-009"}, func(m *move) { m.Repeats = false }),
 	ofMoves("the body is empty", "empty body", []string{"SEND-004"}, func(m *move) { m.Empty = false }),
 	ofMoves("a SEND has no content-length", "no content-length", []string{"BODY"}, func(m *move) { m.Uncounted = false }),
 	ofMoves("a frame has a content-type header", "content-type", []string{"HDR-014"}, func(m *move) { m.Typed, m.Type = false, "" }),
 	weak(ofMoves("a frame has a user header", "user header", []string{"SEND-003"}, func(m *move) { m.Tagged, m.Headers = false, nil })),
 	ofSteps("UNSUBSCRIBE names the destination", "by destination", []string{"UNSUBSCRIBE"}, func(m *move) { m.ByDestination = false }),
+	overflowing,
+	grouping(ofSteps("another subscriber misses its heart-beats", "silence", []string{"HEARTBEAT"}, insteadOfLeaving(bySilence, byClosing))),
+	grouping(ofSteps("another client is refused with ERROR", "refusal", nil, insteadOfLeaving(byRefusal, byClosing))),
 	ofSteps("a NACK is sent", "NACK", []string{"NACK"}, instead(opNack, opAck)),
 	ofSteps("a transaction is aborted", "ABORT", []string{"TX"}, instead(opAbort, "")),
 	ofSteps("it is in a transaction", "transaction", []string{"TX"}, func(m *move) {
@@ -98,11 +117,11 @@ var plainFeatures = slices.Concat(framingFeatures(), []feature{
 		}
 		m.Tx = 0
 	}),
-	ofSteps("a subscription is ended", "UNSUBSCRIBE", []string{"UNSUBSCRIBE"}, instead(opUnsubscribe, "")),
+	ofSteps("a subscription is ended", "UNSUBSCRIBE", []string{"UNSUBSCRIBE"}, both(instead(opUnsubscribe, ""), insteadOfLeaving(byUnsubscribing, byClosing))),
 	ofSteps("a connection ends inside a frame", "cut", []string{"FRAME-001"}, insteadOfLeaving(byCutting, byClosing)),
-	ofSteps("a client sends DISCONNECT", "DISCONNECT", []string{"DISCONNECT"}, instead(opDisconnect, opDrop)),
+	ofSteps("a client sends DISCONNECT", "DISCONNECT", []string{"DISCONNECT"}, both(instead(opDisconnect, opDrop), insteadOfLeaving(byDisconnecting, ""))),
 	ofSteps("a client's connection is reset", "reset", []string{"DISCONNECT"}, insteadOfLeaving("", byClosing)),
-	ofSteps("a client's connection ends", "leaving", []string{"DISCONNECT", "TX-005"}, instead(opDrop, "")),
+	ofSteps("a client's connection ends", "leaving", []string{"DISCONNECT", "TX-005"}, both(instead(opDrop, ""), instead(opLeave, ""))),
 	ofSteps("an ACK is sent", "ACK", ackLaws, instead(opAck, "")),
 	ofSteps("the ack mode is client-individual", "ack mode", ackLaws, insteadOfMode("client-individual", "client")),
 	weak(ofSteps("the ack mode is not auto", "not auto", ackLaws, func(m *move) {
@@ -134,7 +153,7 @@ func framingFeatures() (all []feature) {
 
 // implied are the families that go without saying where another is named.
 var implied = map[string][]string{
-	"media type": {"content-type"}, "unconfirmed": {"UNSUBSCRIBE"},
+	"media type": {"content-type"}, "unconfirmed": {"UNSUBSCRIBE"}, "overflow": {"leaving"}, "silence": {"leaving"}, "refusal": {"leaving"},
 	"ABORT": {"transaction"}, "NACK": {"ACK", "not auto"}, "ACK": {"not auto"}, "ack mode": {"not auto"}, "by destination": {"UNSUBSCRIBE"}, "cut": {"leaving"}, "reset": {"leaving"},
 }
 
@@ -164,6 +183,7 @@ var quantities = []quantity{
 	{when: "the body has %d bytes or more", family: "size of body", of: func(m *move) *int { return &m.Size }},
 	repeats(opSend).named("%d messages are sent", "several messages"),
 	repeats(opSubscribe).named("%d subscriptions are made", "several subscriptions"),
+	repeats(opVisit).named("%d other connections subscribe", "several visitors"),
 	repeats(opBegin).named("%d transactions are begun", "several transactions"),
 	repeats(opAck, opNack).named("%d messages are acknowledged", "several ACKs"),
 }

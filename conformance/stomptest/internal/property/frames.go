@@ -245,6 +245,10 @@ func (d *dialogue) unknownBody(f *wire.Frame) *departure {
 		law: "STOMP-SEND-004", reason: "a MESSAGE carries the body of a SEND, unchanged", expected: "a body that was sent", seen: wire.Quoted(got, 200),
 		symptom: monitor.CompareBody("a", "b"),
 	}
+	if got == "" && d.redeliveries.intact > 0 {
+		found.symptom = monitor.CompareBody("hello", "") // whatever the body was made of
+		return found
+	}
 	vague, best := found.symptom.Headline, -1
 	for _, sent := range d.sent {
 		body, likeness := string(sent.frame.Body), 0

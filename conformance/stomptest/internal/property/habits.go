@@ -21,6 +21,7 @@ type application struct {
 	abilities
 	dictionary *words.Dictionary
 	r          *rand.Rand
+	parallel   int // a user who lowers it may do so for a limit on connections
 }
 
 func (a application) oneIn(n int) bool { return a.r.IntN(n) == 0 }
@@ -172,7 +173,7 @@ func (a application) hurries(moves []move) []move {
 
 // withHabits gives a session the habits of its preset. A third of the sessions of the whole protocol get any.
 func (x *search) withHabits(moves []move, r *rand.Rand) []move {
-	a, chosen := application{x.abilities, x.shared.Words, r}, x.habits
+	a, chosen := application{x.abilities, x.shared.Words, r, x.shared.Parallel}, x.habits
 	if x.whole && x.t.Input() == nil && a.oneIn(3) {
 		chosen = append(generate.UpTo(r, 1, habits...), generate.OneOf(r, application.usesWords, application.usesWords, application.relatesValues))
 	}

@@ -23,6 +23,8 @@ const (
 	opBegin       = "begin"       // BEGIN
 	opCommit      = "commit"      // COMMIT
 	opAbort       = "abort"       // ABORT
+	opVisit       = "visit"       // further connections, which are not judged, subscribe to the topic
+	opLeave       = "leave"       // all of those leave; the move's connection sends meanwhile
 	opWatch       = "watch"       // nothing is sent for a moment
 	opPause       = "pause"       // nothing is sent for some seconds
 	opEnd         = "end"         // what is owed is waited for, and what is left in the queues is looked at
@@ -51,6 +53,10 @@ type move struct {
 	Pick int `json:"pick,omitempty"`
 	// Bare leaves out the receipt that otherwise waits until the target has dealt with the frame.
 	Bare bool `json:"bare,omitempty"`
+	// SameReceipt asks for the receipt that the connection got last.
+	SameReceipt bool `json:"sameReceipt,omitempty"`
+	// Awaits is how many open deliveries the connection waits for first, for at most the quiet window.
+	Awaits int `json:"awaits,omitempty"`
 	// Insists asks for the receipt even if the probe got none for such a frame.
 	Insists bool `json:"insists,omitempty"`
 	// DefaultMode leaves out the ack header of a SUBSCRIBE in auto mode.
@@ -87,7 +93,7 @@ type move struct {
 	Uncounted bool `json:"uncounted,omitempty"` // the SEND has no content-length, if it can do without
 
 	Framing string `json:"framing,omitempty"` // a key of framings
-	Cut     uint8  `json:"cut,omitempty"`     // where a frame is split, in 256ths
+	Cut     uint8  `json:"cut,omitempty"`     // where a frame is split, in 256ths; or which of invalidFrames is sent
 }
 
 // A header is one of the user's. One without a name has a plain one.
@@ -101,7 +107,14 @@ type header struct {
 // Other ways to drop a connection.
 const (
 	byClosing = "close"
-	byCutting = "cut" // in the middle of a SEND
+	byCutting = "cut"     // in the middle of a SEND
+	byRefusal = "refusal" // of an invalid frame
+	// Only visitors leave in these ways.
+	byDisconnecting = "DISCONNECT"
+	byUnsubscribing = "last UNSUBSCRIBE"
+	bySilence       = "missed heart-beat"
+	byOverflow      = "full buffer"
+	beforeFlood     = "close before the flood" // the control of byOverflow
 )
 
 // command returns the command of the frame that the move sends, empty if it sends none.
@@ -126,6 +139,11 @@ func (m move) String() string {
 		return m.Op
 	case opPause:
 		return fmt.Sprintf("pause for over %d s", m.Seconds)
+	case opVisit:
+		words[0] = "a visitor subscribes to the topic"
+	case opLeave:
+		words[0] = "the visitors leave"
+		add(m.Bare, "while c%d sends", m.Conn)
 	case opSubscribe:
 		words[0] += fmt.Sprintf(" s%d to %s, ack %s", m.Sub, destLabel(m.Dest), m.Mode)
 	case opUnsubscribe:
@@ -162,6 +180,7 @@ func (m move) String() string {
 	add(m.Uncounted, "no content-length")
 	add(m.Framing != "", "framing %s", m.Framing)
 	add(m.Receipt != "", "receipt %s", wire.Quoted(string(m.Receipt), 40))
+	add(m.SameReceipt, "the same receipt again")
 	add(m.DefaultMode, "no ack header")
 	add(m.Bare || m.Unconfirmed, "no receipt")
 	return strings.Join(words, ", ")
@@ -172,7 +191,7 @@ func (m move) inTransaction() bool {
 	return m.Tx > 0 && (m.Op == opSend || m.Op == opAck || m.Op == opNack)
 }
 
-func (m move) hasDestination() bool { return m.Op == opSend || m.Op == opSubscribe }
+func (m move) hasDestination() bool { return m.Op == opSend || m.Op == opSubscribe || m.Op == opVisit }
 
 func destLabel(dest int) string {
 	if dest == topicDest {

@@ -14,7 +14,8 @@ import (
 // An observer collects the points of coverage that a dialogue reaches.
 type observer struct {
 	points  []string
-	answers []string // to the step under way
+	answers []string          // to the step under way
+	hits    map[[2]string]int // by event and subject
 }
 
 // A situation is one fact of the abstract state, as seen from a connection.
@@ -93,7 +94,11 @@ func stepName(m move) string {
 	name := m.command()
 	switch {
 	case m.Op == opDrop:
-		return map[string]string{"": "a reset", byClosing: "a close", byCutting: "a close inside a frame"}[m.Leaves]
+		return map[string]string{"": "a reset", byClosing: "a close", byCutting: "a close inside a frame", byRefusal: "a refusal"}[m.Leaves]
+	case m.Op == opLeave:
+		return "visitors leave " + m.Leaves
+	case m.Op == opVisit:
+		return "a visit"
 	case m.hasDestination() && m.Dest == topicDest:
 		name += " to a topic"
 	case m.hasDestination():

@@ -54,7 +54,7 @@ type counterexample struct {
 	Needs []triage.Need `json:"needs,omitempty"`
 	Racy  bool          `json:"racy,omitempty"`  // the same moves do not always show it
 	Timed bool          `json:"timed,omitempty"` // it is a silence
-	// Suspect is a kind of character that the race seems to need. It groups the finding with others, and is too weak for the headline.
+	// Suspect is a family that the failure seems to need. It groups the finding with others, and is too weak for the headline.
 	Suspect string `json:"suspect,omitempty"`
 }
 
@@ -84,6 +84,17 @@ func (x *search) failureOf(o outcome) *failure {
 		}
 		return triage.If(len(again.found) > 0), again
 	}
+	if play := f.Play; x.once {
+		// Whom an eviction harms may depend on the order of a hash table, and a flood is too long for the usual dozens of plays.
+		f.Plays, f.Races, f.Control = 1, false, nil
+		f.Play = func(moves []move, _ bool) (result triage.Outcome, again outcome) {
+			for try := 0; try < steadyPlays && result != triage.Fails; try++ {
+				result, again = play(moves, false)
+			}
+			return result, again
+		}
+		f.Confirmed = true // by the play behind the shrinking
+	}
 	return f
 }
 
@@ -94,6 +105,9 @@ func (x *search) pursue(o outcome) (reported bool) {
 	if x.t.Input() != nil {
 		x.pursueForTest(f)
 		return true
+	}
+	if x.once {
+		x.known = &triggers{} // a claim for so long would keep other generators from the same kind of failure
 	}
 	release := x.known.Claim(kindOf(o.found[0]), o.moves, x.version)
 	if release == nil {
@@ -106,6 +120,12 @@ func (x *search) pursue(o outcome) (reported bool) {
 	// An intermittent failure is dropped if it blames framing, which rests on a single control. One that never came again is dropped if a
 	// delay or a reused destination could explain it.
 	if learnt.Shows != triage.Always && (!f.Races || f.Evidence.ofFraming) || learnt.Shows == triage.Never && (f.Timed || o.reused) {
+		release(nil, false)
+		return false
+	}
+	if x.once && len(learnt.Needs) == 0 {
+		// The same messages fail without a slow subscriber. Other generators find what that needs.
+		x.t.Note("not of the overflow", "%s", finding.Base())
 		release(nil, false)
 		return false
 	}
@@ -123,9 +143,12 @@ func (x *search) pursue(o outcome) (reported bool) {
 	}
 	found := counterexample{Moves: f.Input, Law: finding.Law, Base: finding.Base(), Racy: !steady, Timed: finding.Timed}
 	if steady {
-		found.Needs = worthNaming(needs, finding)
+		found.Needs = worthNaming(f.Evidence.redeliveries.restate(needs, finding), finding)
 	} else if learnt.Shows == triage.Sometimes {
 		found.Suspect = x.suspectedCharacter(f)
+	}
+	if f.Evidence.redeliveries.mayExplain(finding, f.Input) {
+		found.Suspect = cmp.Or(found.Suspect, redeliveryFamily)
 	}
 	if learnt.Unfinished {
 		found.Needs = triage.Unnamed(found.Needs)
@@ -258,7 +281,10 @@ func (c counterexample) name(f conformance.Finding) conformance.Finding {
 	}
 	if c.Racy && f.Kind == conformance.SymptomRefused {
 		// Which frame was the last before a refusal is chance, and another run may have found conditions for the same ERROR.
-		f.Cause = cmp.Or(f.Cause, "drops the connection in some sessions")
+		if f.Cause == "" {
+			f.Symptom = f.After(f.Symptom)
+			f.Cause = "drops the connection in some sessions"
+		}
 		f.Symptom = f.After(f.Symptom)
 	}
 	if c.Suspect != "" {
@@ -267,7 +293,24 @@ func (c counterexample) name(f conformance.Finding) conformance.Finding {
 	if f.Kind == conformance.SymptomRefused {
 		f.Symptom = f.After(c.faultsBehindRefusal()...)
 	}
-	return triage.Conditioned(f, c.Needs)
+	f = triage.Conditioned(f, c.Needs)
+	if c.spoiltByCommit(f) {
+		f.Symptom = f.After(f.Symptom)
+		f.Cause = "the COMMIT of an ACK affects other deliveries"
+	}
+	return f
+}
+
+// spoiltByCommit reports whether the least session needs a committed ACK and a further delivery, and no unusual text. Whether that
+// delivery is then lost, comes again or cannot be acknowledged depends on the ack mode and on the next frame.
+func (c counterexample) spoiltByCommit(f conformance.Finding) bool {
+	ack := slices.IndexFunc(c.Moves, func(m move) bool { return m.Op == opAck && m.Tx > 0 })
+	if ack < 0 || c.Racy || slices.ContainsFunc(c.Needs, func(n triage.Need) bool { return n.Of != "" || n.Character }) {
+		return false
+	}
+	kinds := []conformance.SymptomKind{conformance.SymptomMissing, conformance.SymptomDuplicate, conformance.SymptomRefused}
+	return slices.ContainsFunc(c.Moves[ack:], isOp(opCommit)) && repeats(opSend).in(c.Moves) > 1 && slices.Contains(kinds, f.Kind) &&
+		f.Law != "STOMP-RECEIPT-001"
 }
 
 // faultsBehindRefusal returns the faults by which an earlier frame of the least session would have made a later one invalid.

@@ -44,6 +44,7 @@ func (d *dialogue) take(c int) {
 		}
 		d.observer.answered(f)
 		if f.Command == "MESSAGE" && d.judge.acc != nil {
+			d.noteDelivery(f)
 			d.judge.found = d.inspect(f)
 		}
 		d.judge.received(c, d.modelled(f))
@@ -112,7 +113,8 @@ func (d *dialogue) until(done func() bool, deadline time.Time) bool {
 	enough := deadline.Add(d.s.Timing().Quiet)
 	for slice, news := time.Duration(0), true; ; slice = min(2*slice+time.Millisecond/4, 10*time.Millisecond) {
 		waited := false
-		for c := range d.peers {
+		for c, p := range d.peers {
+			news = news || p != nil && len(p.Inbox) > 0 // it came just behind the deadline of the last read
 			d.take(c)
 			waited = waited || d.open(c)
 			for wait := slice; d.open(c) && time.Now().Before(enough) && d.read(c, earlier(deadline, time.Now().Add(wait))); wait = 0 {

@@ -65,7 +65,7 @@ func (x *search) repeat(want counterexample, sessions [][]move, within time.Dura
 	}
 	var last, similar outcome
 	anyEnded := false
-	for start, try := time.Now(), 0; try == 0 || try < tries && time.Since(start) < within; try++ {
+	for start, try := time.Now(), 0; try == 0 || try < tries && (time.Since(start) < within || x.once && try < steadyPlays); try++ {
 		for _, moves := range sessions {
 			outcomes := make([]outcome, width)
 			triage.SideBySide(width, x.t.Parallel(), func(i int) { outcomes[i] = x.play(x.possible(moves), false) })

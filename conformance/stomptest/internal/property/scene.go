@@ -14,6 +14,8 @@ type abilities struct {
 	acks, individual, nack, txs, topics bool
 	reorders                            bool // so that nobody knows what a cumulative ACK covers
 	noLoopback                          bool // so that the first connection only sends, and the others only subscribe
+	beats                               bool // it has heart-beats
+	floods                              bool // it may be sent megabytes that a subscriber does not read
 	binary                              bool
 	// The target reads a stream, in which frames may be split and packed; and the stream is a WebSocket.
 	stream, webSocket bool
@@ -38,6 +40,8 @@ type scene struct {
 	sent  [propertyDests]int // SENDs so far
 	// The messages and bytes that were sent, and the subscriptions that were made.
 	messages, bytes, subscriptions int
+	visitors                       int // that have not left
+	flooded                        bool
 	ended                          bool
 }
 
@@ -87,6 +91,10 @@ func (s scene) Allows(m move) bool {
 	switch m.Op {
 	case opConnect, opDrop, opDisconnect:
 		return true
+	case opVisit:
+		return s.topics && m.Dest == topicDest && s.visitors+m.More < mostVisitors
+	case opLeave:
+		return s.visitors > 0 && (!s.noLoopback || m.Conn == 0) && (!overflows(m) || !s.flooded && s.subscriptions <= few)
 	case opSubscribe:
 		return !c.subs[m.Sub].open && s.modeKnown(m.Mode) && (m.Dest != topicDest || s.topics) && (!s.noLoopback || m.Conn > 0) &&
 			// In 1.0 an ACK names a message alone, which two subscriptions might share.
@@ -128,6 +136,11 @@ func (s *scene) count(m move) {
 	switch m.Op {
 	case opSend:
 		s.messages, s.bytes = s.messages+m.More+1, s.bytes+(m.More+1)*m.Size
+	case opVisit:
+		s.visitors += m.More + 1
+	case opLeave:
+		s.visitors, s.flooded = 0, s.flooded || overflows(m)
+		s.messages += 2 * inFlight * one(m.Bare)
 	case opSubscribe:
 		// Of the subscriptions to queues, one gets each message.
 		if m.Dest == topicDest || m.More > 0 {
@@ -154,7 +167,7 @@ func (a abilities) carries(m move) bool {
 	}
 	return !slices.ContainsFunc(texts, func(text vary.Text) bool { return !grammar.Carries(a.version, string(text)) }) &&
 		grammar.IsSuffix(string(m.Suffix)) && (a.binary || grammar.IsText(string(m.Body))) && (a.maxBody == 0 || m.Size <= a.maxBody) &&
-		(m.Leaves == "" || m.Leaves == byClosing || m.Leaves == byCutting && a.stream)
+		a.mayLeave(m)
 }
 
 func (s scene) modeKnown(mode string) bool {

@@ -30,7 +30,8 @@ type search struct {
 	known            *triggers
 	redelivers       bool
 	pairs            *metPairs
-	mutesUnsubscribe bool // the target gives no receipt for it
+	mutesUnsubscribe bool     // the target gives no receipt for it
+	paths            [][]move // see extendedPath
 
 	mu            sync.Mutex
 	played, ended int
@@ -55,7 +56,8 @@ type outcome struct {
 	pairs                                                                 pairSet
 	points                                                                []string
 	// playedAll says that nothing cut the session short. Unlike ended, it also holds for a shrunk session that has no opEnd.
-	playedAll bool
+	playedAll    bool
+	redeliveries redeliveries
 }
 
 // whyUnfinished says what stopped a session before its end.
@@ -70,6 +72,16 @@ func (o outcome) whyUnfinished() string {
 }
 
 func newSearch(t *conformance.T, p preset) *search {
+	x := newPlainSearch(t, p)
+	x.redelivers = wire.NewT(t).Known.Once("redelivers in "+x.version, func() (does bool) {
+		t.Try(wire.Run(func(s *wire.T) { does = redelivers(s, x.abilities) }))
+		return does
+	})
+	return x
+}
+
+// newPlainSearch leaves out the experiment on redelivery, which may take a second. Its sessions demand none.
+func newPlainSearch(t *conformance.T, p preset) *search {
 	s := wire.NewT(t)
 	if !s.Has(wire.Queues) && !s.Has(wire.Topics) {
 		s.Unsupported("the model knows queues and topics, and the target's destinations are neither")
@@ -78,15 +90,14 @@ func newSearch(t *conformance.T, p preset) *search {
 		preset: p, abilities: abilitiesOf(s, p.peers), t: t, shared: casecontext.From(t.Context()).Search,
 		known: casecontext.Shared[triggers](t.Context(), triggersKey{}), early: map[string]int{},
 	}
+	if p.sample && p.plan != nil {
+		x.known = &triggers{} // a sample that fails beside the others is played again alone, and has to find the same
+	}
 	x.pairs, x.mutesUnsubscribe = casecontext.Shared[metPairs](t.Context(), metPairsKey{x.version}), !s.Receipts("UNSUBSCRIBE")
 	x.webSocket = x.webSocket || p.needs.Transports != nil // as on the reference, whose cases have TCP unless they ask
 	if x.abilities.peers < x.leastPeers() {
 		s.Unsupported("the target delivers nothing to the connection that has sent it")
 	}
-	x.redelivers = s.Known.Once("redelivers in "+x.version, func() (does bool) {
-		t.Try(wire.Run(func(s *wire.T) { does = redelivers(s, x.abilities) }))
-		return does
-	})
 	return x
 }
 
@@ -96,7 +107,7 @@ const heavyBytes = 2 << 20
 type heavyKey struct{}
 
 func (x *search) awaitTurn(moves []move) (done func()) {
-	if s := sceneOf(moves); s.bytes*max(1, s.subscriptions) <= heavyBytes {
+	if s := sceneOf(moves); s.bytes*max(1, s.subscriptions) <= heavyBytes && !s.flooded {
 		return func() {}
 	}
 	heavy := casecontext.Shared[longlock.Mutex](x.t.Context(), heavyKey{})
@@ -142,6 +153,10 @@ func (x *search) playOn(moves []move, hasty, reuses bool, needless func() bool) 
 		// The dialogue has compared each body. The monitor does not know that they all differ, and may take a second copy for a changed next one.
 		o.found = slices.DeleteFunc(o.found, func(found conformance.Finding) bool { return found.Subject == monitor.Bodies })
 	}
+	if d.redeliveries.intact > 0 {
+		// To the monitor, a redelivery with a changed body is another message with the same id.
+		o.found = slices.DeleteFunc(o.found, func(found conformance.Finding) bool { return found.Reason == monitor.UniqueMessageID })
+	}
 	o.ended, o.lost, o.refused, o.over = d.ended, d.judge.lost, d.refused, d.over
 	if x.t.Input() == nil {
 		o.pairs = pairsOf(d.played)
@@ -149,7 +164,7 @@ func (x *search) playOn(moves []move, hasty, reuses bool, needless func() bool) 
 	if d.interpreted {
 		o.found = slices.DeleteFunc(o.found, func(found conformance.Finding) bool { return found.Law == headersLaw })
 	}
-	o.paused = !d.resumed.IsZero()
+	o.paused, o.redeliveries = !d.resumed.IsZero(), d.redeliveries
 	if why := d.excused(); why != "" {
 		o.found, o.over = nil, why
 	}
@@ -191,6 +206,8 @@ const (
 	mostUnconnected = 4
 	// mostRecent is how many sessions the replay of a crash gets.
 	mostRecent = 48
+	// planTurn is for how long a round starts planned sessions, since the next rounds of other generators wait for it.
+	planTurn = 4 * time.Second
 )
 
 // explore plays sessions side by side until the round is over or one has failed in a new way.
@@ -198,12 +215,24 @@ func (x *search) explore() {
 	r, count, width := x.t.Rand(), x.t.Sessions(sessionsPerRound), min(4, x.t.Parallel())
 	began := time.Now()
 	limit := x.t.Timing().Case * 6 / 10
+	planned := x.plannedSessions()
 	switch versions := max(1, len(x.t.Capabilities().Versions)); {
 	case x.sample:
 		r, count, width, limit = rand.New(rand.NewPCG(0, 0)), sampled, min(12, x.t.Parallel()), x.t.Timing().Case/3
+		if x.plan != nil {
+			count = planned.size()
+		}
+	case x.once:
+		count, width = planned.size(), 1
 	case x.shared.Until.IsZero():
 	case x.whole:
 		count, width = x.t.Sessions(mostPerRound), max(1, x.t.Parallel()*3/4/versions)
+	case planned.size() > 0:
+		count = x.t.Sessions(planned.size())
+		limit = min(limit, planTurn)
+		if x.version != wire.NewT(x.t).Best() {
+			width = 1
+		}
 	default:
 		count, width = x.t.Sessions(x.perRound), 1
 	}
@@ -223,10 +252,10 @@ func (x *search) explore() {
 		if n > 0 && (over || x.t.TimeUp() || time.Since(began) > limit) {
 			break
 		}
-		moves, keeping := x.next(r)
+		moves, keeping := x.next(planned, r)
 		wg.Go(func() {
 			defer func() { <-running }()
-			o := x.playOn(moves, false, reuses && (n+1)%freshEvery > 0, func() bool { return n > 0 && x.shared.Over() })
+			o := x.playOn(moves, false, reuses && (n+1)%freshEvery > 0, func() bool { return (n > 0 || x.once) && x.shared.Over() })
 			x.mu.Lock()
 			defer x.mu.Unlock()
 			if unconnected++; o.connected {
@@ -243,7 +272,13 @@ func (x *search) explore() {
 }
 
 // next returns the next session, and random numbers of its own.
-func (x *search) next(r *rand.Rand) (moves []move, own *rand.Rand) {
+func (x *search) next(planned *plan, r *rand.Rand) (moves []move, own *rand.Rand) {
+	if moves = planned.take(); moves != nil {
+		if !x.sample {
+			moves = x.possible(x.known.Avoid(moves, x.version, r))
+		}
+		return moves, rand.New(rand.NewPCG(r.Uint64(), 0))
+	}
 	draw := func() []move {
 		plain := x.draw(r)
 		own = rand.New(rand.NewPCG(r.Uint64(), 0))
@@ -284,6 +319,9 @@ func (x *search) draw(r *rand.Rand) []move {
 		if parent := x.stored(corpus.Pick(x.corpusKey(), r)); parent != nil {
 			moves = w.mutate(parent, x.stored(corpus.Pick(x.corpusKey(), r)), r)
 		}
+	}
+	if x.extendsPaths {
+		moves = x.extendedPath(w, r)
 	}
 	if moves == nil {
 		var owed map[string]bool
@@ -337,7 +375,7 @@ func (x *search) tally(o outcome, r *rand.Rand) {
 // cheap reports whether a session is worth mutating. Coverage favours long and heavy ones, whose offspring would take over the search.
 func cheap(moves []move) bool {
 	s := sceneOf(moves)
-	return len(moves) <= 32 && s.messages*max(1, s.subscriptions) <= 140 && s.bytes <= 128<<10
+	return len(moves) <= 32 && s.messages*max(1, s.subscriptions) <= 140 && s.bytes <= 128<<10 && !s.flooded
 }
 
 func encode(moves []move) []byte {
@@ -399,6 +437,10 @@ func (x *search) conclude() {
 		undecided = x.t.Unsupported // other cases have said why, or it is no defect
 	}
 	switch {
+	case x.sample && x.complete && x.played == 0:
+		x.t.Unsupported("the target lacks what each of these sessions needs")
+	case x.once && x.ended == 0:
+		x.t.Unsupported("the session did not come to its end: %s", cmp.Or(strings.Join(reasons, "; "), "a failure that did not need the flood or did not come again, or the end of the campaign"))
 	case x.slow && x.ended == 0:
 		x.t.Unsupported("none of %d sessions outlasted its pause: %s", x.played, strings.Join(reasons, "; "))
 	case x.ended == 0 && 2*x.departed > x.played && x.known.All() != nil && !x.sample:

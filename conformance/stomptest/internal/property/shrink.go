@@ -42,10 +42,14 @@ func (s shrinker) editAt(at int, change func(*move)) bool {
 
 // reduce returns what the least session needs, the most telling first.
 func (s shrinker) reduce() []feature {
+	if overflowing.in(s.Least) {
+		return []feature{overflowing} // each play takes seconds, and the session is short already
+	}
 	if len(s.Least) > longSession {
 		s.halve()
 	}
 	s.dropAdornments()
+	s.try(withoutVisitors(s.Least))
 	for before := len(s.Least) + 1; len(s.Least) < before; {
 		before = len(s.Least)
 		s.dropMoves()
@@ -54,6 +58,7 @@ func (s shrinker) reduce() []feature {
 			s.try(f.remove(s.Least))
 		}
 	}
+	s.edit(insteadOfLeaving(byCutting, byRefusal)) // a broker may answer half a frame with ERROR
 	s.edit(func(m *move) { m.Pick = 0 })
 	s.edit(func(m *move) { m.Churn = min(m.Churn, 1) })
 	s.try(unhurried(s.Least))

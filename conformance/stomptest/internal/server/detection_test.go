@@ -91,8 +91,11 @@ var fuzzBudget = []struct {
 	{1, []string{"fuzz/pauses"}},
 	{4, []string{"fuzz/counts"}},
 	{12, []string{"fuzz/{deliveries,heart-beats}@1.2"}},
+	{120, []string{"fuzz/repeats@1.2"}},
+	{30, []string{"fuzz/{bystanders,overflow}"}},
 	{200, []string{"fuzz/acks@1.2"}},
 	{300, []string{"fuzz/sessions@1.2", "varied/cases"}},
+	{2100, []string{"fuzz/growth", "varied/at-the-end"}},
 }
 
 func detect(t *testing.T, faults []fault) detection {
@@ -111,7 +114,8 @@ func detect(t *testing.T, faults []fault) detection {
 			if slices.Contains(part.generators, "fuzz/pauses") {
 				cfg.For = 30 * time.Second // which decides how long they are
 			}
-			if _, defects := night(t, cfg, faults...); len(defects) > 0 {
+			// Each broker gets the fault anew, since some count what they have seen.
+			if _, defects := night(t, cfg, faultNamed(faults[0].name)); len(defects) > 0 {
 				t.Log("seed", seed, headlines(defects))
 				counts = append(counts, len(defects))
 				break

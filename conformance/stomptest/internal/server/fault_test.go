@@ -223,7 +223,7 @@ func latin1(s string) string {
 }
 
 func allFaults() []fault {
-	return slices.Concat(faults, unwrittenFaults(), everydayFaults(), countFaults(), narrowFaults(), []fault{losesTheNinthReceipt(), givesLargeBodiesToOne()})
+	return slices.Concat(faults, unwrittenFaults(), everydayFaults(), countFaults(), narrowFaults(), historyFaults(), []fault{losesTheNinthReceipt(), givesLargeBodiesToOne()})
 }
 
 func faultNamed(name string) fault {

@@ -43,6 +43,7 @@ type Behaviour struct {
 	plain                      bool              // generated names are letters and digits only
 	retains, topicsRetain      bool              // without a subscriber
 	perFrame                   time.Duration     // that it takes for a frame of a burst
+	age                        ageCounter
 	deliversTwice              bool
 	plainFaults                []string // headlines of what the monitor found in the plainest exchanges
 	notes                      []conformance.Note

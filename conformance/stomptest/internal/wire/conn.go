@@ -34,6 +34,7 @@ type Conn struct {
 
 	// WriteTimedOut says that the target has stopped reading, and may have half a frame. Nothing more is written.
 	WriteTimedOut bool
+	ignored       bool // see CloseAfter
 
 	traffic *traffic  // nil: not monitored
 	erred   time.Time // when the first ERROR came
@@ -173,6 +174,18 @@ func (p *Conn) Close() {
 	p.Socket.Close()
 }
 
+// CloseAfter writes invalid bytes, gives the target the quiet window to end the connection, and closes it. To the monitor the
+// connection has ended before those bytes, so it judges no answer to them, and goes on judging the other connections.
+func (p *Conn) CloseAfter(invalid string) {
+	p.leaving(false)
+	p.ignored, p.T.Unrecorded = true, true
+	p.write([]byte(invalid))
+	for deadline, open := time.Now().Add(p.T.Timing().Quiet), true; open && time.Now().Before(deadline); {
+		_, open = p.Socket.Next(p.T.Context(), deadline)
+	}
+	p.Socket.Close()
+}
+
 // Reset ends the connection abruptly.
 func (p *Conn) Reset() {
 	p.leaving(true)
@@ -185,6 +198,9 @@ func (p *Conn) EOLs() int { return p.Reader.EOLs }
 // Pull takes in what arrives until deadline; false when nothing did or the connection has ended. What
 // arrived later is kept, but ends the wait: a target that sends without end must not prolong it.
 func (p *Conn) Pull(deadline time.Time) bool {
+	if p.ignored {
+		return false
+	}
 	chunk, ok := p.Socket.Next(p.T.Context(), deadline)
 	if e, at := p.Socket.Ending(); !ok && p.traffic != nil && e != conformance.Open && e != conformance.Ours {
 		// An ERROR and the end may both have come since the deadline.

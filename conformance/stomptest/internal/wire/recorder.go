@@ -93,6 +93,7 @@ func (t *traffic) sent(octets []byte) {
 	for _, f := range frames {
 		t.garbled = t.garbled || len(f.Faults) > 0
 		t.producer.wrote(t.s, f)
+		t.s.Known.age.count(f.Command)
 		t.s.busyUntil = now.Add(max(0, t.s.busyUntil.Sub(now)) + t.s.Known.perFrame)
 		switch destination, named := f.Lookup("destination"); {
 		case f.Command == "SUBSCRIBE":

@@ -181,7 +181,7 @@ func (p *Conn) awaitRefusal() {
 
 // leaving ends the watch before we close. Whether a refusal of the very last frames has arrived by then is chance.
 func (p *Conn) leaving(reset bool) {
-	if p.traffic == nil {
+	if p.traffic == nil || p.ignored {
 		return
 	}
 	defer p.traffic.journal.add(entry{conn: p, leaves: true, reset: reset})

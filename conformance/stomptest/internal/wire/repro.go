@@ -35,6 +35,8 @@ var errNoRestart = errors.New("playing it again would bring the target down, and
 
 var errNoTrigger = errors.New("this run did not look further for the trigger; assay replay does")
 
+var errUnrecorded = errors.New("it needs other clients that leave or are refused, which a script does not play; assay replay does")
+
 // reproducer returns the function that makes the program for a symptom, from the first of the sources that yields one.
 func (s *T) reproducer(symptom conformance.Symptom, needs []need, sources ...source) repro.Maker {
 	if s.Known.Reference == nil {
@@ -58,6 +60,9 @@ func (s *T) reproducer(symptom conformance.Symptom, needs []need, sources ...sou
 		for _, from := range sources {
 			if from.recorder == nil {
 				continue
+			}
+			if from.recorder.s.Unrecorded {
+				return nil, outcome, errUnrecorded
 			}
 			// The journal lacks the bulk of a very large frame, and trying the rest would only wait out one deadline after another.
 			if symptom.Subject == SizeLimit && from.recorder.s.ledgerSoFar().incomplete() {

@@ -20,6 +20,8 @@ type T struct {
 	Generated bool
 	// Hasty says that a frame counts as missing after only the quiet window. That speeds up shrinking.
 	Hasty bool
+	// Unrecorded says that the session has steps which the journal lacks, so that no script can be made of it.
+	Unrecorded bool
 
 	pauseCheck *pauseCheck // only in the probe
 
