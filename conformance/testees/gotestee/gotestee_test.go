@@ -132,7 +132,7 @@ func TestEveryOrderHasItsReport(t *testing.T) {
 		{"n": 2.0, "error": "not connected"},
 		{"n": 3.0, "version": "1.2"},
 		{"n": 4.0, "receipt": true},
-		{"n": 5.0, "error": "panic: no"},
+		{"n": 5.0, "error": "panic: no", "panics": true},
 		{"n": 6.0, "unsupported": "never"},
 		{"n": 7.0, "error": "no message 1"},
 		{"n": 8.0},
