@@ -178,13 +178,14 @@ func sweepLines(t *Target) (lines []string) {
 	}
 	backedOff := ""
 	for _, c := range t.Cases {
+		playsSchedules := c.Sweeps != nil || strings.HasPrefix(c.ID, "delivery/fuzz/")
 		for _, n := range c.Notes {
-			if n.Key == backedOffNote && c.Sweeps != nil {
+			if n.Key == backedOffNote && playsSchedules {
 				backedOff = "note: " + n.Value
 			}
 		}
 		for _, f := range c.Findings {
-			if line := "info: " + f.Reason; c.Sweeps != nil && f.Verdict == conformance.Info && !slices.Contains(lines, line) {
+			if line := "info: " + f.Reason; playsSchedules && f.Verdict == conformance.Info && !slices.Contains(lines, line) {
 				lines = append(lines, line)
 			}
 		}

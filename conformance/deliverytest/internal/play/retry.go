@@ -226,6 +226,13 @@ func (s *Setup) suspectIsCleared() {
 	s.exits.suspects--
 }
 
+// ExitIsKnown reports whether a run was ended by an exit that some schedule has been blamed for.
+func (s *Setup) ExitIsKnown(o *Outcome) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return o.exit != nil && s.exits.repeated[exitKey(o.exit)]
+}
+
 func (s *Setup) exitIsExplained() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()

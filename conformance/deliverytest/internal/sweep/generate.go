@@ -109,12 +109,20 @@ func (w *sweep) search(plan *agenda) {
 	schedules, inTime := w.next(plan), w.budget()
 	// A long campaign can afford older streams.
 	w.slowest, w.ageWithin = plan.slowest, max(w.timing.Case, time.Since(w.began)/3)
+	until := casecontext.From(w.ctx).Search.Until
+	if !until.IsZero() {
+		w.ageWithin = min(w.ageWithin, max(w.timing.Case/2, time.Until(until)))
+	}
 	outcomes := w.besideBystanders(schedules, func() bool { return !w.t.TimeUp() && inTime() })
 	plan.slowest = w.slowest
 	var tooYoung []play.Schedule
 	for i, o := range outcomes {
 		if o == nil {
 			plan.left = append(plan.left, schedules[i])
+			continue
+		}
+		if o.Err != nil && w.ExitIsKnown(o) {
+			outcomes[i] = nil // it counts as not played
 			continue
 		}
 		casecontext.From(w.ctx).Search.Coverage.Played()
@@ -127,8 +135,8 @@ func (w *sweep) search(plan *agenda) {
 	// These ran out of time on the way to their ages, and later rounds have more.
 	last := &plan.lists[len(plan.lists)-1]
 	*last = append(tooYoung, *last...)
-	if first := boundaries[0][0]; !w.competing && w.t.TimeUp() && plan.oldest+1 < first {
-		w.t.Chose(w.law(deliverymodel.Stuck), fmt.Sprintf("age is not proven, since no stream got to %d messages before its fault; raise --for", first), "no time")
+	if first := boundaries[0][0]; !w.competing && !until.IsZero() && plan.oldest+1 < first {
+		w.t.Chose(w.law(deliverymodel.Stuck), fmt.Sprintf("age is not proven, since a generator got no stream to %d messages; raise --for", first), "no time")
 	}
 	if !w.competing {
 		w.t.Note("oldest stream", "%d messages", plan.oldest)

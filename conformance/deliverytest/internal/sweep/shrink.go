@@ -208,7 +208,18 @@ func (w *sweep) withoutCrash(a deliverymodel.Anomaly, o *play.Outcome) *play.Out
 	if a == deliverymodel.Lost && c.ofReceiver() && w.Broker == "" && slices.Contains(w.Links(), play.Sender) && !o.Resent(o.Shows[a][0]) {
 		cuts = append(cuts, broken(play.Sender, play.Fault{Kind: proxy.Swallow}, false))
 	}
-	if shown := w.showing(w.playAll(slices.Repeat(cuts, tries), nil), a); len(shown) > 0 {
+	// What a library makes of a link that is down before the kill may be a race, which a few tries miss. Dropped bytes are none.
+	var surest []play.Schedule
+	if a == deliverymodel.Lost && c.crash != nil && cuts != nil && (c.crash.Offline || c.crash.Idle) {
+		link := append(o.Schedule.Links(), w.LinksOf(c.crash.Process)...)[0]
+		surest = append(surest, broken(link, play.Fault{Kind: proxy.Swallow}, false))
+	}
+	outcomes := w.playAll(slices.Concat(slices.Repeat(surest, tries), slices.Repeat(cuts, tries)), nil)
+	sure, shown := w.showing(outcomes[:tries*len(surest)], a), w.showing(outcomes[tries*len(surest):], a)
+	switch {
+	case len(sure) > 0 && (len(shown) > 0 || len(w.showing(w.playAll(repeated([]play.Schedule{o.Schedule}), nil), a)) < repeats):
+		return sure[0]
+	case len(shown) > 0:
 		return shown[0]
 	}
 	return nil

@@ -61,7 +61,7 @@ func (w *sweep) options(s play.Schedule) play.Options {
 	o := play.Options{Timing: w.timing, Linger: 2 * w.timing.Quiet, Waits: r.waits, Ended: r.ended, Slow: w.slow}
 	o.JudgesRestart, o.Unjudged = w.generated, w.last
 	if limit := w.ageWithin; limit > 0 {
-		o.Aging = func(spent time.Duration) bool { return spent < limit && !w.t.TimeUp() }
+		o.Aging = func(spent time.Duration) bool { return spent < limit }
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
