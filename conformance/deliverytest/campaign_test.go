@@ -257,7 +257,11 @@ func TestACampaignKillsTheSender(t *testing.T) {
 		"journal that takes EOF":      loses + onTheLink,
 	}, func(t *testing.T, headline string) {
 		name := strings.ReplaceAll(filepath.Base(t.Name()), "_", " ")
-		cfg := configWith(program(name), deliverytest.Settings{Expect: []string{"at-least-once"}, Crash: []string{"sender"}})
+		settings := deliverytest.Settings{Expect: []string{"at-least-once"}, Crash: []string{"sender"}}
+		if name == "journal with segments" {
+			settings.Backlog = 50 // a longer one would reach the end of a segment too
+		}
+		cfg := configWith(program(name), settings)
 		cfg.Selection.Only, cfg.For, cfg.Out, cfg.Sessions = []string{"delivery/fuzz/sender-kills"}, 1, t.TempDir(), 110
 		cfg.Profile.Deadlines = conformance.ProfileDeadlines{Reply: conformance.Duration(time.Second), Case: conformance.Duration(time.Minute)}
 		res, headlines := run(t, deliverytest.Suite().Campaign(), cfg)

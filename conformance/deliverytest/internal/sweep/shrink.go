@@ -174,12 +174,15 @@ func (w *sweep) reduceAndConfirm(a deliverymodel.Anomaly, bad tally) (least *pla
 	waitedOut := func(o *play.Outcome) bool {
 		return w.patient[o] || stallAnomalies[o.Stall] != a || o.Stall == play.NoStall
 	}
-	confirmed := w.confirmed[least.Stall]
+	confirmed, group := w.confirmed[least.Stall], w.group
+	if rule(a, before(least, a)) != rule(a, before(bad[0], a)) {
+		w.group = w.t.Unique("reduced") // the long wait after other faults proves nothing of these
+	}
 	if !waitedOut(least) {
 		w.confirmed[least.Stall] = false
 	}
 	shown := tally(w.showing(w.playAll(slices.Repeat([]play.Schedule{least.Schedule}, repeats), nil), a))
-	w.confirmed[least.Stall] = confirmed
+	w.confirmed[least.Stall], w.group = confirmed, group
 	if len(shown) == 0 && least.Stall == play.Unready {
 		return nil, "" // another program may have taken its port
 	}
@@ -210,7 +213,7 @@ func (w *sweep) withoutCrash(a deliverymodel.Anomaly, o *play.Outcome) *play.Out
 	}
 	// What a library makes of a link that is down before the kill may be a race, which a few tries miss. Dropped bytes are none.
 	var surest []play.Schedule
-	if a == deliverymodel.Lost && c.crash != nil && cuts != nil && (c.crash.Offline || c.crash.Idle) {
+	if a == deliverymodel.Lost && c.crash != nil && c.crash.Process == play.Sender && cuts != nil && (c.crash.Offline || c.crash.Idle) {
 		link := append(o.Schedule.Links(), w.LinksOf(c.crash.Process)...)[0]
 		surest = append(surest, broken(link, play.Fault{Kind: proxy.Swallow}, false))
 	}
@@ -223,6 +226,20 @@ func (w *sweep) withoutCrash(a deliverymodel.Anomaly, o *play.Outcome) *play.Out
 		return shown[0]
 	}
 	return nil
+}
+
+// provesCut reports whether a run of withoutCrash shows a defect of its link. That run has given its stall up early, so some run with
+// a fault of the link has to have waited one out. A lease is left to the link's own cases, since it would make every case wait.
+func (w *sweep) provesCut(a deliverymodel.Anomaly, cut *play.Outcome) bool {
+	if cut.Stall == play.NoStall || stallAnomalies[cut.Stall] != a {
+		return true
+	}
+	group := "delivery/" + cut.Schedule.Links()[0]
+	if !play.IsDatabase(group) {
+		group += "-link"
+	}
+	ofLink := newSweep(w.t, group, kind{})
+	return ofLink.proven(cut.Stall) || !w.mayBeLeased(before(cut, a)) && ofLink.breaks(ofLink.decide([]play.Schedule{cut.Schedule}, nil)[0], a)
 }
 
 // asCuts returns s with a fault of one link in place of each crash.

@@ -275,7 +275,7 @@ func (w *sweep) fail(a deliverymodel.Anomaly, bad, played tally) []play.Schedule
 	s := w.diagnose(a, least, played)
 	if w.generated {
 		law = before(least, a).law(a)
-	} else if cut := w.withoutCrash(a, least); cut != nil && lacksOutbox(a, cut) {
+	} else if cut := w.withoutCrash(a, least); cut != nil && (lacksOutbox(a, cut) || !w.provesCut(a, cut)) {
 		s = s.After(symptom(a, before(cut, a)))
 	} else if cut != nil {
 		least, again, shown = cut, "; a cut link alone does the same, as shown here", w.smallestSoFar(a, cut)
