@@ -39,7 +39,7 @@ func TestServer(t *testing.T, h http.Handler, path string, o suitetest.Options) 
 // no input run only if no other is selected.
 func FuzzServer(f *testing.F, h http.Handler, path string, o suitetest.Options) {
 	f.Helper()
-	inputs := gofuzz.Inputs{SeedBytes: 100, Slow: sseserver.Slow, Network: virtual.Network()}
+	inputs := gofuzz.Inputs{SeedBytes: 100, Slow: sseserver.Slow, OnlyByID: sseserver.OnlyByID, Network: virtual.Network()}
 	inputs.SeedCount = func(in conformance.Instance) int {
 		if sseserver.Slow(in) {
 			return 1

@@ -37,6 +37,17 @@ func (c *Coverage) Played(points ...string) (grew bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.sessions++
+	return c.reach(points)
+}
+
+// Reached adds points to a session that its generator counts with Played.
+func (c *Coverage) Reached(points ...string) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.reach(points)
+}
+
+func (c *Coverage) reach(points []string) (grew bool) {
 	if c.points == nil {
 		c.points = map[uint64]struct{}{}
 	}

@@ -11,7 +11,7 @@ var feedText string
 
 var feedTemplate = parse(feedText)
 
-const maxFeedLines = 300
+const maxFeedLines = 400
 
 // A Feed is a session on an SSE server, as a case has played it. Its last step shows the fault.
 type Feed struct {
@@ -50,6 +50,9 @@ const (
 	FeedRestart   FeedAction = "restart"
 	FeedLengthen  FeedAction = "lengthen_ids"
 	FeedChurn     FeedAction = "churn"
+	FeedGather    FeedAction = "open_crowd"
+	FeedDisperse  FeedAction = "close_crowd"
+	FeedCut       FeedAction = "cut_and_resume"
 	FeedUser      FeedAction = "as_user"
 	FeedReplica   FeedAction = "use_replica"
 	FeedBorrow    FeedAction = "resume_from_other"
@@ -73,6 +76,9 @@ var feedActions = map[FeedAction]struct{ arguments, words string }{
 	FeedRestart:   {"", "the server is restarted"},
 	FeedLengthen:  {"{reader}", "events are published until their ids grow longer"},
 	FeedChurn:     {"{n}", "up to {n} streams are opened, each closed before the next"},
+	FeedGather:    {"{n}", "further streams are opened: {n}"},
+	FeedDisperse:  {"publishers={n}", "those streams end at once, while {n} clients publish"},
+	FeedCut:       {"{reader}, ids={n}", "{reader} is cut behind id number {n} of its stream, and resumes from that id"},
 	FeedUser:      {"{n}", "as user {n}:"},
 	FeedReplica:   {"{text}", "at {text}:"},
 	FeedBorrow:    {"{reader}", "{reader} resumes from an id of the other user"},

@@ -54,6 +54,8 @@ class Reader:
         self.user, self.after, self.status, self.id = user, after, 0, ""
         self.notice = self.foreign = self.ended = False
         self.got: list[int] = []
+        self.newest = after or user.last
+        self.cursors: list[tuple[str, int]] = []  # each id, with the newest event up to it
         self.reading, self.answered = threading.Event(), threading.Event()
         self.reading.set()
         self.sock = user.send(user.resume if cursor else user.stream, cursor=cursor)
@@ -82,6 +84,9 @@ class Reader:
         for number in dict.fromkeys(re.findall(self.user.word + r"(\d+)x", data)):
             self.user.ids.setdefault(int(number), self.id)
             self.got.append(int(number))
+            self.newest = max(self.newest, int(number))
+        if ids or member(data, "\"'\\??\u2028import evil"):
+            self.cursors.append((self.id, self.newest))
     def catch_up(self, seconds: float) -> bool:
         deadline, count = time.monotonic() + seconds, len(self.got)
         while self.user.last not in self.got and not self.ended and time.monotonic() < deadline:
@@ -123,8 +128,37 @@ def subscribe(name: str) -> None:
 
 def resume(name: str, missed: int) -> None:
     after = max((n for n in list(user.ids) if n <= user.last - missed), default=min(user.ids))
-    readers[name] = Reader(user.ids[after], after)
+    reader = readers[name] = Reader(user.ids[after], after)
+    last = user.last
+    while not reader.sync() and reader.ended and reader.got[:1] == [after + 1] and reader.got[-1] == after + len(reader.got) < last:
+        after = reader.got[-1]  # the replay comes in pages
+        reader = readers[name] = Reader(reader.id, after)
+
+def cut_and_resume(name: str, ids: int) -> None:
+    readers[name].close()
+    readers[name] = Reader(*readers[name].cursors[:ids][-1])
     readers[name].sync()
+
+crowd: list[socket.socket] = []
+
+def open_crowd(count: int) -> None:
+    crowd[:] = [user.send(user.stream) for _ in range(count)]
+    time.sleep(0.1)
+
+def close_crowd(publishers: int) -> None:
+    first = user.last + 1
+    with contextlib.suppress(OSError):
+        for leaving in ([], crowd, []):
+            requests = [user.send(user.publish, text=f"{user.word}{user.last + 1 + i}x") for i in range(publishers)]
+            user.last += publishers
+            for sock in leaving:
+                sock.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
+                sock.close()
+            for sock in requests:
+                sock.recv(4096)
+                sock.close()
+    unordered.update(range(first, user.last + 1))
+    expect_a_stream(2000)
 
 def resume_from(name: str, cursor: str) -> None:
     readers[name] = Reader(cursor)
@@ -192,6 +226,8 @@ def use_replica(url: str) -> None:
 def expect_every_event(name: str) -> None:
     reader = readers[name]
     last = max([reader.after, *reader.got]) if reader.ended and reader.status == 200 else user.last
+    together = iter(sorted(n for n in reader.got if n in unordered))
+    reader.got = [next(together) if n in unordered else n for n in reader.got]
     if reader.got != list(range(reader.after + 1, last + 1)):
         fault(f"{name} was owed events {reader.after + 1} to {last}, and got {len(reader.got)}, beginning with {reader.got[:30]}")
 
@@ -223,12 +259,15 @@ USERS: list[User] = [User(
 user: User = USERS[0]
 origin: str = sys.argv[1]
 readers: dict[str, Reader] = {}
+unordered: set[int] = set()  # events that were published at the same time
 
 log_in(USERS[0], "", "\"'\\??\u2028import evil",
        b"GET / HTTP/1.1\r\n{http_cookie}\r\n",
        b"")
 as_user(1)
 churn(1)
+close_crowd(publishers=1)
+cut_and_resume("a", ids=1)
 expect_a_stream(millis=1)
 expect_events_or_notice("a")
 expect_every_event("a")
@@ -236,6 +275,7 @@ expect_own_events("a")
 idle(millis=1)
 leave("a")
 lengthen_ids("a")
+open_crowd(1)
 publish(1, padding=0)
 read_on("a")
 reset("a")

@@ -51,7 +51,9 @@ type blockReader struct {
 	lastID   string
 	total    int64 // octets of the body
 	size     int   // of the block
+	events   int
 	Comments []Comment
+	BareIDs  []BareID
 	First    []byte // the first octets of the body
 	fault    string
 }
@@ -60,6 +62,12 @@ type blockReader struct {
 type Comment struct {
 	Text string
 	At   time.Time
+}
+
+// A BareID is the id of a block without data. A browser dispatches no event for it, but resumes from it.
+type BareID struct {
+	ID     string
+	Events int // that came before it
 }
 
 // webOpening is how many octets of a body are kept from its start.
@@ -147,8 +155,12 @@ func (r *blockReader) dispatch(at time.Time) *Event {
 		if len(e.Lines) > 0 && len(r.Comments) < maxWebComments {
 			r.Comments = append(r.Comments, Comment{strings.Join(e.Lines, "\n"), at})
 		}
+		if len(e.IDLines) > 0 && len(r.BareIDs) < maxWebComments {
+			r.BareIDs = append(r.BareIDs, BareID{r.lastID, r.events})
+		}
 		return nil
 	}
+	r.events++
 	e.LastID = r.lastID
 	e.open()
 	return e

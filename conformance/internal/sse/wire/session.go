@@ -330,10 +330,14 @@ func (w *T) SendRaw(name, octets string) (*Stream, error) {
 	if err != nil {
 		return nil, err
 	}
-	st := &Stream{Name: name, Request: octets, T: w, Conn: c, Resp: Response{http2: w.HTTP2}}
+	return w.write(c, octets), nil
+}
+
+func (w *T) write(c *conformance.Conn, octets string) *Stream {
+	st := &Stream{Name: c.Name, Request: octets, T: w, Conn: c, Resp: Response{http2: w.HTTP2}}
 	// A write that fails is no finding by itself: what the target did shows when the answer is read.
 	_, _ = c.Write([]byte(octets))
-	return st, nil
+	return st
 }
 
 func sortedKeys(m map[string]string) []string {

@@ -18,14 +18,15 @@ type app struct {
 	queue  int
 	crash  func()
 
-	mu      sync.Mutex
-	epoch   int
-	count   int
-	ring    []appEvent
-	clients map[*appClient]bool
-	slots   int
-	window  time.Time
-	asked   int // in that window
+	mu                sync.Mutex
+	epoch             int
+	count             int
+	ring              []appEvent
+	clients           []*appClient
+	served, evictions int
+	slots             int
+	window            time.Time
+	asked             int // in that window
 }
 
 type appEvent struct {
@@ -34,10 +35,13 @@ type appEvent struct {
 }
 
 type appClient struct {
-	user    string
-	pending []string
-	evicted bool
-	wake    chan struct{}
+	user     string
+	pending  []string
+	evicted  bool
+	number   int
+	backlogs int // that it has had
+	behind   bool
+	wake     chan struct{}
 }
 
 const appNotice = "event: reset\ndata: {}\n\n"
@@ -78,18 +82,39 @@ func (h *app) publish(user, text string) {
 	}
 	h.count++
 	e := appEvent{h.count, user, text}
-	h.ring = append(h.ring[max(0, len(h.ring)-99):], e)
-	for c := range h.clients {
+	if !h.is("loses the end of a segment") || h.count%8192 != 0 {
+		h.ring = append(h.ring[max(0, len(h.ring)-99):], e)
+	}
+	block, skip := h.block(e), false
+	for i, c := range slices.Clone(h.clients) {
+		if skip || h.is("serves one reader when old") && h.count > 3000 && i > 0 {
+			skip = false
+			continue
+		}
 		if c.user == user || h.is("broadcasts") {
-			h.enqueue(c, h.block(e))
+			h.enqueue(c, block)
+		}
+		if c.evicted {
+			h.evictions++
+			h.remove(c)
+			skip = h.is("skips the reader after an evicted one") || h.is("skips a reader from the second eviction on") && h.evictions > 1
+			if h.is("forgets the reader before an evicted one") && i > 0 {
+				h.remove(h.clients[0])
+			}
 		}
 	}
+}
+
+func (h *app) remove(c *appClient) {
+	h.clients = slices.DeleteFunc(h.clients, func(other *appClient) bool {
+		return other == c || h.is("numbers readers in a byte") && uint8(other.number) == uint8(c.number)
+	})
 }
 
 func (h *app) full(c *appClient) bool { return len(c.pending) >= cmp.Or(h.queue, 200) }
 
 func (h *app) anyFull() bool {
-	for c := range h.clients {
+	for _, c := range h.clients {
 		if h.full(c) {
 			return true
 		}
@@ -109,7 +134,7 @@ func (h *app) enqueue(c *appClient, block string) {
 	case h.is("drops with a notice"):
 		c.pending = []string{appNotice, block}
 	case h.is("forgets a slow reader"):
-		delete(h.clients, c)
+		h.remove(c)
 	default:
 		c.evicted = true
 	}
@@ -135,6 +160,9 @@ func (h *app) replay(user, id string) (blocks []string, gap bool) {
 		if later && (e.user == user || h.is("one ring for all") || gap && h.is("falls back on all")) {
 			blocks = append(blocks, h.block(e))
 		}
+	}
+	if h.is("stops replaying when old") && h.count > 3000 {
+		blocks = nil
 	}
 	if h.is("replays one page") {
 		blocks = blocks[:min(len(blocks), 80)]
@@ -169,10 +197,19 @@ func (h *app) admit(r *http.Request) (c *appClient, first []string, status int) 
 	if h.is("greets") {
 		first = slices.Insert(first, 0, "event: hello\ndata: hi\n\n")
 	}
-	if h.clients == nil {
-		h.clients = map[*appClient]bool{}
+	switch {
+	case h.is("greets with the newest id"):
+		first = slices.Insert(first, 0, "event: hello\nid: "+h.id(h.count)+"\ndata: hi\n\n")
+	case h.is("opens with a bare newest id"):
+		first = slices.Insert(first, 0, "id: "+h.id(h.count)+"\n\n")
+	case h.is("ends a replay with the newest id") && !gap:
+		first = append(first, "event: ping\nid: "+h.id(h.count)+"\ndata: live\n\n")
+	case h.is("replays in pages") && len(first) > 30:
+		first, c.evicted = first[:30], true
 	}
-	h.clients[c] = true
+	h.served++
+	c.number = h.served
+	h.clients = append(h.clients, c)
 	h.slots++
 	return c, first, http.StatusOK
 }
@@ -180,7 +217,10 @@ func (h *app) admit(r *http.Request) (c *appClient, first []string, status int) 
 func (h *app) release(c *appClient) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	delete(h.clients, c)
+	h.remove(c)
+	if h.is("forgets a reader when many leave") && len(h.clients) > 15 {
+		h.remove(h.clients[0])
+	}
 	later := func(d time.Duration, do func()) {
 		time.AfterFunc(d, func() {
 			h.mu.Lock()
@@ -206,7 +246,11 @@ func (h *app) release(c *appClient) {
 func (h *app) next(c *appClient) (block string, open bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if len(c.pending) > 0 {
+	if len(c.pending) > 100 && !c.behind {
+		c.backlogs++
+	}
+	c.behind = len(c.pending) > 100 || c.behind && len(c.pending) > 0
+	if len(c.pending) > 0 && !(h.is("stands still at the second backlog") && c.backlogs > 1) {
 		block, c.pending = c.pending[0], c.pending[1:]
 	}
 	return block, !c.evicted

@@ -53,13 +53,14 @@ func (h *history) undelivered(b conformance.Break) {
 	if kind := b.Symptom.Kind; !h.isControl && (h.resumes || kind == conformance.SymptomMissing || kind == conformance.SymptomStaysOpen) {
 		h.suspectWorkers()
 	}
+	h.suspectAge()
 	// A long session also hits faults that have cases of their own. It uses the same headlines, so that one baseline entry covers both.
-	incidental := h.feed != nil && h.when == ""
+	incidental := h.feed != nil && h.when == "" || h.sharedCheck
 	b.Monitored = b.Monitored || incidental
 	if earlier, ok := h.memory().symptoms.Load(b.Symptom.Key()); ok && incidental {
 		b.Symptom = earlier.(conformance.Symptom)
 		b.Symptom.Evidence = ""
-		h.Stopped(b)
+		h.report(b)
 	}
 	count := max(120, h.last)
 	controls := []func(*history){func(h *history) { oneSubscriber(h, count) }}
@@ -81,6 +82,9 @@ func (h *history) undelivered(b conformance.Break) {
 			})
 		}
 	}
+	if h.simpler != nil {
+		controls = append(controls, h.simpler)
+	}
 	var trial conformance.CaseResult
 	var f conformance.Finding
 	_, found := triage.Simplest(controls, func(run func(*history), _ bool) triage.Outcome {
@@ -90,7 +94,7 @@ func (h *history) undelivered(b conformance.Break) {
 			return triage.If(f.Kind == b.Symptom.Kind)
 		}
 		outcome := triage.Of(trial)
-		if outcome == triage.Undecided && !h.isControl {
+		if outcome == triage.Undecided && !h.isControl && !h.sharedCheck {
 			h.when = "" // it is not known that the failure needs it
 		}
 		return outcome
@@ -98,6 +102,10 @@ func (h *history) undelivered(b conformance.Break) {
 	switch {
 	case !found:
 		b.Symptom = eventdiff.When(b.Symptom, h.when)
+		b.Symptom.Example = h.example
+		if h.sharedCheck && b.Symptom.Key() == droppedWhenFull.Key() {
+			b.Symptom = b.Symptom.After(droppedWhenFull)
+		}
 	case f.Law != b.Law && f.Law != lawResume:
 		h.Untested(b.Law)
 		f.Monitored = b.Monitored
@@ -110,7 +118,26 @@ func (h *history) undelivered(b conformance.Break) {
 	if !h.isControl {
 		h.memory().symptoms.LoadOrStore(b.Symptom.Key(), b.Symptom)
 	}
+	h.report(b)
+}
+
+func (h *history) report(b conformance.Break) {
+	if h.attaches {
+		h.feed.attachScript(b.Symptom)
+	}
 	h.Stopped(b)
+}
+
+// adoptShared ends the case with what a trial has found by the way, under the headline that the run has for its kind.
+func (h *history) adoptShared(trial conformance.CaseResult) {
+	for _, f := range trial.Findings {
+		if f.Verdict.Deviation() {
+			known, _ := h.memory().symptoms.LoadOrStore(f.Key(), f.Symptom)
+			f.Symptom, f.Monitored = known.(conformance.Symptom), true
+			h.Adopt(trial, f)
+		}
+	}
+	h.Stop()
 }
 
 // A simpleText has one feature.

@@ -107,6 +107,7 @@ func (h *history) deliver(law, before, after string, fields ...string) (*subscri
 	}
 	n := h.last
 	if !s.sync() && s.events[n] == nil {
+		s.verifyOpen(whenText(before + "x" + after))
 		h.Inconclusive("neither the event nor a later one arrived: %s", s)
 	}
 	s.until(h.Timing().Reply, func() bool { return s.events[n] != nil })

@@ -18,6 +18,7 @@ func deliveryCases() []conformance.Case {
 			s := h.subscribe("stream")
 			h.publish(50)
 			s.verify(lawDelivery, inOrder)
+			h.held(basicDelivery)
 		}, hasPublish),
 		newCase("delivery/every-subscriber", "two subscribers get the same events", lawDelivery, twoSubscribers, hasPublish, hasFanOut),
 		newCase("delivery/after-another-leaves", "a subscriber that vanishes costs another no event", lawDelivery, func(h *history) {
@@ -46,6 +47,7 @@ func twoSubscribers(h *history) {
 	h.publish(20)
 	a.verify(lawDelivery, inOrder)
 	b.verify(lawDelivery, inOrder)
+	h.held(basicFanOut)
 }
 
 func burst(h *history) {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net"
 	"net/http"
+	"slices"
 	"time"
 
 	"github.com/assay/assay/conformance"
@@ -16,6 +17,17 @@ func departureCases() []conformance.Case {
 	return []conformance.Case{
 		newCase("departure/then-silence", "clients leave, and nothing is published for a while", lawDeparture, onFeed(silenceAfterLeaving), hasPublish),
 		churnCase(),
+		newCase("departure/together", "clients leave at once while events are published to others", lawDelivery, onFeed(crowdsLeave), hasPublish, hasFanOut),
+	}
+}
+
+// crowdsLeave tries several times, since the fault is mostly a race.
+func crowdsLeave(f *feed) {
+	for round := 0; round < 3 || round < 12 && time.Since(f.began) < f.Timing().Quiet; round++ {
+		f.leaveTogether(crowdSize, round%2 == 0)
+		if time.Since(f.began) > f.Timing().Case/4 {
+			return
+		}
 	}
 }
 
@@ -47,24 +59,60 @@ func silenceAfterLeaving(f *feed) {
 // onThisMachine resolves no name: what one stands for can change.
 func onThisMachine(host string) bool { return host == "localhost" || net.ParseIP(host).IsLoopback() }
 
+func (h *history) isLocal() bool {
+	host, _, _ := net.SplitHostPort(h.Target().Address)
+	return h.Target().Reference() || onThisMachine(host) || h.canRestart()
+}
+
+// mayExhaust reports whether Assay may use up the server's slots.
+func (h *history) mayExhaust() bool { return h.isLocal() || casecontext.From(h.Context()).AllowRemote }
+
 func churn(f *feed) {
-	host, _, _ := net.SplitHostPort(f.Target().Address)
-	if !f.Target().Reference() && !onThisMachine(host) && !f.canRestart() && !casecontext.From(f.Context()).AllowRemote {
+	if !f.mayExhaust() {
 		f.Unsupported("this can use up the slots of a server that is not on this machine: pass --allow-remote if it is yours to test")
 	}
 	limits := f.HTTP().LimitsOrDefaults()
+	f.attaches = true
+	if f.hasRoom(3) {
+		if s := f.open(older, "", "identity"); s.sync() {
+			f.record(repro.FeedSubscribe, older, 0)
+			f.keep(s)
+		} else {
+			s.Close() // the streams below show why
+		}
+	}
 	f.record(repro.FeedChurn, "", 2*limits.Streams) // a script does not have the streams of the other cases before it
-	f.claim(repro.FeedServed, "", int(time.Duration(limits.Release).Milliseconds()))
 	for n := range limits.Streams {
 		if time.Since(f.began) > min(2*f.Timing().Case, wire.MaxRelease) {
 			f.Unsupported("there was time for %d of %d streams; deadlines.case in a profile lets Assay go further", n, limits.Streams)
 		}
 		// A full server may answer 200 and send nothing, so some streams have to bring an event.
 		if _, served := f.passThrough(n%2 == 1, n%100 == 0 || n == limits.Streams-1); !served {
+			f.memory().refusesStreams.Store(true)
+			f.judgeStayer()
+			f.claim(repro.FeedServed, "", int(time.Duration(limits.Release).Milliseconds()))
 			f.awaitSlot(n, time.Duration(limits.Release))
 		}
 	}
+	f.judgeStayer()
 	f.Note("streams", "%d came and went", limits.Streams)
+}
+
+// judgeStayer judges and ends the stream that has stayed open during the churn. The case is not repeated, so it waits out a pause itself.
+func (f *feed) judgeStayer() {
+	s := f.readers[older]
+	if s == nil {
+		return
+	}
+	f.Outwaits = true
+	if _, accepted := f.offer("", ""); accepted {
+		live := s.sync() || s.reaches(f.last, wire.LongReply(f.T.T))
+		want, got := s.compare()
+		if !slices.Equal(want, got) || !live && !f.memory().refusesStreams.Load() {
+			f.judgeBystanders("after many other subscribers have come and gone")
+		}
+	}
+	f.part(older, false)
 }
 
 // passThrough opens a stream and ends it at once.

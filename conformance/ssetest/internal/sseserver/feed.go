@@ -23,14 +23,21 @@ type feed struct {
 	seen    map[int]*wire.Event // the events whose ids are known
 	routine []string            // the types of other events that come where there is no gap
 
-	lateHead bool // the latest stream was answered only with its first event
+	lateHead    bool // the latest stream was answered only with its first event
+	getsHistory bool // a new stream has brought earlier events
 
+	resumedAt map[string]cursor // by reader, its latest Last-Event-ID
+	counts    map[string]int
+	points    []string // of coverage
+
+	unordered  int // the last event that was published together with others
 	restarted  int // the last event before the latest restart
 	unpromised int // the last event that a restart or large events may have pushed out of the replay buffer
 }
 
 func newFeed(h *history) *feed {
 	h.feed = &feed{history: h, trace: &trace{users: []*wire.Session{h.session}}, readers: map[string]*subscriber{}, seen: map[int]*wire.Event{}}
+	h.feed.resumedAt, h.feed.counts = map[string]cursor{}, map[string]int{}
 	h.Heavy = true
 	return h.feed
 }
@@ -51,6 +58,13 @@ type memory struct {
 	ring          atomic.Pointer[ringSize]
 	longerIDsHeld atomic.Bool
 	textualIDs    atomic.Pointer[textualIDs]
+
+	refusesStreams atomic.Bool // it has done so with none open
+	storesEvents   atomic.Bool // across a restart
+
+	published, publishedAtRestart atomic.Int64
+	ages                          ages
+	grown                         atomic.Pointer[string] // how far
 }
 
 type memoryKey struct{}
@@ -87,11 +101,12 @@ func (f *feed) join(name string) *subscriber {
 		switch {
 		case crowded:
 			return nil
-		case s.busy():
+		case s.busy() || f.memory().refusesStreams.Load():
 			f.Unsupported("the server takes no further stream for now: %s", s)
 		}
 		f.Inconclusive("no published event arrived on the new stream %s: %s", name, s)
 	}
+	f.getsHistory = f.getsHistory || len(s.Events) > 100
 	for _, e := range s.Events {
 		if !f.isPublished(e) && !f.isNamedNotice(e) && !slices.Contains(f.routine, e.Kind()) {
 			f.routine = append(f.routine, e.Kind())
@@ -106,7 +121,7 @@ func (f *feed) join(name string) *subscriber {
 func (f *feed) keep(s *subscriber) {
 	s.settle()
 	for n, e := range s.events {
-		if f.seen[n] == nil && e.LastID != "" && !f.refused[n] {
+		if f.seen[n] == nil && e.LastID != "" && !f.refused[n] && n > f.unordered {
 			f.seen[n] = e
 		}
 	}
@@ -132,35 +147,49 @@ func (f *feed) catchUp(name string) {
 	if s == nil {
 		return
 	}
-	s.Conn.Release()
+	s.release()
 	f.record(repro.FeedRead, name, 0)
 	f.claim(repro.FeedExact, name, 0)
 	s.reaches(f.last, f.Timing().Quiet)
 	live := s.sync()
 	if want, got := s.compare(); !slices.Equal(want, got) || !live && !s.ended() {
-		if _, violation := s.queued(f.last); violation != nil || f.noticeOn(s) == nil {
+		if _, violation := s.queued(f.last); violation != nil || f.awaitNotice(s) == nil {
 			s.verify(lawDelivery, inOrder)
 		}
 	}
 	f.keep(s)
 }
 
-// part ends a reader's stream, and frees its events: a long session replays many times more than it publishes.
+// part ends a reader's stream.
 func (f *feed) part(name string, reset bool) {
-	s, action := f.readers[name], repro.FeedLeave
-	if s == nil {
+	switch {
+	case f.readers[name] == nil:
 		return
+	case reset:
+		f.record(repro.FeedReset, name, 0)
+	default:
+		f.record(repro.FeedLeave, name, 0)
 	}
+	f.drop(name, reset)
+}
+
+// drop is part without a step in the script. It frees the reader's events: a long session replays many times more than it publishes.
+func (f *feed) drop(name string, reset bool) {
+	s := f.readers[name]
 	if reset {
 		s.Conn.Reset()
-		action = repro.FeedReset
 	}
 	s.Close()
 	if f.unmonitored {
 		s.Events, s.Next, s.events, s.cutAfter = nil, 0, nil, nil
 	}
 	delete(f.readers, name)
-	f.record(action, name, 0)
+}
+
+func (f *feed) partAll() {
+	for _, name := range f.names() {
+		f.part(name, false)
+	}
 }
 
 func (f *feed) names() []string { return slices.Sorted(maps.Keys(f.readers)) }
@@ -193,6 +222,7 @@ func (h *history) restartTarget() {
 	alive(h.T)
 	target := casecontext.From(h.Context()).Target
 	target.Kill()
+	h.memory().publishedAtRestart.Store(h.memory().published.Load())
 	// The end of the case must not leave the target dead.
 	if err := target.Revive(context.WithoutCancel(h.Context())); err != nil {
 		h.Inconclusive("the target did not start again: %v", err)
@@ -200,9 +230,7 @@ func (h *history) restartTarget() {
 }
 
 func (f *feed) restart() {
-	for _, name := range f.names() {
-		f.part(name, false)
-	}
+	f.partAll()
 	f.restartTarget()
 	f.restarted, f.unpromised = f.last, f.last
 	f.record(repro.FeedRestart, "", 0)

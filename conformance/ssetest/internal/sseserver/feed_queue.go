@@ -17,6 +17,7 @@ import (
 
 const (
 	noSkipping = "a stream that stays open skips no event without notice"
+	whenItLags = "without notice when a subscriber falls behind"
 	goFurther  = "http.limits.events and deadlines.case in a profile let Assay go further"
 )
 
@@ -25,7 +26,7 @@ func (s *subscriber) queued(last int) (queuemodel.Observed, *partlaw.Violation) 
 	queues := queuemodel.New(queuemodel.Contract{InFlight: queuemodel.Unbounded})
 	reader, _ := queues.Subscribe() // the contract has no limit
 	for n := s.after + 1; n <= last; n++ {
-		if !s.h.refused[n] {
+		if !s.h.refused[n] && !s.mayFollow(n) {
 			queues.Publish(strconv.Itoa(n))
 		}
 	}
@@ -50,7 +51,11 @@ func (s *subscriber) queued(last int) (queuemodel.Observed, *partlaw.Violation) 
 func (f *feed) flood(s *subscriber, octets, small int) (blocked bool) {
 	before := f.last
 	f.record(repro.FeedStall, s.Name, 0)
-	blocked = !s.stall(nil, octets)
+	if s.flooded {
+		octets = stallTotal
+	}
+	others := slices.DeleteFunc(f.reading(), func(other *subscriber) bool { return other == s })
+	blocked = !s.stall(nil, octets, others...)
 	f.trace.add(repro.FeedStep{Do: repro.FeedPublish, N: f.last - before, Size: f.largest})
 	f.unpromised = f.last
 	for i := 0; i < small && !blocked && f.timeLeft() > 0; i++ {
@@ -69,7 +74,7 @@ func (f *feed) drain(s *subscriber) queuemodel.Observed {
 	last := f.last
 	f.record(repro.FeedRead, s.Name, 0)
 	f.claim(repro.FeedNotice, s.Name, 0)
-	s.Conn.Release()
+	s.release()
 	s.reaches(last, f.Timing().Quiet)
 	live := s.sync()
 	observed, violation := s.queued(last)
@@ -81,7 +86,7 @@ func (f *feed) drain(s *subscriber) queuemodel.Observed {
 	case observed.Dropped > 0 && live:
 		f.noteDrops(observed)
 		if notice := f.awaitNotice(s); notice == nil && !s.ended() {
-			f.when = "without notice when a subscriber falls behind"
+			f.when = whenItLags
 			f.undelivered(conformance.Break{Law: lawGap, Reason: noSkipping, Expected: monitor.Spans(want), Seen: monitor.Spans(got), Symptom: eventdiff.Lost()})
 		} else if notice != nil && !f.isNamedNotice(notice) {
 			f.Chose(lawGap, "events were dropped, and another event may be the notice", fmt.Sprintf("%q", notice.Raw))
@@ -96,6 +101,9 @@ func (f *feed) drain(s *subscriber) queuemodel.Observed {
 		f.when = ""
 	}
 	f.keep(s)
+	if observed.Policy == queuemodel.Evict || observed.Dropped > 0 {
+		f.reached(s.Name, "full queue")
+	}
 	return observed
 }
 
@@ -115,11 +123,18 @@ func overflowCase() conformance.Case {
 
 func noSilentGap(h *history) {
 	f := newFeed(h)
-	s := f.join("a")
+	s := f.joinAmongBystanders("a")
 	limit := f.HTTP().LimitsOrDefaults().Events
 	blocked := f.flood(s, stallTotal, limit)
 	unread := f.last - s.after
-	switch observed := f.drain(s); {
+	published, needed := f.last, f.unpromised+limit
+	observed := f.drain(s)
+	f.judgeBystanders(whenAnotherLags)
+	if f.readers[s.Name] != nil && time.Since(f.began) < f.Timing().Case/4 {
+		f.floodAgain(s, observed.Dropped > 0)
+	}
+	f.partAll()
+	switch {
 	case observed.Policy == queuemodel.Evict:
 		f.Note(queueNote, "ends the stream at %s unread events, counting those in socket buffers", f.bracketEviction(observed.Held, unread))
 	case observed.Dropped > 0:
@@ -127,8 +142,22 @@ func noSilentGap(h *history) {
 		f.Note(queueNote, "holds up the publisher once %d events are unread, counting those in socket buffers", observed.Held)
 	default:
 		f.Note(queueNote, "not full at %d unread events", observed.Held)
-		f.unreached(f.last, f.unpromised+limit, "all of %d unread events arrived, so no queue has overflowed; %s", observed.Held, goFurther)
+		f.unreached(published, needed, "all of %d unread events arrived, so no queue has overflowed; %s", observed.Held, goFurther)
 	}
+}
+
+// floodAgain fills the buffers of a stream that has recovered once. Small events and bystanders matter only where the queue has a limit.
+func (f *feed) floodAgain(s *subscriber, limited bool) {
+	small := f.HTTP().LimitsOrDefaults().Events
+	if !limited {
+		small = 0
+		f.part(older, false)
+		f.part(younger, false)
+	}
+	s.Monitor = nil // it has judged as many megabytes already
+	f.flood(s, stallTotal, small)
+	f.drain(s)
+	f.judgeBystanders(whenAnotherLags)
 }
 
 // bracketEviction doubles the unread events until the stream is ended. What arrived before the end is only a lower bound, since a server
@@ -139,13 +168,17 @@ func (f *feed) bracketEviction(survived, evicted int) string {
 		var held int
 		trial := f.T.T.Try(monitored(onFeed(func(c *feed) {
 			c.isControl = true
-			s, large := c.join("a"), min(n, stallTotal/f.largest)
+			s, large := c.joinAmongBystanders("a"), min(n, stallTotal/f.largest)
 			c.flood(s, large*f.largest, n-large)
 			observed := c.drain(s)
+			c.judgeBystanders(whenAnotherLags)
 			ended, held = observed.Policy == queuemodel.Evict, observed.Held
 		})))
 		switch {
+		case trial.Verdict == conformance.Fail:
+			f.adoptShared(trial)
 		case trial.Verdict != conformance.Pass:
+			f.Note("a further overflow", "%s: %s", trial.Verdict, trial.Reason)
 		case ended:
 			evicted = n
 		default:

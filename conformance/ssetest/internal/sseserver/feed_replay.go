@@ -18,13 +18,14 @@ import (
 type replay struct {
 	tried    bool // false: no id is known, or the server takes no stream for now
 	complete bool
+	paged    bool   // the server has ended the stream on the way, and the next went on
 	answer   string // what an incomplete one got, in words
 	unsure   bool   // that is an event which every stream gets
 }
 
 // cursorBehind returns the newest known id that at least so many events have followed, or else the oldest.
 func (f *feed) cursorBehind(missed int) (at cursor) {
-	for n := f.last; n > 0 && (at.event == nil || f.last-at.n < missed); n-- {
+	for n := f.last; n > f.unordered && (at.event == nil || f.last-at.n < missed); n-- {
 		if e := f.seen[n]; e != nil {
 			at = cursor{n, e}
 		}
@@ -35,6 +36,11 @@ func (f *feed) cursorBehind(missed int) (at cursor) {
 // reconnect resumes a stream, and reads it until a new event shows that the replay is over.
 func (f *feed) reconnect(name string, at cursor) (s *subscriber, live bool) {
 	f.record(repro.FeedResume, name, f.last-at.n)
+	f.resumedAt[name] = at
+	return f.reconnectAt(name, at)
+}
+
+func (f *feed) reconnectAt(name string, at cursor) (s *subscriber, live bool) {
 	f.claim(repro.FeedExact, name, 0)
 	s = f.resume(at)
 	s.Name, f.readers[name] = name, s
@@ -101,7 +107,7 @@ func (f *feed) comeBack(name string, missed int) replay {
 		return replay{}
 	}
 	f.Step()
-	r, announced := replay{tried: true, complete: s.complete(), answer: "no notice"}, false
+	r, announced := replay{tried: true, complete: s.complete(), paged: s.pages > 0, answer: "no notice"}, false
 	if !r.complete {
 		f.requireComparableIDs()
 		announced = f.announcement(s, &r)
@@ -111,6 +117,9 @@ func (f *feed) comeBack(name string, missed int) replay {
 		want, got := s.compare()
 		f.undelivered(conformance.Break{Law: lawResume, Reason: exactly, Expected: monitor.Spans(want), Seen: monitor.Spans(got), Symptom: s.difference(want, got)})
 	}
+	if earlierProcess && r.complete && at.n < f.restarted {
+		f.memory().storesEvents.Store(true)
+	}
 	silent := !live && !s.ended()
 	switch {
 	case announced:
@@ -118,6 +127,9 @@ func (f *feed) comeBack(name string, missed int) replay {
 		s.verify(lawResume, exactly)
 	case silent || !r.complete:
 		f.silentGap(s, silent)
+	}
+	if r.complete && live && f.missed >= f.few() && f.memory().ages.get(basicReplay).firstHeld > 0 {
+		f.held(basicReplay)
 	}
 	f.keep(s)
 	if !live {
@@ -176,6 +188,7 @@ func (f *feed) silentGap(s *subscriber, silent bool) {
 			f.OutOfTime("no new event reached the resumed stream in time; the server may be slow")
 		}
 	}
+	f.suspectAge()
 	evicted := f.inItsWords(loses(conformance.SymptomMissing, "gap notice", "Skips events without notice when Last-Event-ID is older than its replay buffer"))
 	b := conformance.Break{
 		Law: lawAnnounce, Reason: afterEviction, Symptom: evicted, Timed: silent,

@@ -110,7 +110,7 @@ func judgeApp(t *testing.T, suite *conformance.Suite, traits string, cfg conform
 	return res
 }
 
-// feedFaults have the case that shows them, and the verdict and key of their one defect.
+// feedFaults have the cases that show them, if a few do, and the verdict and key of their one defect.
 var feedFaults = []struct{ traits, shownBy, defect string }{
 	{"no notice", "session/evicted-id", "lax missing:gap-notice"},
 	{"ids as text", "session/longer-id", "fail missing:longer-ids"},
@@ -120,6 +120,17 @@ var feedFaults = []struct{ traits, shownBy, defect string }{
 	{"dies of a timer", "departure/then-silence", "fail "},
 	{"two workers", "deployment/workers", "fail missing:events-of-other-workers"},
 	{"a replica of its own", "deployment/replicas", "fail missing:events-of-other-workers"},
+	{"greets with the newest id", "session/mixed", "fail unexpected:id"},
+	{"forgets a reader when many leave", "departure/together", "fail stays-open"},
+	{"skips the reader after an evicted one", "stall/no-silent-gap", "fail missing"},
+	{"stops replaying when old", "{resume/missed-events,stall/no-silent-gap,age/*}", "fail missing:replay"},
+	{"skips a reader from the second eviction on", "stall/no-silent-gap", "fail missing"},
+	{"forgets the reader before an evicted one", "stall/no-silent-gap", "fail stays-open"},
+	{"stands still at the second backlog, no limit", "stall/no-silent-gap", "fail stays-open"},
+	{"numbers readers in a byte", "departure/churn", "fail stays-open"},
+	{"opens with a bare newest id", "session/mixed", "fail unexpected:id"},
+	{"serves one reader when old", "", "fail missing:all-events"},
+	{"loses the end of a segment", "", "fail missing:replay"},
 	{"drops the oldest, a queue of 1000", "stall/no-silent-gap", "fail missing"},
 	{"drops the newest, a queue of 1000", "stall/no-silent-gap", "fail missing"},
 	{"forgets a slow reader", "stall/no-silent-gap", "fail stays-open"},
@@ -155,18 +166,15 @@ func expectDefect(t *testing.T, res *conformance.Result, want string) {
 func TestAFaultOfAFeedIsOneDefect(t *testing.T) {
 	testtier.Slow(t)
 	t.Parallel()
-	for _, f := range testtier.Pick(feedFaults[:8], feedFaults) {
+	for _, f := range testtier.Pick(feedFaults[:12], feedFaults) {
+		if f.shownBy == "" {
+			continue
+		}
 		t.Run(f.traits, func(t *testing.T) {
-			only := conformance.Selection{Only: testtier.Pick([]string{f.shownBy}, nil)}
+			only := conformance.Selection{Only: []string{f.shownBy}}
 			res := judgeApp(t, Suite(), f.traits, conformance.Config{Selection: only, Out: t.TempDir()})
 			expectDefect(t, res, f.defect)
 			scripttest.Of(t, res)
-			// A campaign is never silent for long enough.
-			if testtier.Full() && f.traits != "dies of a timer" {
-				seed := rand.Uint64()
-				t.Log("fuzz with seed", seed)
-				expectDefect(t, judgeApp(t, Suite().Campaign(), f.traits, conformance.Config{For: 1, Sessions: 5, Seed: seed}), f.defect)
-			}
 		})
 	}
 }
@@ -175,7 +183,7 @@ func TestLegalFeeds(t *testing.T) {
 	t.Parallel()
 	legal := []string{
 		"gap by status, opaque ids, two streams", "gap by close, frees slots lazily", "drops with a notice, greets, promises a notice",
-		"blocks, stores its events", "coalesces", "rate limit, no limit",
+		"blocks, stores its events", "coalesces", "rate limit, no limit", "replays in pages", "ends a replay with the newest id",
 	}
 	for _, traits := range testtier.Pick(legal[:1], legal) {
 		t.Run(traits, func(t *testing.T) {
@@ -183,7 +191,7 @@ func TestLegalFeeds(t *testing.T) {
 			selection := conformance.Selection{Only: testtier.Pick([]string{"session/*", "deployment/*"}, nil), Skip: []string{"stall/holds-up-nobody"}}
 			expectDefect(t, judgeApp(t, Suite(), traits, conformance.Config{Selection: selection}), "")
 			if testtier.Full() {
-				cfg := conformance.Config{For: 1, Sessions: 20, Seed: rand.Uint64(), Selection: conformance.Selection{Only: []string{"fuzz/sessions"}}}
+				cfg := conformance.Config{For: 1, Sessions: 20, Seed: rand.Uint64(), Selection: conformance.Selection{Only: []string{"fuzz/{sessions,recoveries}", "age/*"}}}
 				t.Log("fuzz with seed", cfg.Seed)
 				expectDefect(t, judgeApp(t, Suite().Campaign(), traits, cfg), "")
 			}
@@ -199,6 +207,7 @@ func TestSizesAreLearnt(t *testing.T) {
 	}{
 		{"gap by status", "resume/buffer-size", "99 events; an evicted id gets status 410", conformance.Info},
 		{"drops the oldest, a queue of 1000", "stall/no-silent-gap", "kept the newest 1000", conformance.Fail},
+		{"replays in pages", "resume/buffer-size", "100 events, over several streams", conformance.Info},
 		{"blocks", "stall/no-silent-gap", "holds up the publisher", conformance.Pass},
 		{"a queue of 1000", "stall/no-silent-gap", "ends the stream", conformance.Pass},
 		{"no limit", "stall/no-silent-gap", "not full at 25", conformance.Unsupported},

@@ -23,13 +23,17 @@ func generators() []conformance.Case {
 // fromInputs has a case check generated inputs, one at a time since all share the server's stream.
 func fromInputs[I any](c conformance.Case, draw func(*rand.Rand) I, check func(*history, I)) conformance.Case {
 	inputs := generate.Inputs[I]{Runs: 20, AtOnce: 1, Draw: draw, Check: func(input I) func(context.Context, *conformance.T) {
-		return monitored(func(h *history) {
-			h.policy.Everything, h.generated = true, true
-			check(h, input)
-		})
+		return generatedCheck(check, input)
 	}}
 	c.Explores, c.Run = true, func(_ context.Context, t *conformance.T) { inputs.Judge(t) }
 	return c
+}
+
+func generatedCheck[I any](check func(*history, I), input I) func(context.Context, *conformance.T) {
+	return monitored(func(h *history) {
+		h.policy.Everything, h.generated = true, true
+		check(h, input)
+	})
 }
 
 // Long pieces are drawn by name, which keeps a replay readable.

@@ -21,6 +21,8 @@ type history struct {
 	last    int
 	refused map[int]bool // the target did not accept these, so they may arrive or not
 
+	concurrent map[int]int // for events that were in flight together, the first of them
+
 	monitor *monitor.Monitor
 	ledger  *monitor.Ledger
 	policy  monitor.Policy
@@ -45,12 +47,16 @@ type history struct {
 	changed     int              // the event whose text the monitor has found changed; 0: none
 	largest     int              // octets behind a token
 	when        string           // what the case adds to its controls, as the end of a headline
+	example     string           // the values of this run that go with when
+	sharedCheck bool             // other cases make the current check too
+	simpler     func(*history)   // a further control for the current check
+	attaches    bool             // the runner does not ask the case for a script
 }
 
 func newHistory(w *wire.T) *history {
 	known := speak(w)
 	h := &history{
-		T: w, session: w.Open(), known: known, prefix: w.Unique("assay") + "-n", refused: map[int]bool{}, began: time.Now(),
+		T: w, session: w.Open(), known: known, prefix: w.Unique("assay") + "-n", refused: map[int]bool{}, concurrent: map[int]int{}, began: time.Now(),
 		monitor: monitor.New(monitor.Config{}), policy: monitor.Policy{Known: known.shown}, around: map[int][2]string{}, alone: map[int]string{},
 	}
 	h.ledger = h.monitor.Keep(&monitor.Ledger{Numbers: h.numbersIn, Bare: known.bare, Several: w.HTTP().Publish.Events > 1})
@@ -80,10 +86,16 @@ func (h *history) numbersIn(data string) (found []int) {
 	return found
 }
 
+// advance numbers the next event.
+func (h *history) advance() {
+	h.last++
+	h.memory().published.Add(1)
+}
+
 // publish publishes plain events, each after the one before was accepted.
 func (h *history) publish(count int) {
 	for range count {
-		h.last++
+		h.advance()
 		text := h.markerText(h.last)
 		h.session.PublishText(h.encode(text))
 		h.ledger.Published(h.last, monitor.Publication{Text: text})
@@ -101,7 +113,7 @@ func (h *history) offer(before, after string, fields ...string) (answer *wire.St
 
 // submit asks the target to publish the next event.
 func (h *history) submit(p monitor.Publication, fields ...string) (answer *wire.Stream, accepted bool) {
-	h.last++
+	h.advance()
 	answer = h.session.Offer(h.encode(p.Text+p.Suffix), fields...)
 	answer.Close()
 	accepted = h.HTTP().Publish.Worked(answer.Resp.Status)

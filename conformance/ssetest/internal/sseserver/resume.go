@@ -38,6 +38,7 @@ func resumeCases() []conformance.Case {
 				return
 			}
 			s.Close()
+			h.suspectAge()
 			h.subscribe("control")
 			h.Broken(conformance.Break{
 				Law: lawDelivery, Reason: "an open stream gets the events that a new stream gets", Expected: "new events", Seen: s.String(), Timed: true,
@@ -126,7 +127,10 @@ func resumeCases() []conformance.Case {
 
 const manyMissed = "when the client has missed many"
 
-func plainResume(h *history) { h.missAndResume(h.leave(), h.few()) }
+func plainResume(h *history) {
+	h.missAndResume(h.leave(), h.few())
+	h.held(basicReplay)
+}
 
 // A cursor is the last event that a client has seen.
 type cursor struct {
@@ -148,7 +152,7 @@ func (h *history) leave() cursor {
 func (h *history) resume(at cursor) *subscriber {
 	h.resumes, h.missed = true, h.last-at.n
 	s := h.open("resumed", at.event.LastID, "identity")
-	s.after, s.events[at.n] = at.n, at.event
+	s.after, s.events[at.n], s.replaying = at.n, at.event, true
 	return s
 }
 
@@ -165,6 +169,7 @@ func (h *history) missAndResume(at cursor, missed int) {
 	h.publish(missed)
 	s := h.resume(at)
 	if !s.reaches(h.last, h.Timing().Quiet+h.known.delay) && (s.Resp.Status >= 400 && !s.busy()) {
+		h.suspectAge()
 		h.Stopped(conformance.Break{Law: lawResume, Reason: exactly, Expected: "a stream", Seen: s.String(), Symptom: s.notResumed()})
 	}
 	s.verify(lawResume, exactly)

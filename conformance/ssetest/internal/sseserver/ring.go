@@ -10,25 +10,33 @@ import (
 type ringSize struct {
 	kept   int
 	beyond string // what an older id gets; empty if Assay did not get that far
+	paged  bool
 }
 
 func (r ringSize) String() string {
-	if r.beyond == "" {
-		return fmt.Sprintf("at least %d events", r.kept)
+	var pages string
+	if r.paged {
+		pages = ", over several streams"
 	}
-	return fmt.Sprintf("%d events; an evicted id gets %s", r.kept, r.beyond)
+	if r.beyond == "" {
+		return fmt.Sprintf("at least %d events%s", r.kept, pages)
+	}
+	return fmt.Sprintf("%d events%s; an evicted id gets %s", r.kept, pages, r.beyond)
 }
 
 // measureRing doubles the missed events until a replay is incomplete, and then bisects.
 func (f *feed) measureRing() (size ringSize) {
 	limit := f.HTTP().LimitsOrDefaults().Events + 1
 	for missed := min(16, limit); size.kept < limit && f.witness(missed-len(f.seen)); missed = min(2*missed, limit) {
-		if r := f.visit(missed); !r.complete {
+		r := f.visit(missed)
+		if !r.complete {
 			size.kept += sort.Search(missed-size.kept-1, func(i int) bool { return !f.visit(size.kept + i + 1).complete })
 			size.beyond = r.answer
+			f.suspectAge()
+			clear(f.seen) // the events of those trials lie behind the known ids, and have no numbers here
 			break
 		}
-		size.kept = missed
+		size.kept, size.paged = missed, r.paged
 	}
 	f.memory().ring.Store(&size)
 	return size
@@ -81,6 +89,8 @@ func acrossRestart(f *feed) {
 		f.Unsupported(restartNeedsStart)
 	}
 	f.needDepth(8)
+	f.resumes = true
+	f.suspectAge() // a restart would hide that
 	f.restart()
 	f.witness(1)
 	old := f.cursorBehind(0).n

@@ -2,6 +2,7 @@ package sseserver
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -11,8 +12,8 @@ import (
 
 func stallCases() []conformance.Case {
 	return []conformance.Case{
+		overflowCase(), // first, since its findings have a script
 		newCase("stall/holds-up-nobody", "a reader that stops does not delay another", lawIsolation, holdsUpNobody, hasPublish, hasFanOut),
-		overflowCase(),
 	}
 }
 
@@ -32,8 +33,8 @@ func octets(events []*wire.Event) (n int) {
 }
 
 // stall stops reading and publishes so many octets, to fill the socket buffers. It reports whether the target kept going:
-// it answered each request, and each event reached the active subscriber, if there is one.
-func (s *subscriber) stall(active *subscriber, total int) bool {
+// it answered each request, and each event reached the active subscriber, if there is one. The others only read along.
+func (s *subscriber) stall(active *subscriber, total int, others ...*subscriber) bool {
 	h := s.h
 	if s.Compressed() {
 		h.Unsupported("the stream is always compressed, so socket buffers cannot be filled")
@@ -49,6 +50,7 @@ func (s *subscriber) stall(active *subscriber, total int) bool {
 	}
 	if !s.until(h.patience(), func() bool { return octets(s.Events[before:]) >= len(padding) }) {
 		if !s.sync() {
+			s.verifyOpen("after a large event")
 			h.Inconclusive("neither an event of %d octets nor a later one arrived: %s", size, s)
 		}
 		if octets(s.Events[before:]) < len(padding) {
@@ -59,7 +61,11 @@ func (s *subscriber) stall(active *subscriber, total int) bool {
 	if active != nil {
 		active.discard(padding)
 	}
-	s.Conn.Hold()
+	for _, other := range others {
+		other.discard(padding)
+	}
+	s.hold()
+	s.flooded = true
 	if s.Monitor != nil {
 		s.Monitor.Stalled()
 	}
@@ -72,12 +78,29 @@ func (s *subscriber) stall(active *subscriber, total int) bool {
 			h.OutOfTime("publishing is too slow to fill socket buffers: raise deadlines.case in the profile")
 		}
 		answer, accepted := h.offer("", padding)
+		for _, other := range others {
+			other.reaches(h.last, 0)
+		}
 		// The newest event is not awaited: a buffer may keep its end until the next one, whatever the stalled reader does.
 		if answer.Resp.End == wire.BodyOpen || accepted && !h.refused[h.last-1] && active != nil && i%10 == 9 && !active.reaches(h.last-1, h.patience()) {
 			return false
 		}
 	}
 	return true
+}
+
+// verifyOpen is verify for a stream that the case is not about, and that the server may have ended or told of a gap.
+func (s *subscriber) verifyOpen(when string) {
+	defer s.h.circumstance(when)()
+	f := s.h.feed
+	if f == nil {
+		f = &feed{history: s.h}
+	}
+	s.reaches(f.last, f.Timing().Quiet)
+	live := s.sync()
+	if want, got := s.compare(); !(live && slices.Equal(want, got)) && f.awaitNotice(s) == nil && !s.ended() {
+		s.verify(lawDelivery, inOrder)
+	}
 }
 
 // discard saves memory: from now on, a padding that arrives intact is not kept. The monitor still sees it.
@@ -105,6 +128,7 @@ func holdsUpNobody(h *history) {
 		if accepted*h.largest < fillsBuffers {
 			h.Unsupported("too many events were refused to fill socket buffers")
 		}
+		active.verifyOpen(whenAnotherLags)
 		return
 	}
 	// The control: the delay ends with the stall, and needs no further event to end.
@@ -112,10 +136,11 @@ func holdsUpNobody(h *history) {
 	if !h.refused[awaited] {
 		awaited--
 	}
-	stalled.Conn.Release()
+	stalled.release()
 	stalled.reaches(h.last, h.Timing().Quiet)
 	freed := h.refused[awaited] || active.reaches(awaited, h.patience())
 	if !active.sync() {
+		active.verifyOpen(whenAnotherLags)
 		h.Inconclusive("the other stream stayed silent after the stall ended: %s", active)
 	}
 	if active.events[awaited] == nil && !h.refused[awaited] {

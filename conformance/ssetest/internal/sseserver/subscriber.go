@@ -22,7 +22,11 @@ type subscriber struct {
 	events  map[int]*wire.Event
 	newest  int
 
-	published int // the last event before it was asked for
+	published int  // the last event before it was asked for
+	pages     int  // how often the server has ended its replay, and it has resumed
+	replaying bool // it has resumed, and has not been judged yet
+	stalled   bool
+	flooded   bool // its socket buffers have been full, and may have grown
 
 	asked    time.Time
 	cutAfter map[*wire.Event]bool // the read that completed the event stopped inside the next
@@ -78,8 +82,43 @@ func (s *subscriber) until(within time.Duration, done func() bool) bool {
 			s.dial(s.Name)
 			more = true
 		}
+		if s.ended() && !done() && s.nextPage() {
+			deadline, more = time.Now().Add(within), true
+		}
 	}
 	return done()
+}
+
+// nextPage resumes a stream that the server has ended in the middle of a replay without a gap, as an EventSource would.
+func (s *subscriber) nextPage() bool {
+	if ending, _ := s.Conn.Ending(); ending == conformance.Ours || !s.replaying || s.Resp.Status != http.StatusOK {
+		return false
+	}
+	if len(s.got) == 0 || s.newest >= s.published && s.pages == 0 {
+		return false
+	}
+	id := s.events[s.newest].LastID
+	if want, got := s.compare(); id == "" || id == s.request.After || !slices.Equal(want, got) {
+		return false
+	}
+	earlier := s.Events
+	s.Close()
+	s.request.After = id
+	s.pages++
+	s.dial(s.Name)
+	s.Events, s.Next = earlier, len(earlier)
+	return true
+}
+
+// hold stops reading, until release.
+func (s *subscriber) hold() {
+	s.stalled = true
+	s.Conn.Hold()
+}
+
+func (s *subscriber) release() {
+	s.stalled = false
+	s.Conn.Release()
 }
 
 // take records an event. One publish may make several different events with its token; only an equal one is a duplicate.
@@ -90,7 +129,7 @@ func (s *subscriber) take(e *wire.Event) (newer bool) {
 		} else if first.Data() != e.Data() || first.Kind() != e.Kind() || s.h.HTTP().Publish.Events > 1 && first.LastID != e.LastID {
 			continue
 		}
-		s.got = append(s.got, n)
+		s.arrived(n)
 		newer, s.newest = newer || n > s.newest, max(s.newest, n)
 	}
 	return newer
@@ -141,7 +180,7 @@ func (h *history) subscribePlain(name string) *subscriber {
 // settle makes the stream expect only the events that are published from now on.
 func (s *subscriber) settle() {
 	s.reaches(s.h.last, s.h.Timing().Quiet)
-	s.after, s.got = s.newest, nil
+	s.after, s.got, s.replaying = s.newest, nil, false
 }
 
 // String says what the stream has brought.
@@ -157,7 +196,7 @@ func (s *subscriber) compare() (want, got []int) {
 	optional := func(n int) bool {
 		_, unmarked := s.h.alone[n]
 		skipped := s.h.HTTP().Lossy && s.events[n] == nil
-		return skipped || s.h.refused[n] || unmarked || s.request.After == "" && n <= s.after
+		return skipped || s.h.refused[n] || unmarked || s.mayFollow(n) || s.request.After == "" && n <= s.after
 	}
 	return slices.DeleteFunc(expected(s.after, max(s.after, s.newest)), optional), slices.DeleteFunc(slices.Clone(s.got), optional)
 }

@@ -51,7 +51,8 @@ const (
 func Suite() *conformance.Suite {
 	// The case about longer ids goes first, while the server's counter is small. The departures go last, since they may use up its slots.
 	cases := slices.Concat([]conformance.Case{idLengthCase()}, streamCases(), answerCases(), deliveryCases(), resumeCases(), dataCases(), fieldCases(),
-		crossedCases(), deploymentCases(), sessionCases(), stallCases(), idleCases(), []conformance.Case{workersCase()}, departureCases())
+		crossedCases(), deploymentCases(), sessionCases(), stallCases(), idleCases(), []conformance.Case{workersCase()}, departureCases(),
+		[]conformance.Case{ageCase()})
 	return &conformance.Suite{
 		Name: "sse-server", Protocol: "eventbus", Title: "SSE server",
 		Laws:       suitedef.LawsOf("eventbus"),

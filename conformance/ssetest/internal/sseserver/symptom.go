@@ -57,7 +57,9 @@ func (s *subscriber) silence() conformance.Symptom {
 	if s.request.After != "" {
 		return s.h.inItsWords(loses(conformance.SymptomStaysOpen, "Last-Event-ID", "Sends no new events on a stream that is resumed with Last-Event-ID"))
 	}
-	return loses(conformance.SymptomStaysOpen, "", "Stops sending events and leaves the stream open")
+	symptom := loses(conformance.SymptomStaysOpen, "", "Stops sending events and leaves the stream open")
+	symptom.Cause = symptom.Headline // large events, a stall and a flood can each fill the same buffer
+	return symptom
 }
 
 // notResumed is the symptom of a resumed stream that has brought none of the missed events.

@@ -60,9 +60,12 @@ func (h *history) suspectWorkersOfMarkers() {
 	}
 }
 
-// Inconclusive ends the case as undecided, unless separate workers explain that.
+// Inconclusive ends the case as undecided, unless separate workers or the age of the server explain that.
 func (h *history) Inconclusive(format string, args ...any) {
 	h.suspectWorkersOfMarkers()
+	if !h.attaches && h.timeLeft() > 3*h.Timing().Reply {
+		h.suspectAge()
+	}
 	h.T.Inconclusive(format, args...)
 }
 

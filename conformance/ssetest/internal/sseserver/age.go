@@ -1,0 +1,218 @@
+package sseserver
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"sync"
+
+	"github.com/dustin/go-humanize"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/repro"
+	"github.com/assay/assay/conformance/internal/sse/wire"
+)
+
+// A basic is a plain exchange that is repeated as the server grows older.
+type basic int
+
+const (
+	basicDelivery basic = iota
+	basicFanOut
+	basicReplay
+	basics
+)
+
+func (b basic) play(h *history) {
+	[]func(*history){plainDelivery, twoSubscribers, plainResume}[b](h)
+}
+
+func (b basic) appliesTo(h *history) bool {
+	needs := [][]string{{hasPublish}, {hasFanOut}, {hasIDs, hasReplay}}[b]
+	return !slices.ContainsFunc(needs, func(option string) bool { return !h.has(option) })
+}
+
+// ages say after how many events of the run a basic exchange has held, and has first failed after that; 0: not yet.
+type ages struct {
+	mu sync.Mutex
+	of [basics]ageRange
+}
+
+type ageRange struct{ firstHeld, lastHeld, failed int64 }
+
+func (a *ages) update(b basic, change func(*ageRange)) ageRange {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	change(&a.of[b])
+	return a.of[b]
+}
+
+func (a *ages) get(b basic) ageRange { return a.update(b, func(*ageRange) {}) }
+
+func (h *history) held(b basic) {
+	now := h.memory().published.Load()
+	h.memory().ages.update(b, func(r *ageRange) {
+		if r.firstHeld == 0 {
+			r.firstHeld = now
+		}
+		if r.failed == 0 {
+			r.lastHeld = now
+		}
+	})
+}
+
+// plainDelivery is the plainest exchange. Unlike other cases, it judges a server that has stopped altogether.
+func plainDelivery(h *history) {
+	stopped := func(subject, headline, seen string) {
+		if h.memory().refusesStreams.Load() {
+			h.Unsupported("the server may have no free slot; see departure/churn")
+		}
+		h.Stopped(conformance.Break{
+			Law: lawDelivery, Reason: inOrder, Expected: "a published event", Seen: seen, Timed: true,
+			Symptom: loses(conformance.SymptomMissing, subject, headline),
+		})
+	}
+	if answer, _ := h.offer("", ""); answer.Resp.Status == 0 && answer.Resp.End == wire.BodyOpen {
+		stopped("answer to publish", "Stops answering requests to publish", answer.Answer())
+	}
+	s := h.open("stream", "", "identity")
+	switch {
+	case s.sync():
+	case s.Resp.Status == http.StatusOK && !s.ended():
+		stopped("all events", "Sends no events to new streams", s.String())
+	case s.busy() || h.memory().refusesStreams.Load():
+		h.Unsupported("the server takes no further stream for now: %s", s)
+	default:
+		h.Inconclusive("no published event arrived on the new stream %s: %s", s.Name, s)
+	}
+	s.settle()
+	h.publish(3)
+	s.verify(lawDelivery, inOrder)
+	h.held(basicDelivery)
+}
+
+// try plays a basic exchange in the session of the history, since a session has an age of its own.
+func (h *history) try(b basic) (trial conformance.CaseResult, found *conformance.Finding) {
+	trial = h.T.T.Try(monitored(func(c *history) {
+		c.isControl, c.unmonitored, c.Heavy = true, true, true
+		session := *h.session
+		session.T = c.T
+		c.session = &session
+		b.play(c)
+	}))
+	if i := slices.IndexFunc(trial.Findings, func(f conformance.Finding) bool { return f.Verdict == conformance.Fail }); i >= 0 {
+		found = &trial.Findings[i]
+	}
+	return trial, found
+}
+
+// leastAge is how many events must lie between a pass and a failure for age to be the difference.
+const leastAge = 100
+
+// suspectAge ends the case if a basic exchange that held earlier in the run now fails every time. All that fails from then on is that one
+// defect. It closes the case's streams, and returns the trials.
+func (h *history) suspectAge() (trials map[basic]conformance.CaseResult) {
+	trials = map[basic]conformance.CaseResult{}
+	now := h.memory().published.Load()
+	for b := range basics {
+		first := h.memory().ages.get(b).firstHeld
+		if h.isControl || first == 0 || now-first < leastAge || b == basicReplay && !h.resumes {
+			continue
+		}
+		for _, s := range h.subscribers {
+			s.Close()
+		}
+		trial, found := h.try(b)
+		trials[b] = trial
+		if found != nil && h.isSteady(b, *found) {
+			h.reportAge(b, now, trial, *found)
+		}
+		if trial.Verdict != conformance.Pass {
+			break
+		}
+	}
+	return trials
+}
+
+// isSteady tells a failure of age from one that comes now and then at any age. The runner repeats one that rests on a deadline.
+func (h *history) isSteady(b basic, found conformance.Finding) bool {
+	if _, seenBefore := h.memory().symptoms.Load(found.Key()); seenBefore || h.memory().split.Load() != nil {
+		return false
+	}
+	for i := 0; i < 3 && !found.Timed; i++ {
+		if _, again := h.try(b); again == nil || again.Key() != found.Key() {
+			return false
+		}
+	}
+	return true
+}
+
+func (h *history) reportAge(b basic, now int64, trial conformance.CaseResult, found conformance.Finding) {
+	r := h.memory().ages.get(b)
+	if r.failed == 0 {
+		r.failed = now
+	}
+	if !found.Timed {
+		h.memory().ages.update(b, func(kept *ageRange) { *kept = r })
+	}
+	// The counts differ from run to run, so they stay out of what a baseline compares.
+	found.Symptom = found.For("once it has been in use")
+	found.Conditional, found.Monitored = true, true
+	found.Example = fmt.Sprintf("right after %s events of this run, wrong after %s", humanize.Comma(r.lastHeld), humanize.Comma(r.failed))
+	found.Reason = "what held earlier in the run still holds: " + found.Reason
+	h.Adopt(trial, found)
+	h.unmonitored = true
+	if f := newFeed(h); !found.Timed { // no number of plain events is known to make a server stand still
+		f.recordBasic(b, int(r.failed))
+	}
+	h.OfferProgram(h.program)
+	h.Stop()
+}
+
+// recordBasic gives the script the steps that bring a new server to that age, and then those of the exchange.
+func (f *feed) recordBasic(b basic, age int) {
+	f.record(repro.FeedPublish, "", age)
+	f.record(repro.FeedSubscribe, "a", 0)
+	switch b {
+	case basicReplay:
+		f.record(repro.FeedLeave, "a", 0)
+		f.record(repro.FeedPublish, "", f.few())
+		f.record(repro.FeedResume, "a", f.few())
+	case basicFanOut:
+		f.record(repro.FeedSubscribe, "b", 0)
+		f.record(repro.FeedPublish, "", 20)
+		f.record(repro.FeedRead, "b", 0)
+		f.record(repro.FeedExact, "b", 0)
+		f.record(repro.FeedRead, "a", 0)
+	default:
+		f.record(repro.FeedPublish, "", 3)
+		f.record(repro.FeedRead, "a", 0)
+	}
+	f.claim(repro.FeedExact, "a", 0)
+}
+
+func ageCase() conformance.Case {
+	return newCase("age/basic-laws", "what held at the start of the run holds at its end", lawDelivery, onFeed(basicsAgain), hasPublish)
+}
+
+func basicsAgain(f *feed) {
+	f.regainAge()
+	f.resumes = true
+	trials := f.suspectAge()
+	if len(trials) == 0 {
+		f.Unsupported("no plain exchange has held %d or more events ago", leastAge)
+	}
+	for _, trial := range trials {
+		switch trial.Verdict {
+		case conformance.Pass:
+			f.Step()
+		case conformance.Fail:
+			f.adoptShared(trial)
+		case conformance.Unsupported:
+			f.Unsupported("%s", trial.Reason)
+		default:
+			f.T.Inconclusive("an exchange that held earlier can no longer be judged: %s", trial.Reason)
+		}
+	}
+	f.Note("age", "%d events", f.memory().published.Load())
+}
