@@ -30,7 +30,9 @@ type overflow struct {
 	x       *wire.Session
 	reader  *wire.Stream
 	healthy *wire.Stream // with the largest
-	evicted *wire.Event  // client_evicted on the reader; nil: it did not get to see it
+	younger *wire.Stream // like healthy, but opened after the reader; nil without between
+	between bool
+	evicted *wire.Event // client_evicted on the reader; nil: it did not get to see it
 }
 
 // newOverflow opens a session with a reader that keeps up.
@@ -47,8 +49,15 @@ func (o *overflow) stall(maxQueued, n int) bool {
 	w, x := o.x.T, o.x
 	o.reader = x.Opened("reader", wire.StreamRequest{Query: fmt.Sprintf("maxQueued=%d", maxQueued)})
 	o.reader.Conn.Hold()
+	if o.between {
+		o.younger = x.Opened("younger", wire.StreamRequest{Query: fmt.Sprintf("maxQueued=%d", largeQueue)})
+		x.Settle(o.healthy, o.younger)
+	}
 	for ; n > 0; n -= heavyBurst {
 		heavy(x, "", o.healthy, min(n, heavyBurst))
+		if o.between {
+			o.keepsUp(o.younger)
+		}
 	}
 	word := x.Settle(o.healthy)
 	o.reader.Conn.Release()
@@ -61,16 +70,36 @@ func (o *overflow) stall(maxQueued, n int) bool {
 	return false
 }
 
+// keepsUp has a reader that is not to be affected take all that the healthy one has.
+func (o *overflow) keepsUp(st *wire.Stream) {
+	const law, reason = "EVENTBUS-EVICT-007", "a reader that has joined after the evicted one is not affected"
+	w, word := o.x.T, o.x.Settle(o.healthy)
+	if st.Await(wire.Containing(word), w.Timing().Reply) == nil {
+		o.x.Settle(o.healthy) // a later event tells a lost one from a late one
+		if st.Await(func(e *wire.Event) bool { return e.ID() >= o.healthy.Last() }, w.Timing().Reply) == nil {
+			st.Miss(law, reason, "the events that the older reader has")
+		}
+	}
+	if gap := wire.IDGaps(st.Numbered()); gap != "" {
+		w.Stopped(conformance.Break{Law: law, ID: "younger", Reason: reason, Expected: "ids with step 1", Seen: gap})
+	}
+}
+
 // overrun publishes more than a reader with the smallest queue that takes nothing can be behind.
 func overrun(w *wire.T) *overflow { return overrunBy(w, smallQueue) }
 
-func overrunBy(w *wire.T, maxQueued int) *overflow {
-	o := newOverflow(w)
+func overrunBy(w *wire.T, maxQueued int) *overflow { return newOverflow(w).overrun(maxQueued) }
+
+func (o *overflow) overrun(maxQueued int) *overflow {
+	w := o.x.T
 	for n := 2 * heavyBurst; n <= heavyMost; n *= 2 {
 		if !o.stall(maxQueued, n) {
 			return o
 		}
 		o.reader.Close()
+		if o.between {
+			o.younger.Close()
+		}
 	}
 	w.Unsupported("%d events of %d KiB did not overrun a reader with maxQueued=%d that took nothing", heavyMost, heavySize>>10, maxQueued)
 	return nil
@@ -187,7 +216,9 @@ func serverEvictCases() []conformance.Case {
 			}
 		}),
 		laggard("eventbus/server/evict/others-stay", "a reader beside the evicted one gets every event", driver.BothDialects, []string{"EVENTBUS-EVICT-007", "EVENTBUS-ID-005"}, func(w *wire.T) {
-			o := overrun(w)
+			o := newOverflow(w)
+			o.between = w.HTTP().Subscribers == 0 || w.HTTP().Subscribers > 4 // closed streams may still hold two slots
+			o.overrun(smallQueue)
 			all := o.healthy.Numbered()
 			w.Check(wire.IDGaps(all) == "" && len(all) > heavyBurst, "EVENTBUS-EVICT-007", "other readers are not affected", fmt.Sprintf("over %d events, step 1", heavyBurst), wire.IDRange(all)+" "+wire.IDGaps(all))
 			// A frame that is made for one reader takes no id, so that no id is missing before and behind it.

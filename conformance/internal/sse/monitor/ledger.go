@@ -276,7 +276,9 @@ func commonPrefix(a, b string) (n int) {
 }
 
 // Normalise makes every line end a LF, as an event stream does.
-var Normalise = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace
+func Normalise(text string) string {
+	return strings.ReplaceAll(strings.ReplaceAll(text, "\r\n", "\n"), "\r", "\n")
+}
 
 // jsonStrings returns the strings of a JSON document, each followed by those of a document inside it.
 func jsonStrings(data string) (all []string) {

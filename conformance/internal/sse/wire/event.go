@@ -84,7 +84,7 @@ func (r *blockReader) feed(body []byte, at time.Time) []*Event {
 	}
 	var out []*Event
 	for len(body) > 0 && r.fault == "" {
-		i := bytes.IndexAny(body, "\r\n")
+		i := lineEnd(body)
 		if r.afterCR {
 			r.afterCR = false
 			if body[0] == '\n' {
@@ -124,6 +124,18 @@ func (r *blockReader) feed(body []byte, at time.Time) []*Event {
 		}
 	}
 	return out
+}
+
+// lineEnd is bytes.IndexAny for CR and LF, and many times as fast on the long lines of a flood.
+func lineEnd(body []byte) int {
+	const window = 1024 // or a body without LF would be searched to its end for each CR
+	for from := 0; from < len(body); from += window {
+		part := body[from:min(len(body), from+window)]
+		if bytes.IndexByte(part, '\n') >= 0 || bytes.IndexByte(part, '\r') >= 0 {
+			return from + bytes.IndexAny(part, "\r\n")
+		}
+	}
+	return -1
 }
 
 // Rest returns the octets of a block that has no end yet.

@@ -62,6 +62,7 @@ func (r *Response) Tokens() (all []string) {
 
 // feed takes octets in and returns those of the body.
 func (r *Response) feed(data []byte) (body []byte) {
+	body = make([]byte, 0, len(data))
 	r.extra += len(r.Feed(data, func(piece []byte) { body = append(body, piece...) }))
 	return body
 }

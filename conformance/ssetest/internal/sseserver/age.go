@@ -61,25 +61,31 @@ func (h *history) held(b basic) {
 	})
 }
 
+// Symptoms of a server that stands still as a whole.
+var (
+	publishUnanswered = loses(conformance.SymptomMissing, "answer to publish", "Stops answering requests to publish")
+	newStreamsSilent  = loses(conformance.SymptomMissing, "all events", "Sends no events to new streams")
+)
+
 // plainDelivery is the plainest exchange. Unlike other cases, it judges a server that has stopped altogether.
 func plainDelivery(h *history) {
-	stopped := func(subject, headline, seen string) {
+	stopped := func(symptom conformance.Symptom, seen string) {
 		if h.memory().refusesStreams.Load() {
 			h.Unsupported("the server may have no free slot; see departure/churn")
 		}
 		h.Stopped(conformance.Break{
 			Law: lawDelivery, Reason: inOrder, Expected: "a published event", Seen: seen, Timed: true,
-			Symptom: loses(conformance.SymptomMissing, subject, headline),
+			Symptom: symptom,
 		})
 	}
 	if answer, _ := h.offer("", ""); answer.Resp.Status == 0 && answer.Resp.End == wire.BodyOpen {
-		stopped("answer to publish", "Stops answering requests to publish", answer.Answer())
+		stopped(publishUnanswered, answer.Answer())
 	}
 	s := h.open("stream", "", "identity")
 	switch {
 	case s.sync():
 	case s.Resp.Status == http.StatusOK && !s.ended():
-		stopped("all events", "Sends no events to new streams", s.String())
+		stopped(newStreamsSilent, s.String())
 	case s.busy() || h.memory().refusesStreams.Load():
 		h.Unsupported("the server takes no further stream for now: %s", s)
 	default:

@@ -156,7 +156,7 @@ func (f *feed) awaitSlot(gone int, release time.Duration) {
 	symptom := conformance.Symptom{
 		Kind: conformance.SymptomRefused, Subject: "new streams", Consequence: conformance.RefusesValid,
 		Headline: "Refuses new streams after many clients have come and gone, as if their slots were never freed",
-	}
+	}.After(newStreamsSilent)
 	f.attachScript(symptom)
 	b := conformance.Break{
 		Law: lawDeparture, Reason: "a client that has left holds no slot", Symptom: symptom,

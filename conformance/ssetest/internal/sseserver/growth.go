@@ -239,7 +239,7 @@ func growOld(f *feed) {
 func (f *feed) passRounds() string {
 	within := f.Deadline() / 2
 	if search := casecontext.From(f.Context()).Search; !search.Until.IsZero() {
-		within = min(within, max(f.Timing().Reply, time.Until(search.End)/2))
+		within = min(within, max(f.Timing().Reply, time.Until(search.End)/3))
 	} else if f.Input() != nil {
 		within = f.Timing().Reply
 	}

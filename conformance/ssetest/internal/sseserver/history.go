@@ -126,8 +126,8 @@ func (h *history) submit(p monitor.Publication, fields ...string) (answer *wire.
 
 // expected returns the events up to last that the bus model gives a subscriber who resumes after an event.
 func expected(after, last int) (numbers []int) {
-	// The model's time grows with the square of the events, and a stall with small ones has thousands.
-	if last > 600 {
+	// The model's time grows with the square of the events, and a stall with small ones has thousands, for each reader.
+	if last > 150 {
 		for n := after + 1; n <= last; n++ {
 			numbers = append(numbers, n)
 		}
