@@ -1,6 +1,8 @@
 package sseserver
 
 import (
+	"context"
+	"encoding/json"
 	"fmt"
 	"net/http"
 	"slices"
@@ -9,6 +11,7 @@ import (
 	"github.com/dustin/go-humanize"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/repro"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 )
@@ -20,22 +23,23 @@ const (
 	basicDelivery basic = iota
 	basicFanOut
 	basicReplay
-	basics
 )
+
+var basics = [...]basic{basicDelivery, basicFanOut, basicReplay}
 
 func (b basic) play(h *history) {
 	[]func(*history){plainDelivery, twoSubscribers, plainResume}[b](h)
 }
 
 func (b basic) appliesTo(h *history) bool {
-	needs := [][]string{{hasPublish}, {hasFanOut}, {hasIDs, hasReplay}}[b]
+	needs := [][]string{{hasPublish}, {hasPublish, hasFanOut}, {hasPublish, hasIDs, hasReplay}}[b]
 	return !slices.ContainsFunc(needs, func(option string) bool { return !h.has(option) })
 }
 
 // ages say after how many events of the run a basic exchange has held, and has first failed after that; 0: not yet.
 type ages struct {
 	mu sync.Mutex
-	of [basics]ageRange
+	of [len(basics)]ageRange
 }
 
 type ageRange struct{ firstHeld, lastHeld, failed int64 }
@@ -112,15 +116,23 @@ func (h *history) try(b basic) (trial conformance.CaseResult, found *conformance
 	return trial, found
 }
 
+// learn plays the basic exchanges that have not held yet, so that they can be compared later.
+func (f *feed) learn(exchanges ...basic) {
+	for _, b := range exchanges {
+		if b.appliesTo(f.history) && f.memory().ages.get(b).firstHeld == 0 {
+			f.try(b)
+		}
+	}
+}
+
 // leastAge is how many events must lie between a pass and a failure for age to be the difference.
 const leastAge = 100
 
 // suspectAge ends the case if a basic exchange that held earlier in the run now fails every time. All that fails from then on is that one
 // defect. It closes the case's streams, and returns the trials.
-func (h *history) suspectAge() (trials map[basic]conformance.CaseResult) {
-	trials = map[basic]conformance.CaseResult{}
+func (h *history) suspectAge() (trials []conformance.CaseResult) {
 	now := h.memory().published.Load()
-	for b := range basics {
+	for _, b := range basics {
 		first := h.memory().ages.get(b).firstHeld
 		if h.isControl || first == 0 || now-first < leastAge || b == basicReplay && !h.resumes {
 			continue
@@ -129,7 +141,7 @@ func (h *history) suspectAge() (trials map[basic]conformance.CaseResult) {
 			s.Close()
 		}
 		trial, found := h.try(b)
-		trials[b] = trial
+		trials = append(trials, trial)
 		if found != nil && h.isSteady(b, *found) {
 			h.reportAge(b, now, trial, *found)
 		}
@@ -166,6 +178,9 @@ func (h *history) reportAge(b basic, now int64, trial conformance.CaseResult, fo
 	found.Conditional, found.Monitored = true, true
 	found.Example = fmt.Sprintf("right after %s events of this run, wrong after %s", humanize.Comma(r.lastHeld), humanize.Comma(r.failed))
 	found.Reason = "what held earlier in the run still holds: " + found.Reason
+	if !found.Timed && !(h.generated && h.Reported(found.Law, found.Reason)) {
+		h.memory().failedAt.Store(r.failed)
+	}
 	h.Adopt(trial, found)
 	h.unmonitored = true
 	if f := newFeed(h); !found.Timed { // no number of plain events is known to make a server stand still
@@ -198,11 +213,52 @@ func (f *feed) recordBasic(b basic, age int) {
 }
 
 func ageCase() conformance.Case {
-	return newCase("age/basic-laws", "what held at the start of the run holds at its end", lawDelivery, onFeed(basicsAgain), hasPublish)
+	c := newCase("age/basic-laws", "what held at the start of the run holds at its end", lawDelivery, onFeed(basicsAgain), hasPublish)
+	c.Last, c.Before = true, monitored(onFeed(func(f *feed) {
+		casecontext.From(f.Context()).Hurry() // only a pass is of use
+		f.learn(basicDelivery, basicFanOut)
+		// The probe takes a promised replay on trust, and a crash at the first one belongs to a case about replay.
+		if f.HTTP().Ring == 0 {
+			f.learn(basicReplay)
+		}
+	}))
+	return c
+}
+
+// An oldServer is the steps of a finding of age, whichever case has met it.
+type oldServer struct {
+	Age int64 `json:"age"`
+}
+
+// replayingAge gives each case that meets a failure of age a replay that first makes a new server as old.
+func replayingAge(cases []conformance.Case) []conformance.Case {
+	cases = slices.Clone(cases)
+	for i := range cases {
+		run := cases[i].Run
+		cases[i].Run = func(ctx context.Context, t *conformance.T) {
+			var recorded oldServer
+			if json.Unmarshal(t.Replaying(), &recorded) == nil && recorded.Age > 0 {
+				t.Steps(recorded)
+				monitored(onFeed(func(f *feed) {
+					f.regainAge(int(recorded.Age))
+					basicsAgain(f)
+				}))(ctx, t)
+				return
+			}
+			met := &casecontext.Shared[memory](ctx, memoryKey{}).failedAt
+			met.Store(0)
+			defer func() {
+				if age := met.Load(); age > 0 && t.Verdict() == conformance.Fail {
+					t.Steps(oldServer{age})
+				}
+			}()
+			run(ctx, t)
+		}
+	}
+	return cases
 }
 
 func basicsAgain(f *feed) {
-	f.regainAge()
 	f.resumes = true
 	trials := f.suspectAge()
 	if len(trials) == 0 {

@@ -18,7 +18,6 @@ func deliveryCases() []conformance.Case {
 			s := h.subscribe("stream")
 			h.publish(50)
 			s.verify(lawDelivery, inOrder)
-			h.held(basicDelivery)
 		}, hasPublish),
 		newCase("delivery/every-subscriber", "two subscribers get the same events", lawDelivery, twoSubscribers, hasPublish, hasFanOut),
 		newCase("delivery/after-another-leaves", "a subscriber that vanishes costs another no event", lawDelivery, func(h *history) {

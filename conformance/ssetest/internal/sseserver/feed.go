@@ -64,6 +64,7 @@ type memory struct {
 
 	published, publishedAtRestart atomic.Int64
 	ages                          ages
+	failedAt                      atomic.Int64           // the age at which the running case has met a failure of age
 	grown                         atomic.Pointer[string] // how far
 }
 

@@ -123,7 +123,7 @@ var feedFaults = []struct{ traits, shownBy, defect string }{
 	{"greets with the newest id", "session/mixed", "fail unexpected:id"},
 	{"forgets a reader when many leave", "departure/together", "fail stays-open"},
 	{"skips the reader after an evicted one", "stall/no-silent-gap", "fail missing"},
-	{"stops replaying when old", "{resume/missed-events,stall/no-silent-gap,age/*}", "fail missing:replay"},
+	{"stops replaying when old", "{stall/no-silent-gap,age/*}", "fail missing:replay"},
 	{"skips a reader from the second eviction on", "stall/no-silent-gap", "fail missing"},
 	{"forgets the reader before an evicted one", "stall/no-silent-gap", "fail stays-open"},
 	{"stands still at the second backlog, no limit", "stall/no-silent-gap", "fail stays-open"},

@@ -24,7 +24,7 @@ const (
 	maxKeptGrowth = 20_000
 )
 
-// A growth is the steps of a finding that needs an old server.
+// A growth is the steps of a finding near a round number of events.
 type growth struct {
 	Events int `json:"events"`
 }
@@ -171,15 +171,6 @@ func (f *feed) currentAge() int {
 	return f.age()
 }
 
-// learnBasics plays the basic exchanges that have not held yet, so that they can be compared later.
-func (f *feed) learnBasics() {
-	for b := range basics {
-		if b.appliesTo(f.history) && f.memory().ages.get(b).firstHeld == 0 {
-			f.try(b)
-		}
-	}
-}
-
 // recordedGrowth returns that of a replay; zero in any other run.
 func (f *feed) recordedGrowth() (g growth) {
 	if raw := f.Replaying(); raw != nil {
@@ -190,16 +181,15 @@ func (f *feed) recordedGrowth() (g growth) {
 	return g
 }
 
-// regainAge records the age of the server, and in a replay brings a new one to it.
-func (f *feed) regainAge() {
-	age, recorded := int(f.memory().published.Load()), f.recordedGrowth().Events
-	f.Steps(growth{max(age, recorded)})
-	if recorded <= age {
+// regainAge brings a new server to the age at which it has failed.
+func (f *feed) regainAge(recorded int) {
+	f.learn(basics[:]...)
+	lacking := recorded - f.currentAge()
+	if lacking <= 0 {
 		return
 	}
-	f.learnBasics()
-	if f.grow(min(recorded-age, f.growthLimit()), time.Now().Add(f.timeLeft())) != "" || recorded-age > f.growthLimit() {
-		f.Skipped("some of the %d events that the server had had; %s", recorded, goFurther)
+	if lacking > f.growthLimit() || f.grow(lacking, time.Now().Add(f.Deadline()*3/4)) != "" {
+		f.OutOfTime("the server could not be given the %d events that it had had; %s", recorded, goFurther)
 	}
 }
 
@@ -218,9 +208,8 @@ func growthGenerator() conformance.Case {
 
 func growOld(f *feed) {
 	f.generated, f.resumes = true, true
-	f.learnBasics()
+	f.learn(basics[:]...)
 	recorded := f.recordedGrowth()
-	f.Steps(growth{max(recorded.Events, int(f.memory().published.Load()))})
 	f.suspectAge()
 	switch {
 	case recorded.Events > 0:

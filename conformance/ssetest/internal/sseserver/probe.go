@@ -137,9 +137,6 @@ func (h *history) probeDelivery(s *subscriber, caps *conformance.Capabilities) {
 	if h.probeWorkers(s, caps) {
 		return
 	}
-	if want, got := s.compare(); len(got) > 4 && slices.Equal(want, got) {
-		h.held(basicDelivery)
-	}
 	other := h.open("probe-second", "", "identity")
 	other.until(h.Timing().Quiet, func() bool { return other.Resp.Status != 0 })
 	s.sync()

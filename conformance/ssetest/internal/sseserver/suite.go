@@ -53,12 +53,13 @@ func Suite() *conformance.Suite {
 	cases := slices.Concat([]conformance.Case{idLengthCase()}, streamCases(), answerCases(), deliveryCases(), resumeCases(), dataCases(), fieldCases(),
 		crossedCases(), deploymentCases(), sessionCases(), stallCases(), idleCases(), []conformance.Case{workersCase()}, departureCases(),
 		[]conformance.Case{ageCase()})
+	drawn := slices.Concat([]conformance.Case{asGenerator(idLengthCase())}, generators(), []conformance.Case{variedGenerator(cases)}, feedGenerators())
 	return &conformance.Suite{
 		Name: "sse-server", Protocol: "eventbus", Title: "SSE server",
 		Laws:       suitedef.LawsOf("eventbus"),
 		Section:    wire.Section{},
-		Cases:      cases,
-		Generators: slices.Concat([]conformance.Case{asGenerator(idLengthCase())}, generators(), []conformance.Case{variedGenerator(cases)}, feedGenerators()),
+		Cases:      replayingAge(cases),
+		Generators: replayingAge(drawn),
 		Schemes:    []string{"http", "https"},
 		Reference:  reference,
 		SelfTest:   []string{"eventbus/sse/data/*"},
