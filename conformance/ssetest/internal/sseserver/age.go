@@ -13,6 +13,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/repro"
+	"github.com/assay/assay/conformance/internal/sse/eventdiff"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 )
 
@@ -28,7 +29,15 @@ const (
 var basics = [...]basic{basicDelivery, basicFanOut, basicReplay}
 
 func (b basic) play(h *history) {
-	[]func(*history){plainDelivery, twoSubscribers, plainResume}[b](h)
+	switch b {
+	case basicDelivery:
+		plainDelivery(h, "a")
+	case basicFanOut:
+		plainDelivery(h, "a", "b")
+	case basicReplay:
+		plainResume(h)
+	}
+	h.held(b)
 }
 
 func (b basic) appliesTo(h *history) bool {
@@ -72,7 +81,7 @@ var (
 )
 
 // plainDelivery is the plainest exchange. Unlike other cases, it judges a server that has stopped altogether.
-func plainDelivery(h *history) {
+func plainDelivery(h *history, names ...string) {
 	stopped := func(symptom conformance.Symptom, seen string) {
 		if h.memory().refusesStreams.Load() {
 			h.Unsupported("the server may have no free slot; see departure/churn")
@@ -85,20 +94,28 @@ func plainDelivery(h *history) {
 	if answer, _ := h.offer("", ""); answer.Resp.Status == 0 && answer.Resp.End == wire.BodyOpen {
 		stopped(publishUnanswered, answer.Answer())
 	}
-	s := h.open("stream", "", "identity")
-	switch {
-	case s.sync():
-	case s.Resp.Status == http.StatusOK && !s.ended():
-		stopped(newStreamsSilent, s.String())
-	case s.busy() || h.memory().refusesStreams.Load():
-		h.Unsupported("the server takes no further stream for now: %s", s)
-	default:
-		h.Inconclusive("no published event arrived on the new stream %s: %s", s.Name, s)
+	var streams []*subscriber
+	for i, name := range names {
+		s := h.open(name, "", "identity")
+		live := s.sync()
+		switch open := s.Resp.Status == http.StatusOK && !s.ended(); {
+		case live:
+		case open && i > 0:
+			stopped(eventdiff.When(newStreamsSilent, "beside an open one"), s.String())
+		case open:
+			stopped(newStreamsSilent, s.String())
+		case s.busy() || h.memory().refusesStreams.Load():
+			h.Unsupported("the server takes no further stream for now: %s", s)
+		default:
+			h.Inconclusive("no published event arrived on the new stream %s: %s", name, s)
+		}
+		s.settle()
+		streams = append(streams, s)
 	}
-	s.settle()
 	h.publish(3)
-	s.verify(lawDelivery, inOrder)
-	h.held(basicDelivery)
+	for _, s := range streams {
+		s.verify(lawDelivery, inOrder)
+	}
 }
 
 // try plays a basic exchange in the session of the history, since a session has an age of its own.
@@ -183,8 +200,13 @@ func (h *history) reportAge(b basic, now int64, trial conformance.CaseResult, fo
 	}
 	h.Adopt(trial, found)
 	h.unmonitored = true
-	if f := newFeed(h); !found.Timed { // no number of plain events is known to make a server stand still
-		f.recordBasic(b, int(r.failed))
+	if !found.Timed || h.feed == nil {
+		newFeed(h)
+	}
+	if found.Timed {
+		h.feed.claim("", "", 0) // no number of plain events is known to make a server stand still
+	} else {
+		h.feed.recordBasic(b, int(r.failed))
 	}
 	h.OfferProgram(h.program)
 	h.Stop()
@@ -201,7 +223,7 @@ func (f *feed) recordBasic(b basic, age int) {
 		f.record(repro.FeedResume, "a", f.few())
 	case basicFanOut:
 		f.record(repro.FeedSubscribe, "b", 0)
-		f.record(repro.FeedPublish, "", 20)
+		f.record(repro.FeedPublish, "", 3)
 		f.record(repro.FeedRead, "b", 0)
 		f.record(repro.FeedExact, "b", 0)
 		f.record(repro.FeedRead, "a", 0)

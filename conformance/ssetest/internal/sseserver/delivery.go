@@ -46,7 +46,6 @@ func twoSubscribers(h *history) {
 	h.publish(20)
 	a.verify(lawDelivery, inOrder)
 	b.verify(lawDelivery, inOrder)
-	h.held(basicFanOut)
 }
 
 func burst(h *history) {

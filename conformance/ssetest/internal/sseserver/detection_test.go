@@ -26,7 +26,10 @@ func detect(t *testing.T, traits, defect string) (got detection.Row) {
 	res := judgeApp(t, Suite(), traits, conformance.Config{Out: t.TempDir()})
 	if got.Test = defectCount(res); got.Test > 0 {
 		expectDefect(t, res, defect)
-		scripttest.Of(t, res)
+		// No plain steps are known to make a whole server stand still.
+		if defect != "fail "+newStreamsSilent.Key() {
+			scripttest.Of(t, res)
+		}
 		got.Named = 1
 	}
 	var counts []int

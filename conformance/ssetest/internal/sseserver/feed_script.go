@@ -22,6 +22,13 @@ func (t *trace) add(s repro.FeedStep) {
 	}
 }
 
+// repeatCrowd gives a script more tries than the case has needed, since a crash at a departure is a race.
+func (t *trace) repeatCrowd() {
+	if i := slices.IndexFunc(t.steps, func(s repro.FeedStep) bool { return s.Do == repro.FeedGather }); i >= 0 {
+		t.steps = append(t.steps, slices.Repeat([]repro.FeedStep{t.steps[i], {Do: repro.FeedDisperse, N: inFlight}}, 10)...)
+	}
+}
+
 func (f *feed) record(action repro.FeedAction, reader string, n int) {
 	f.trace.add(repro.FeedStep{Do: action, Reader: reader, N: n})
 }
@@ -35,11 +42,12 @@ func (f *feed) script(finding conformance.Finding) (*repro.Repro, repro.Outcome,
 	var outcome repro.Outcome
 	if finding.Kind == conformance.SymptomCrash {
 		f.claim(repro.FeedServed, "", int(f.Profile().Timing().Reply.Milliseconds()))
+		f.trace.repeatCrowd()
 	}
 	switch {
 	case f.HTTP().Base64 != "" || slices.ContainsFunc(f.subscribers, (*subscriber).Compressed):
 		return nil, outcome, errFormat
-	case f.trace.claim.Do == "", f.trace.claim.Do == repro.FeedExact && (f.HTTP().Lossy || f.HTTP().Publish.Events > 1):
+	case len(f.trace.steps) == 0, f.trace.claim.Do == "", f.trace.claim.Do == repro.FeedExact && (f.HTTP().Lossy || f.HTTP().Publish.Events > 1):
 		return nil, outcome, wire.ErrNoProgram
 	}
 	f.Replica = ""

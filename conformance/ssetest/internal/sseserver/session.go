@@ -74,10 +74,12 @@ func replaysRestart(t *conformance.T) bool {
 
 type onceKey string
 
+const onceGroup = "eventbus/sse/once/"
+
 // asGenerator has a campaign play a fixed case, until it has held once: it would only repeat itself.
 func asGenerator(c conformance.Case) conformance.Case {
 	run := c.Run
-	c.ID, c.Explores = "eventbus/sse/once/"+path.Base(c.ID), true
+	c.ID, c.Explores = onceGroup+path.Base(c.ID), true
 	c.Run = func(ctx context.Context, t *conformance.T) {
 		played := casecontext.Shared[atomic.Bool](ctx, onceKey(c.ID))
 		if played.Load() && t.Replaying() == nil {

@@ -3,8 +3,10 @@ package sseserver
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/repro"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
 )
@@ -53,9 +55,10 @@ func (h *history) suspectWorkers() {
 	h.requireSharedEvents()
 }
 
-// suspectWorkersOfMarkers rules out that the markers of a generated session have all gone to another worker. A fixed case is repeated instead.
+// suspectWorkersOfMarkers rules out that the markers of a campaign's round have all gone to another worker. A fixed case is repeated instead.
 func (h *history) suspectWorkersOfMarkers() {
-	if h.generated && !h.isControl && h.last > 0 {
+	once := strings.HasPrefix(casecontext.From(h.Context()).ID, onceGroup)
+	if (h.generated || once) && !h.isControl && h.last > 0 {
 		h.suspectWorkers()
 	}
 }
