@@ -6,6 +6,7 @@ import (
 	"net/http/httptest"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/assay/assay/conformance"
@@ -26,6 +27,7 @@ type deviantServer struct {
 	answer  func(status int, body []byte) []byte // changes an answer that is no stream
 	status  func(int) int
 	abort   bool // ends every stream without its last chunk
+	later   bool // block changes only the streams that have joined behind a reader with the smallest queue
 }
 
 func replacing(old, new string) func([]byte) []byte {
@@ -155,6 +157,12 @@ var deviantServers = []deviantServer{
 	{law: "EVENTBUS-SSE-005", name: "an eviction that cuts the response", abort: true},
 	{law: "EVENTBUS-SSE-009", name: "an end that cuts the response", abort: true},
 	{law: "EVENTBUS-SSE-009", name: "no session_closed", block: droppingKind("session_closed")},
+	{law: "EVENTBUS-EVICT-007", name: "the reader behind a slow one loses an event", later: true, block: func(b []byte) []byte {
+		if bytes.HasPrefix(b, []byte("id: 30\n")) {
+			return nil
+		}
+		return b
+	}},
 }
 
 // For each law there is a server that breaks it, and the suite says so.
@@ -183,7 +191,17 @@ func testServersThatBreakALaw(t *testing.T) {
 
 // around puts the deviation around the reference.
 func (d deviantServer) around(reference http.Handler) http.Handler {
+	var slow sync.Map // by the path of the session
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		d := d
+		_, behind := slow.Load(r.URL.Path)
+		small := r.URL.Query().Get("maxQueued") == strconv.Itoa(smallQueue)
+		if small {
+			slow.Store(r.URL.Path, true)
+		}
+		if d.later && (!behind || small || r.Header.Get("Last-Event-ID") != "") {
+			d.block = nil
+		}
 		stream := r.Method == http.MethodGet && strings.HasSuffix(r.URL.Path, "/events")
 		if stream && d.request != nil {
 			d.request(r)
