@@ -54,7 +54,7 @@ type Case struct {
 	// Feature makes the case a question of a compatibility report, which it answers with [T.Supports].
 	Feature *result.Feature
 	// Before, on a Last case, is called after the probe and before any case, to note how the target behaves while it is young. Its
-	// verdict is not recorded. Such a case also ends a campaign.
+	// verdict is recorded only if it kills the target for good. Such a case also ends a campaign.
 	Before func(ctx context.Context, t *T)
 	// Run performs the test and reports through t. Methods of t such as [T.Stop] end it early. It must not use t after it has returned.
 	Run func(ctx context.Context, t *T)

@@ -10,19 +10,26 @@ import (
 	"github.com/assay/assay/spec"
 )
 
-// prepareLast calls [Case.Before]. A replay has its steps, and needs nothing of the young target.
-func (r *run) prepareLast(ctx context.Context, last []Instance) {
-	for _, in := range last {
+// prepareLast calls [Case.Before]. A replay has its steps, and needs nothing of the young target. It returns the cases that are still
+// to be judged.
+func (r *run) prepareLast(ctx context.Context, last []Instance) []Instance {
+	for i, in := range last {
 		if in.Case.Before == nil || r.cfg.Steps != nil {
 			continue
 		}
 		c := *in.Case
 		c.Run = c.Before
-		_, fault := r.attempt(ctx, attempt{in: Instance{&c, in.Version}, number: 1})
-		if fault == nil {
+		res, fault := r.attempt(ctx, attempt{in: Instance{&c, in.Version}, number: 1})
+		switch {
+		case fault != nil:
+		case r.cfg.Revive == nil && r.killer(ctx, in, &res):
+			r.record(res) // no other case will get to show that crash
+			return slices.Delete(last, i, i+1)
+		default:
 			r.health.Check(ctx) // or the first cases would be suspected of a crash
 		}
 	}
+	return last
 }
 
 // endCampaign judges the cases that come last, unless an interrupt or a crash has ended the campaign.

@@ -316,7 +316,7 @@ func (r *run) all(ctx context.Context) (*Result, error) {
 			parallel = append(parallel, in)
 		}
 	}
-	r.prepareLast(ctx, last)
+	last = r.prepareLast(ctx, last)
 	if r.cfg.For > 0 {
 		r.campaign(ctx, append(parallel, alone...))
 		r.endCampaign(ctx, last)

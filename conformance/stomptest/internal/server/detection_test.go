@@ -1,83 +1,15 @@
 package server
 
 import (
-	"bytes"
-	"errors"
-	"flag"
-	"fmt"
-	"os"
 	"slices"
-	"strings"
 	"testing"
-	"text/tabwriter"
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/detection"
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/spec/testtier"
 )
-
-const detectionFile = "testdata/detection.txt"
-
-var updateDetection = flag.Bool("update", false, "write the rows of "+detectionFile+" that were run, unless one got worse")
-
-// A detection is a row of the table, whose head explains the columns.
-type detection struct {
-	faults                     []fault
-	test, named, seeds, median int
-}
-
-func (d detection) name() string {
-	var names []string
-	for _, f := range d.faults {
-		names = append(names, f.name)
-	}
-	return strings.Join(names, "+")
-}
-
-func (d detection) String() string {
-	return fmt.Sprintf("%s\t%d\t%d\t%d\t%d", d.name(), d.test, d.named, d.seeds, d.median)
-}
-
-func (d detection) worseThan(recorded detection) bool {
-	n := len(d.faults)
-	lost := min(d.test, n) < min(recorded.test, n) || d.named < recorded.named || d.seeds < recorded.seeds
-	return lost || d.test > max(n, recorded.test) || d.median > max(n, recorded.median)
-}
-
-func readDetection(t *testing.T) (head string, rows []detection) {
-	data, err := os.ReadFile(detectionFile)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for line := range strings.Lines(string(data)) {
-		if strings.HasPrefix(line, "#") {
-			head += line
-			continue
-		}
-		var row detection
-		var names string
-		if _, err := fmt.Sscan(line, &names, &row.test, &row.named, &row.seeds, &row.median); err != nil {
-			t.Fatalf("%q: %v", line, err)
-		}
-		for name := range strings.SplitSeq(names, "+") {
-			row.faults = append(row.faults, faultNamed(name))
-		}
-		rows = append(rows, row)
-	}
-	return head, rows
-}
-
-func writeDetection(t *testing.T, head string, rows []detection) {
-	text := bytes.NewBufferString(head)
-	columns := tabwriter.NewWriter(text, 0, 0, 2, ' ', 0)
-	for _, row := range rows {
-		fmt.Fprintln(columns, row)
-	}
-	if err := errors.Join(columns.Flush(), os.WriteFile(detectionFile, text.Bytes(), 0o644)); err != nil {
-		t.Error(err)
-	}
-}
 
 // fuzzBudget is played in this order, until a part finds something.
 var fuzzBudget = []struct {
@@ -98,13 +30,13 @@ var fuzzBudget = []struct {
 	{2100, []string{"fuzz/growth", "varied/at-the-end"}},
 }
 
-func detect(t *testing.T, faults []fault) detection {
+func detect(t *testing.T, faults []fault) detection.Row {
 	defects := defectsOf(t, nil, faults...)
 	t.Log("test:", headlines(defects))
-	got := detection{faults: faults, test: len(defects)}
+	got := detection.Row{Test: len(defects)}
 	for _, f := range faults {
 		if slices.ContainsFunc(defects, f.isNamedBy) {
-			got.named++
+			got.Named++
 		}
 	}
 	var counts []int
@@ -122,38 +54,26 @@ func detect(t *testing.T, faults []fault) detection {
 			}
 		}
 	}
-	if got.seeds = len(counts); counts != nil {
-		slices.Sort(counts)
-		got.median = counts[(len(counts)-1)/2]
-	}
+	got.Fuzzed(counts)
 	return got
 }
 
 func TestDetection(t *testing.T) {
 	testtier.Slow(t)
 	t.Parallel()
-	head, rows := readDetection(t)
+	var names []string
 	for _, f := range allFaults() {
-		if !slices.ContainsFunc(rows, func(row detection) bool { return row.name() == f.name }) {
-			t.Errorf("%s has no row for %s", detectionFile, f.name)
-		}
+		names = append(names, f.name)
 	}
-	t.Cleanup(func() {
-		if *updateDetection && !t.Failed() {
-			writeDetection(t, head, rows)
-		}
-	})
 	sample := []string{"truncates", "refuses-nack", "no-receipt-for-unsubscribe"}
-	for i, recorded := range rows {
-		if !testtier.Exhaustive() && !slices.Contains(sample, recorded.name()) {
+	for _, row := range detection.Open(t, names) {
+		if !testtier.Exhaustive() && !slices.Contains(sample, row.Name()) {
 			continue
 		}
-		virtual.Run(t, recorded.name(), func(t *testing.T) {
-			rows[i] = detect(t, recorded.faults)
-			t.Log("row:", rows[i])
-			if rows[i].worseThan(recorded) {
-				t.Errorf("got worse than %v", recorded)
-			}
-		})
+		var faults []fault
+		for _, name := range row.Faults {
+			faults = append(faults, faultNamed(name))
+		}
+		virtual.Run(t, row.Name(), func(t *testing.T) { row.Replace(t, detect(t, faults)) })
 	}
 }
