@@ -95,6 +95,10 @@ func (c *Conn) Hold() {
 	c.reader.Hold(true)
 }
 
+// SetReadBuffer fixes the size of the socket's receive buffer, which Linux would enlarge to many megabytes for a fast reader. Call it
+// before much has been read.
+func (c *Conn) SetReadBuffer(bytes int) error { return transport.SetReadBuffer(c.stream, bytes) }
+
 // Release resumes reading after Hold.
 func (c *Conn) Release() {
 	c.log.Event("released: reading goes on")

@@ -83,6 +83,14 @@ func InTransit(s io.Writer) (n int, known bool) {
 	return there.unsent + here.unread, known && alsoKnown
 }
 
+// SetReadBuffer fixes the size of the kernel's receive buffer. It does nothing for a stream without a socket of its own.
+func SetReadBuffer(s io.Writer, bytes int) error {
+	if c, ok := socketBelow(s).(interface{ SetReadBuffer(int) error }); ok {
+		return c.SetReadBuffer(bytes)
+	}
+	return nil
+}
+
 // queues are the bytes that the kernel holds for one socket.
 type queues struct{ unread, unsent int }
 

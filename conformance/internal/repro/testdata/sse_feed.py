@@ -60,6 +60,7 @@ class Reader:
         self.reading.set()
         self.sock = user.send(user.resume if cursor else user.stream, cursor=cursor)
         self.sock.settimeout(None)
+        self.sock.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 1 << 18)  # or it would grow to hold a whole flood
         self.thread = threading.Thread(target=self.run, daemon=True)
         self.thread.start()
         self.answered.wait(0.3)  # some servers answer only with the first event
@@ -113,6 +114,9 @@ def publish(count: int, padding: int = 0) -> None:
     for _ in range(count):
         user.last += 1
         user.call(user.publish, text=f"{user.word}{user.last}x" + "s" * padding)
+        for reader in readers.values() if padding else []:  # only the stalled reader is to fall behind
+            if reader.reading.is_set():
+                reader.catch_up(0.02)
 
 def log_in(who: User, header: str, path: str, request: bytes, confirmation: bytes) -> None:
     headers, body = who.call(request)

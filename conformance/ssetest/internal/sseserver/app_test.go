@@ -111,7 +111,9 @@ func (h *app) remove(c *appClient) {
 	})
 }
 
-func (h *app) full(c *appClient) bool { return len(c.pending) >= cmp.Or(h.queue, 200) }
+func (h *app) full(c *appClient) bool {
+	return !h.is("no limit") && len(c.pending) >= cmp.Or(h.queue, 200)
+}
 
 func (h *app) anyFull() bool {
 	for _, c := range h.clients {

@@ -51,9 +51,6 @@ func (s *subscriber) queued(last int) (queuemodel.Observed, *partlaw.Violation) 
 func (f *feed) flood(s *subscriber, octets, small int) (blocked bool) {
 	before := f.last
 	f.record(repro.FeedStall, s.Name, 0)
-	if s.flooded {
-		octets = stallTotal
-	}
 	others := slices.DeleteFunc(f.reading(), func(other *subscriber) bool { return other == s })
 	blocked = !s.stall(nil, octets, others...)
 	f.trace.add(repro.FeedStep{Do: repro.FeedPublish, N: f.last - before, Size: f.largest})
@@ -168,8 +165,10 @@ func (f *feed) bracketEviction(survived, evicted int) string {
 		var held int
 		trial := f.T.T.Try(monitored(onFeed(func(c *feed) {
 			c.isControl = true
+			c.trace.steps = slices.Clone(f.trace.steps) // a fault may need the first eviction too
 			s, large := c.joinAmongBystanders("a"), min(n, stallTotal/f.largest)
 			c.flood(s, large*f.largest, n-large)
+			c.record(repro.FeedPublish, "", evicted-n) // the socket buffers of a script may hold more
 			observed := c.drain(s)
 			c.judgeBystanders(whenAnotherLags)
 			ended, held = observed.Policy == queuemodel.Evict, observed.Held

@@ -62,8 +62,6 @@ func deploy(t *testing.T, traits string, cfg *conformance.Config) {
 		h.queue = 1000
 	case h.is("leaks slots") && !h.is("may have a quota"):
 		p.Limits.Release = conformance.Duration(2 * time.Second)
-	case h.is("no limit"):
-		h.queue = 1 << 30
 	case h.is("promises a notice"):
 		p.Gap.Event = "reset"
 	}
@@ -236,4 +234,21 @@ func TestSessionsAddNoDefectToOneThatOtherCasesFind(t *testing.T) {
 			t.Errorf("%s: %q, and without sessions %q", fault, with, without)
 		}
 	}
+}
+
+func TestACrashBeforeTheFirstCaseIsAFail(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		var cfg conformance.Config
+		deploy(t, "", &cfg)
+		kill, suite := cfg.Kill, Suite()
+		cfg.Kill, cfg.Revive, cfg.Pause = nil, nil, nil
+		suite.Cases[len(suite.Cases)-1].Before = func(context.Context, *conformance.T) { kill() }
+		res, err := conformance.Run(virtual.Context(t), suite, cfg)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if res.Footer.Counts[conformance.Fail] != 1 || len(res.Cases) != len(suite.Cases) {
+			t.Errorf("%d results of %d cases: %v", len(res.Cases), len(suite.Cases), res.Footer.Counts)
+		}
+	})
 }

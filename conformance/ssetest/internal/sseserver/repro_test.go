@@ -67,8 +67,8 @@ func TestAScriptOfASession(t *testing.T) {
 	t.Setenv("HTTP_AUTHORIZATION", "first")
 	t.Setenv("HTTP_OTHER_AUTHORIZATION", "second")
 	for _, f := range testtier.Pick(feedFaults[1:2], feedFaults) {
-		if slices.Contains([]string{"session/restart", "departure/then-silence", "deployment/replicas"}, f.shownBy) {
-			continue // these need more than a handler
+		if slices.Contains([]string{"session/restart", "departure/then-silence", "deployment/replicas", ""}, f.shownBy) {
+			continue // these need more than a handler, or a whole run
 		}
 		t.Run(f.traits, func(t *testing.T) {
 			cfg := conformance.Config{Selection: conformance.Selection{Only: []string{f.shownBy}}, Out: t.TempDir()}

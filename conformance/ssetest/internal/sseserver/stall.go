@@ -25,6 +25,9 @@ const (
 	maxStallEvents = 10_000
 )
 
+// readBuffer is that of each stream. One that grows as a flood is read would take in all of the next.
+const readBuffer = 256 << 10
+
 func octets(events []*wire.Event) (n int) {
 	for _, e := range events {
 		n += len(e.Raw)
@@ -65,7 +68,6 @@ func (s *subscriber) stall(active *subscriber, total int, others ...*subscriber)
 		other.discard(padding)
 	}
 	s.hold()
-	s.flooded = true
 	if s.Monitor != nil {
 		s.Monitor.Stalled()
 	}

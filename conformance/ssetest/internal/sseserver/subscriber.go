@@ -26,7 +26,6 @@ type subscriber struct {
 	pages     int  // how often the server has ended its replay, and it has resumed
 	replaying bool // it has resumed, and has not been judged yet
 	stalled   bool
-	flooded   bool // its socket buffers have been full, and may have grown
 
 	asked    time.Time
 	cutAfter map[*wire.Event]bool // the read that completed the event stopped inside the next
@@ -46,6 +45,7 @@ func (s *subscriber) dial(name string) {
 	if err != nil {
 		s.h.Inconclusive("connection %s cannot be opened: %v", name, err)
 	}
+	_ = st.Conn.SetReadBuffer(readBuffer) // a connection that has failed shows that when it is read
 	st.AnyType, st.Interpret = true, s.h.interpret
 	s.Stream, s.asked = st, time.Now()
 	if s.h.unmonitored {
