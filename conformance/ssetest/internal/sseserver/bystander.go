@@ -3,6 +3,7 @@ package sseserver
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/assay/assay/conformance/internal/repro"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
@@ -59,6 +60,20 @@ func (f *feed) reading() (all []*subscriber) {
 		}
 	}
 	return all
+}
+
+// keepUp slows a flood down to the pace of the bystanders, which would show nothing if they were evicted too.
+func keepUp(bystanders []*subscriber) {
+	const mostBehind, mostWaits = 16, 3
+	for _, s := range bystanders {
+		var wait time.Duration
+		if s.lagged < mostWaits {
+			wait = s.h.Timing().Quiet / 30
+		}
+		if !s.reaches(s.h.last-mostBehind, wait) {
+			s.lagged++
+		}
+	}
 }
 
 // judgeBystanders has every reader catch up. when ends the headline of a failure that no simpler exchange has.

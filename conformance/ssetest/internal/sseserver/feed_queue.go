@@ -61,6 +61,7 @@ func (f *feed) flood(s *subscriber, octets, small int) (blocked bool) {
 		if !accepted {
 			break
 		}
+		keepUp(others)
 	}
 	f.record(repro.FeedPublish, "", f.last-f.unpromised)
 	return blocked
@@ -165,7 +166,6 @@ func (f *feed) bracketEviction(survived, evicted int) string {
 		var held int
 		trial := f.T.T.Try(monitored(onFeed(func(c *feed) {
 			c.isControl = true
-			c.trace.steps = slices.Clone(f.trace.steps) // a fault may need the first eviction too
 			s, large := c.joinAmongBystanders("a"), min(n, stallTotal/f.largest)
 			c.flood(s, large*f.largest, n-large)
 			c.record(repro.FeedPublish, "", evicted-n) // the socket buffers of a script may hold more

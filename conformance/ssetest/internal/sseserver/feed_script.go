@@ -37,6 +37,21 @@ func (f *feed) claim(action repro.FeedAction, reader string, n int) {
 	f.trace.claim = repro.FeedStep{Do: action, Reader: reader, N: n}
 }
 
+// scriptSteps returns the steps and their claim. A short session with a flood comes twice, since the attempt that has confirmed the
+// finding was not the server's first overflow.
+func (f *feed) scriptSteps() []repro.FeedStep {
+	const short = 40
+	once := append(slices.Clone(f.trace.steps), f.trace.claim)
+	if len(once) > short || !slices.ContainsFunc(once, func(s repro.FeedStep) bool { return s.Size > 0 }) {
+		return once
+	}
+	var leave []repro.FeedStep
+	for _, name := range f.names() {
+		leave = append(leave, repro.FeedStep{Do: repro.FeedLeave, Reader: name})
+	}
+	return slices.Concat(once, leave, once)
+}
+
 // script returns the program of the steps so far. Its exchange has them in words, since the bytes may be those of thousands of requests.
 func (f *feed) script(finding conformance.Finding) (*repro.Repro, repro.Outcome, error) {
 	var outcome repro.Outcome
@@ -52,7 +67,7 @@ func (f *feed) script(finding conformance.Finding) (*repro.Repro, repro.Outcome,
 	}
 	f.Replica = ""
 	p := f.NewProgram()
-	p.Feed = &repro.Feed{Steps: append(slices.Clone(f.trace.steps), f.trace.claim), ID: f.HTTP().ID}
+	p.Feed = &repro.Feed{Steps: f.scriptSteps(), ID: f.HTTP().ID}
 	if f.promisesNotice() {
 		p.Feed.Routine = f.routine
 	}

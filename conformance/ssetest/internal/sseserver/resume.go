@@ -82,7 +82,7 @@ func resumeCases() []conformance.Case {
 		}),
 		replay("after-a-cut", "an event that was cut off comes again", func(h *history) {
 			h.when = "after a connection was cut inside an event"
-			s := h.subscribe("first")
+			s := h.follow()
 			at := s.cursor(s.newest)
 			s.Conn.Hold()
 			if _, accepted := h.offer("", h.padding("c", 90_000)); !accepted {
@@ -140,11 +140,17 @@ type cursor struct {
 
 func (s *subscriber) cursor(n int) cursor { return cursor{n, s.events[n]} }
 
-// leave subscribes, sees two events or more, and disconnects.
-func (h *history) leave() cursor {
+// follow subscribes and sees two events or more. A request that a pause has held up in an earlier attempt may publish behind the first.
+func (h *history) follow() *subscriber {
 	s := h.subscribe("first")
 	h.publish(1)
 	s.reaches(h.last, h.patience())
+	return s
+}
+
+// leave follows the stream, and disconnects.
+func (h *history) leave() cursor {
+	s := h.follow()
 	s.Close()
 	return s.cursor(s.newest)
 }

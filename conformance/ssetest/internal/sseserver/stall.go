@@ -80,9 +80,7 @@ func (s *subscriber) stall(active *subscriber, total int, others ...*subscriber)
 			h.OutOfTime("publishing is too slow to fill socket buffers: raise deadlines.case in the profile")
 		}
 		answer, accepted := h.offer("", padding)
-		for _, other := range others {
-			other.reaches(h.last, 0)
-		}
+		keepUp(others)
 		// The newest event is not awaited: a buffer may keep its end until the next one, whatever the stalled reader does.
 		if answer.Resp.End == wire.BodyOpen || accepted && !h.refused[h.last-1] && active != nil && i%10 == 9 && !active.reaches(h.last-1, h.patience()) {
 			return false

@@ -25,6 +25,7 @@ type subscriber struct {
 	published int  // the last event before it was asked for
 	pages     int  // how often the server has ended its replay, and it has resumed
 	replaying bool // it has resumed, and has not been judged yet
+	lagged    int  // how often a flood has waited for it in vain
 	stalled   bool
 
 	asked    time.Time
