@@ -36,9 +36,7 @@ func (k *task) receive(from uint8, f frame) {
 		k.onReleased(from, f)
 	case FrameRegistry:
 		// DATABUS-REGISTRY-002
-		if k.m.bug != bugIgnoresRegistry {
-			k.reconcile()
-		}
+		k.reconcile()
 	case FrameEvent:
 		// DATABUS-GATE-003
 		k.dispatch(from)
@@ -112,7 +110,7 @@ func (k *task) assigned(x uint8) bool {
 
 // arrive handles a publication from the transport. DATABUS-GATE-001, DATABUS-GATE-002, DATABUS-GATE-004
 func (k *task) arrive() {
-	if !k.assigned(0) && k.m.bug != bugNoGate {
+	if !k.assigned(0) {
 		k.o.add(Effect{Kind: EffectStale, Tab: k.own})
 		return
 	}
@@ -121,19 +119,16 @@ func (k *task) arrive() {
 		k.s.pub.accepted |= bit(k.own)
 	}
 	for w := range k.m.cfg.Tabs {
-		if w != k.own || k.m.bug == bugEcho {
+		if w != k.own {
 			k.post(w, frame{kind: FrameEvent})
 		}
 	}
 	k.dispatch(k.own)
-	if k.m.bug == bugEcho {
-		k.dispatch(k.own)
-	}
 }
 
 // dispatch calls the tab's handlers for topic 0 with the publication that the given worker accepted. DATABUS-GATE-003, DATABUS-GATE-006
 func (k *task) dispatch(by uint8) {
-	if k.tab.sub&1 == 0 && k.m.bug != bugDispatchesAll {
+	if k.tab.sub&1 == 0 {
 		return
 	}
 	if k.subscribers(0)&bit(k.tabID(k.own)) == 0 && k.deviates() {

@@ -113,15 +113,12 @@ func (c Config) Validate() error {
 // A Cluster is the model of one cluster of tabs: a model.Lively over [State], [Action] and [Outcome].
 type Cluster struct {
 	cfg     Config
-	bug     bug
 	start   State
 	actions []Action
 }
 
 // New returns the model for cfg. It fails if cfg is invalid or one of its Setup actions is not enabled.
-func New(cfg Config) (*Cluster, error) { return newCluster(cfg, 0) }
-
-func newCluster(cfg Config, b bug) (*Cluster, error) {
+func New(cfg Config) (*Cluster, error) {
 	if err := cfg.Validate(); err != nil {
 		return nil, err
 	}
@@ -132,7 +129,7 @@ func newCluster(cfg Config, b bug) (*Cluster, error) {
 	if cfg.TabIDs == [maxTabs]uint8{} {
 		cfg.TabIDs = [maxTabs]uint8{0, 1, 2}
 	}
-	m := &Cluster{cfg: cfg, bug: b}
+	m := &Cluster{cfg: cfg}
 	m.actions = m.allActions()
 	return m, m.begin()
 }

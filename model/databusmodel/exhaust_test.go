@@ -87,7 +87,7 @@ func TestScopesHold(t *testing.T) {
 				if v.states > 4000 {
 					testtier.Long(t)
 				}
-				machinetest.Holds(t, mustCluster(t, machinetest.Named(t, v.scopes, tc.scope), 0), v.states, v.edges)
+				machinetest.Holds(t, mustCluster(t, machinetest.Named(t, v.scopes, tc.scope)), v.states, v.edges)
 			})
 		}
 	}
@@ -101,7 +101,7 @@ func TestWorstCases(t *testing.T) {
 		if !cfg.Watch {
 			continue
 		}
-		m := mustCluster(t, cfg, 0)
+		m := mustCluster(t, cfg)
 		var served, cleaned atomic.Int64
 		_, err := model.Exhaust(t.Context(), m, model.ExhaustConfig[State, Action, Outcome]{Invariants: []model.Invariant[State]{{
 			Law: "DATABUS-LIVE-001", Holds: func(s State) error {
@@ -124,7 +124,7 @@ func TestWorstCases(t *testing.T) {
 // TestExpands: Expand and Step are one machine.
 func TestExpands(t *testing.T) {
 	for _, sc := range slices.Concat(V010Scopes(), FencedScopes(), RaceScopes()) {
-		if err := model.CheckExpander(t.Context(), mustCluster(t, sc.Config, 0), model.Bounds{States: testtier.Pick(50, 200)}); err != nil {
+		if err := model.CheckExpander(t.Context(), mustCluster(t, sc.Config), model.Bounds{States: testtier.Pick(50, 200)}); err != nil {
 			t.Errorf("%s: %v", sc.Name, err)
 		}
 	}
@@ -132,7 +132,7 @@ func TestExpands(t *testing.T) {
 
 // TestKeys: whole keys are compared once, so that no state was lost to a collision.
 func TestKeys(t *testing.T) {
-	m := mustCluster(t, machinetest.Named(t, FencedScopes(), "users"), 0)
+	m := mustCluster(t, machinetest.Named(t, FencedScopes(), "users"))
 	r, err := model.Exhaust(t.Context(), m, model.ExhaustConfig[State, Action, Outcome]{Exact: true})
 	if err != nil || r.Collisions != 0 || r.States != 12699 {
 		t.Errorf("%v, %v", r, err)
@@ -143,7 +143,7 @@ func TestKeys(t *testing.T) {
 func TestKeysTellStatesApart(t *testing.T) {
 	testtier.Slow(t)
 	for _, scope := range []string{"refusal", "freeze", "hide and crash", "users and loss", "lag and loss"} {
-		m := mustCluster(t, machinetest.Named(t, FencedScopes(), scope), 0)
+		m := mustCluster(t, machinetest.Named(t, FencedScopes(), scope))
 		var seen sync.Map
 		_, err := model.Exhaust(t.Context(), m, model.ExhaustConfig[State, Action, Outcome]{
 			EdgeInvariants: []model.EdgeInvariant[State, Action, Outcome]{{
@@ -168,7 +168,7 @@ func TestWalks(t *testing.T) {
 	for _, sc := range slices.Concat(calmScopes(), faultScopes(), lagScopes()) {
 		sc.Config.Rules = Fenced()
 		sc.Config.Watch = false
-		machines = append(machines, mustCluster(t, sc.Config, 0))
+		machines = append(machines, mustCluster(t, sc.Config))
 	}
 	machinetest.Walks(t, machines, nil)
 }

@@ -61,7 +61,7 @@ func TestRacesInFenced(t *testing.T) {
 		t.Run(tc.law, func(t *testing.T) {
 			cfg := machinetest.Named(t, RaceScopes(), tc.law[len("DATABUS-"):])
 			cfg.Rules = Fenced()
-			r := exhaust(t, mustCluster(t, cfg, 0), model.Bounds{})
+			r := exhaust(t, mustCluster(t, cfg), model.Bounds{})
 			if happens := r.Counterexample != nil; happens != tc.happens || !happens && !r.Complete {
 				t.Errorf("the race happens: %t: %v", happens, r)
 			}
@@ -70,7 +70,7 @@ func TestRacesInFenced(t *testing.T) {
 			}
 			cfg.Race, cfg.Clock, cfg.Watch = "", true, true
 			cfg.Budgets.Publish = 0
-			if worst := worstCase(t, mustCluster(t, cfg, 0)); worst != tc.seconds {
+			if worst := worstCase(t, mustCluster(t, cfg)); worst != tc.seconds {
 				t.Errorf("a topic is not as it should be for %d s, want %d", worst, tc.seconds)
 			}
 		})
@@ -121,7 +121,7 @@ func TestFencedIsLeast(t *testing.T) {
 		t.Run(tc.name, func(t *testing.T) {
 			cfg := machinetest.Named(t, FencedScopes(), tc.scope)
 			tc.without(&cfg.Rules)
-			m := mustCluster(t, cfg, 0)
+			m := mustCluster(t, cfg)
 			r, err := model.Live(t.Context(), m, m.Liveness(), model.Bounds{})
 			if err != nil {
 				t.Fatal(err)
@@ -140,7 +140,7 @@ func TestFencedKeepsTheGeneration(t *testing.T) {
 	for test, steps := range map[GenerationTest]int{GenerationEqual: 0, GenerationNotOlder: 0, GenerationInverted: 18} {
 		cfg := machinetest.Named(t, FencedScopes(), "stall in two")
 		cfg.Rules.Release = test
-		r := exhaust(t, mustCluster(t, cfg, 0), model.Bounds{})
+		r := exhaust(t, mustCluster(t, cfg), model.Bounds{})
 		switch {
 		case steps == 0 && !r.Complete:
 			t.Error(r)
@@ -175,7 +175,7 @@ func TestFencedNeedsNoMore(t *testing.T) {
 			for _, scope := range []string{"users", "handoff", "lossy close", "refusal", "refused user", "hide and lose", "late flush", "lag and hiding", "lag of a handoff"} {
 				cfg := machinetest.Named(t, FencedScopes(), scope)
 				tc.with(&cfg.Rules)
-				m := mustCluster(t, cfg, 0)
+				m := mustCluster(t, cfg)
 				r, err := model.Live(t.Context(), m, m.Liveness(), model.Bounds{})
 				if err != nil {
 					t.Fatal(err)

@@ -89,9 +89,7 @@ func (k *task) handOn(x uint8, old route, live uint8, projected *[maxTabs]uint8)
 	if k.m.cfg.Split {
 		return
 	}
-	if k.m.bug != bugLateUnsubscribe {
-		k.release(x)
-	}
+	k.release(x)
 	k.tab.asg &^= bit(x)
 	k.post(r.owner, frame{kind: FrameReleased, topic: x, gen: r.gen})
 }
@@ -107,9 +105,7 @@ func (k *task) close() {
 	k.nudge()
 	t.phase, t.frozen, t.asg, t.again, t.load, t.next, t.age = suspended, false, 0, 0, 0, 0, 0
 	k.m.catchUp(k.s, k.own)
-	if k.m.bug != bugLateUnsubscribe {
-		t.srv = 0
-	}
+	t.srv = 0
 	for w := range k.m.cfg.Tabs {
 		k.s.wire[w][k.own] = queue{}
 	}
@@ -130,9 +126,7 @@ func (k *task) crash() {
 // beat runs the tab's heartbeat. DATABUS-HEARTBEAT-001
 func (k *task) beat() {
 	k.tab.next, k.tab.age = heartbeat, 0
-	if k.m.bug != bugNoHeartbeat {
-		k.putRecord()
-	}
+	k.putRecord()
 	k.reconcile()
 }
 

@@ -37,9 +37,9 @@ type raceStep struct {
 	Effects []string `yaml:"effects,omitempty"`
 }
 
-func mustCluster(t testing.TB, cfg Config, b bug) *Cluster {
+func mustCluster(t testing.TB, cfg Config) *Cluster {
 	t.Helper()
-	m, err := newCluster(cfg, b)
+	m, err := New(cfg)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -92,7 +92,7 @@ func TestRacesHappen(t *testing.T) {
 				replay(t, cfg, readRace(t, path))
 				return
 			}
-			r := exhaust(t, mustCluster(t, cfg, 0), model.Bounds{Workers: 1})
+			r := exhaust(t, mustCluster(t, cfg), model.Bounds{Workers: 1})
 			if r.Counterexample == nil {
 				t.Fatalf("the race does not happen: %v", r)
 			}
@@ -134,7 +134,7 @@ func readRace(t *testing.T, path string) (f raceFile) {
 // replay takes the steps of the trace, compares what is observed with what is written, and finds the race at the end and not before.
 func replay(t *testing.T, cfg Config, f raceFile) {
 	t.Helper()
-	m := mustCluster(t, cfg, 0)
+	m := mustCluster(t, cfg)
 	s := m.Init()
 	for i, step := range f.Steps {
 		next, o, a := take(t, m, s, step.Do)

@@ -57,9 +57,6 @@ func (k *task) subscribe(x uint8) {
 // assignRoute elects an owner, writes the route and sends SUBSCRIBE. DATABUS-OWNER-005, DATABUS-ROUTE-002, DATABUS-GENERATION-001
 func (k *task) assignRoute(x uint8, old route, live uint8) {
 	r := route{there: true, owner: k.elect(live, [maxTabs]uint8{}), gen: min(old.gen+1, maxGen)}
-	if k.m.bug == bugGenerationZero {
-		r.gen = old.gen
-	}
 	k.write(x, r, false)
 	k.o.add(Effect{Kind: EffectElect, Tab: k.own, Topic: x, To: r.owner, Gen: r.gen})
 	k.request(x, r)
@@ -89,7 +86,7 @@ func (k *task) generation(r route) uint8 {
 func (k *task) assign(x uint8) {
 	k.tab.known |= bit(x)
 	k.tab.asg |= bit(x)
-	if r := k.route(x); r.there && r.owner == k.own && !r.confirmed && k.m.bug != bugNoConfirm {
+	if r := k.route(x); r.there && r.owner == k.own && !r.confirmed {
 		r.confirmed = true
 		if r.age > 0 && k.deviates() {
 			r.age = 0 // DATABUS-ROUTE-004
@@ -111,7 +108,7 @@ func (k *task) assign(x uint8) {
 // release clears the assignment of x and unsubscribes the transport.
 func (k *task) release(x uint8) {
 	k.tab.asg &^= bit(x)
-	if k.tab.srv&bit(x) != 0 && k.m.bug != bugTransportStays {
+	if k.tab.srv&bit(x) != 0 {
 		k.tab.srv &^= bit(x)
 		k.o.add(Effect{Kind: EffectDrop, Tab: k.own, Topic: x, Odd: k.unflushed(x)})
 	}
@@ -134,7 +131,7 @@ func (k *task) updateLoad() {
 	if k.hiding {
 		return
 	}
-	if n := count(k.tab.asg); n != k.tab.load && k.m.bug != bugLoadStale {
+	if n := count(k.tab.asg); n != k.tab.load {
 		k.tab.load, k.tab.age = n, 0
 		k.putRecord()
 		k.nudge()
@@ -142,9 +139,7 @@ func (k *task) updateLoad() {
 }
 
 func (k *task) unsubscribe(x uint8) {
-	if k.m.bug != bugIntentStays {
-		k.tab.sub &^= bit(x)
-	}
+	k.tab.sub &^= bit(x)
 	// Forget the topic's name, unless the tab owns the topic. DATABUS-CACHE-004
 	if k.tab.asg&bit(x) == 0 {
 		k.tab.known &^= bit(x)
@@ -211,7 +206,7 @@ func (k *task) reconcile() {
 	// DATABUS-GC-002: subscribers are cleaned before routes.
 	for x := range k.m.cfg.Topics {
 		tabs := k.prune(x, live)
-		if r := k.route(x); r.there && tabs == 0 && r.age > ttl && k.m.bug != bugRoutesStay {
+		if r := k.route(x); r.there && tabs == 0 && r.age > ttl {
 			k.write(x, route{}, false)
 			k.o.add(Effect{Kind: EffectDelete, Tab: k.own, Topic: x})
 		}
@@ -219,9 +214,7 @@ func (k *task) reconcile() {
 	for _, x := range k.inAnyOrder(k.tab.sub) {
 		if k.tab.sub&bit(x) != 0 {
 			k.tab.known |= bit(x)
-			if k.m.bug != bugRecordStays {
-				k.setSubscriber(x, k.tabID(k.own))
-			}
+			k.setSubscriber(x, k.tabID(k.own))
 			k.ensureRoute(x, live)
 		}
 	}
@@ -236,10 +229,8 @@ func (k *task) ensureRoute(x, live uint8) {
 	r := k.route(x)
 	switch {
 	case !r.there || r.released || live&bit(r.owner) == 0:
-		if k.m.bug != bugNoTakeover {
-			k.assignRoute(x, r, live)
-		}
-	case r.confirmed || k.m.bug == bugNoRetry:
+		k.assignRoute(x, r, live)
+	case r.confirmed:
 	case k.m.cfg.Rules.Gone == GoneTTL && r.from > 0 && r.age > ttl && k.gone(r, live):
 		k.assignRoute(x, r, live)
 	case r.from > 0 && (r.owner != k.own || k.releaseInFlight(x, r)) && k.deviates():
@@ -266,7 +257,7 @@ func (k *task) settle(x, live uint8) {
 		k.write(x, route{}, false)
 		k.o.add(Effect{Kind: EffectDelete, Tab: k.own, Topic: x})
 		k.letGo(x)
-	case !mine && k.tab.asg&bit(x) != 0 && k.m.bug != bugKeepsForeign:
+	case !mine && k.tab.asg&bit(x) != 0:
 		k.letGo(x)
 		k.lateRelease(x, r)
 	}

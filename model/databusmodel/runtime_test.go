@@ -8,7 +8,7 @@ import (
 // way takes the actions one after the other, and returns the effects of the last one in words.
 func way(t *testing.T, cfg Config, actions ...string) []string {
 	t.Helper()
-	m := mustCluster(t, cfg, 0)
+	m := mustCluster(t, cfg)
 	s, o := m.Init(), Outcome{}
 	for _, a := range actions {
 		s, o, _ = take(t, m, s, a)
@@ -29,7 +29,7 @@ func TestLeaveNudgesOnce(t *testing.T) {
 // those of a tab that it takes for dead.
 func TestLeaveTouchesOnlyItsOwn(t *testing.T) {
 	cfg := Config{Rules: V010(), Setup: []Action{sub(0, 0)}, Clock: true, Budgets: Budgets{Hide: 1, Freeze: 2}}
-	m := mustCluster(t, cfg, 0)
+	m := mustCluster(t, cfg)
 	s := m.Init()
 	for _, a := range []string{"time", "beat B", "freeze A", "freeze B", "time", "time", "time", "thaw B", "hide B"} {
 		s, _, _ = take(t, m, s, a)

@@ -48,10 +48,7 @@ func (k *task) live() (mask uint8) {
 }
 
 func (m *Cluster) dead(age uint8) bool {
-	if m.bug == bugEarlyDeath {
-		return age >= heartbeat
-	}
-	return age > ttl && m.bug != bugNoDeath
+	return age > ttl
 }
 
 // route returns the route of topic x as the tab sees it.
@@ -107,7 +104,7 @@ func (k *task) prune(x, live uint8) uint8 {
 		}
 	}
 	for id := range uint8(maxTabs) {
-		if there&^tabs&bit(id) != 0 && k.m.bug != bugOrphansStay && (k.reconciling || !k.deviates()) {
+		if there&^tabs&bit(id) != 0 && (k.reconciling || !k.deviates()) {
 			k.deleteSubscriber(x, id)
 		}
 	}
@@ -117,9 +114,6 @@ func (k *task) prune(x, live uint8) uint8 {
 // putRecord queues a write of the tab's own worker record.
 func (k *task) putRecord() {
 	k.tab.pend.worker[k.own], k.tab.pend.rec = set, k.tab.record()
-	if k.m.bug == bugLoadWrong {
-		k.tab.pend.rec.load ^= 1
-	}
 }
 
 // flush applies all the tab's pending writes, unless the storage rejects them. DATABUS-BATCH-001, DATABUS-BATCH-004

@@ -26,7 +26,7 @@ func taken(t *testing.T, m *Cluster, actions ...Action) State {
 // TestViews: a tab sees its own writes at once, those of others one by one and in their order, and none that it has overwritten.
 // DATABUS-ROUTE-001
 func TestViews(t *testing.T) {
-	m := mustCluster(t, machinetest.Named(t, FencedScopes(), "lag"), 0)
+	m := mustCluster(t, machinetest.Named(t, FencedScopes(), "lag"))
 	sync := func(t uint8) Action { return Action{Op: OpSync, Tab: t} }
 	s := taken(t, m, sub(1, 0))
 	if a, b := &s.views[0], &s.views[1]; b.n != 0 || b.storage != s.store || a.n != 2 || a.routes[0].there || a.subs[0] != 0 {
@@ -49,11 +49,11 @@ func TestViews(t *testing.T) {
 func TestLagIsBounded(t *testing.T) {
 	cfg := machinetest.Named(t, FencedScopes(), "lag")
 	cfg.Lag = 1
-	m := mustCluster(t, cfg, 0)
+	m := mustCluster(t, cfg)
 	if _, _, ok := m.do(m.Init(), sub(1, 0)); ok {
 		t.Error("two writes are unseen where one may be")
 	}
-	m = mustCluster(t, machinetest.Named(t, FencedScopes(), "lag and freeze"), 0)
+	m = mustCluster(t, machinetest.Named(t, FencedScopes(), "lag and freeze"))
 	s := taken(t, m, Action{Op: OpUnsubscribe, Tab: 1})
 	s.wire = [maxTabs][maxTabs]queue{}
 	if m.clockMayAdvance(&s) || m.quiet(&s) {
@@ -89,7 +89,7 @@ func TestLagInFenced(t *testing.T) {
 			want  int64
 		}{{V010(), tc.v010}, {Fenced(), tc.fenced}, {again, tc.again}} {
 			tc.cfg.Rules = v.rules
-			if silent := longestSilence(t, mustCluster(t, tc.cfg, 0)); silent != v.want {
+			if silent := longestSilence(t, mustCluster(t, tc.cfg)); silent != v.want {
 				t.Errorf("%s, %+v: a topic is silent for %d s, want %d", tc.name, v.rules, silent, v.want)
 			}
 		}
@@ -97,9 +97,9 @@ func TestLagInFenced(t *testing.T) {
 	// DATABUS-FENCE-002: an election that is not seen yet is none.
 	cfg := machinetest.Named(t, FencedScopes(), "lag")
 	cfg.Rules.AuthorizeByRoute, cfg.Budgets.User = false, 2
-	without := exhaust(t, mustCluster(t, cfg, 0), model.Bounds{})
+	without := exhaust(t, mustCluster(t, cfg), model.Bounds{})
 	cfg.Rules.AuthorizeByRoute = true
-	if with := exhaust(t, mustCluster(t, cfg, 0), model.Bounds{}); with.States != 5555 || without.States < 10*with.States {
+	if with := exhaust(t, mustCluster(t, cfg), model.Bounds{}); with.States != 5555 || without.States < 10*with.States {
 		t.Errorf("with the fence %v, without %v", with, without)
 	}
 }

@@ -86,7 +86,6 @@ func (c BusConfig) withDefaults() BusConfig {
 // one outcome.
 type Bus struct {
 	cfg BusConfig
-	bug busBug
 }
 
 // NewBus returns the machine for cfg, or the error of cfg.Validate.

@@ -47,9 +47,6 @@ func (m *Bus) Do(s BusState, a BusAction) (BusState, BusOutput, bool) {
 		m.close(&s, &o)
 	}
 	o.Last, o.Count = s.published, s.count
-	if m.bug == bugStaleLast && a.Op == OpPublish {
-		o.Last--
-	}
 	return s, o, true
 }
 
@@ -84,22 +81,15 @@ func (m *Bus) next(s *BusState, slot int, o *BusOutput) {
 	sub := &s.subs[slot]
 	switch {
 	case len(sub.queue) > 0:
-		at := 0
-		if m.bug == bugLastFirst {
-			at = len(sub.queue) - 1
-		}
-		head := sub.queue[at]
-		sub.queue = slices.Delete(slices.Clone(sub.queue), at, at+1)
+		head := sub.queue[0]
+		sub.queue = slices.Clone(sub.queue[1:])
 		// EVENTBUS-QUEUE-002, EVENTBUS-QUEUE-007
-		if !head.forced || m.bug == bugForcedGivesBack {
+		if !head.forced {
 			sub.live--
 			sub.bytes -= head.bytes
-			if m.bug == bugBytesKept {
-				sub.bytes += head.bytes
-			}
 		}
 		// EVENTBUS-WARN-005: in the original, draining alone re-arms nothing.
-		if m.bug == bugDrainRearms && sub.live == 0 || m.cfg.Reading.Rearm == RearmOnRead && m.caughtUp(sub) {
+		if m.cfg.Reading.Rearm == RearmOnRead && m.caughtUp(sub) {
 			sub.warned = false
 		}
 		o.Next, o.Item = NextItem, &head.frame
@@ -108,9 +98,6 @@ func (m *Bus) next(s *BusState, slot int, o *BusOutput) {
 		// EVENTBUS-SUBSCRIBE-007
 		o.Next = NextDone
 		m.detach(s, slot)
-		if m.bug == bugEndCountsTwice && s.count > 0 {
-			s.count--
-		}
 	default:
 		sub.asks++
 		o.Next = NextParked
@@ -136,67 +123,34 @@ func (sub *busSub) sees(f Frame) {
 // abort drops what is buffered. EVENTBUS-EVICT-006, EVENTBUS-CLOSE-005: of a subscription that is over the signal is not heard any more.
 func (m *Bus) abort(s *BusState, slot int, o *BusOutput) {
 	sub := &s.subs[slot]
-	if sub.ended && m.bug != bugAbortAlways {
+	if sub.ended {
 		return
 	}
-	if m.bug != bugAbortDrains {
-		// EVENTBUS-ABORT-001
-		sub.queue, sub.live, sub.bytes = nil, 0, 0
-	}
+	// EVENTBUS-ABORT-001
+	sub.queue, sub.live, sub.bytes = nil, 0, 0
 	m.end(s, slot, o)
 	// EVENTBUS-ABORT-002
-	if m.bug != bugAbortKeepsSlot {
-		m.detach(s, slot)
-	}
-	if m.bug == bugTeardownTwice && s.count > 0 {
-		s.count--
-	}
-	if m.bug == bugAbortAll {
-		for i := range s.subs {
-			if s.subs[i].attached {
-				m.end(s, i, o)
-				m.detach(s, i)
-			}
-		}
-	}
+	m.detach(s, slot)
 }
 
 // giveUp is the return of an iterator: what is buffered can still be drained. EVENTBUS-ABORT-005, EVENTBUS-ABORT-006
 func (m *Bus) giveUp(s *BusState, slot int, o *BusOutput) {
-	if m.bug == bugReturnKeepsSlot {
-		return
-	}
 	m.end(s, slot, o)
 	m.detach(s, slot)
-	if sub := &s.subs[slot]; m.bug == bugReturnDrops {
-		sub.queue, sub.live, sub.bytes = nil, 0, 0
-	}
 }
 
 // close ends every subscription. EVENTBUS-CLOSE-001, EVENTBUS-CLOSE-002
 func (m *Bus) close(s *BusState, o *BusOutput) {
-	if s.closed && m.bug != bugCloseTwice {
-		return
-	}
 	if s.closed {
-		s.published++
+		return
 	}
 	s.closed = true
 	for slot := range s.subs {
 		if !s.subs[slot].attached {
 			continue
 		}
-		if m.bug == bugCloseSays {
-			m.force(s, slot, synthetic(TypeEvicted, Control{Reason: "closed"}), o)
-		}
-		if m.bug == bugCloseDrops {
-			sub := &s.subs[slot]
-			sub.queue, sub.live, sub.bytes = nil, 0, 0
-		}
 		m.end(s, slot, o)
-		if m.bug != bugCloseKeeps {
-			m.detach(s, slot)
-		}
+		m.detach(s, slot)
 	}
 }
 
@@ -207,9 +161,6 @@ func (m *Bus) end(s *BusState, slot int, o *BusOutput) {
 		return
 	}
 	sub.ended = true
-	if m.bug == bugPendingStays {
-		return
-	}
 	for ; sub.asks > 0; sub.asks-- {
 		o.Handed = append(o.Handed, BusHanded{Sub: slot, Done: true})
 	}
@@ -235,15 +186,7 @@ func (m *Bus) force(s *BusState, slot int, f Frame, o *BusOutput) {
 		m.hand(s, slot, f, o)
 		return
 	}
-	e := busEntry{frame: f, forced: true}
-	if m.bug == bugForcedCounts {
-		sub.live++
-	}
-	if m.bug == bugForcedInFront {
-		sub.queue = slices.Insert(slices.Clone(sub.queue), 0, e)
-		return
-	}
-	sub.queue = append(slices.Clone(sub.queue), e)
+	sub.queue = append(slices.Clone(sub.queue), busEntry{frame: f, forced: true})
 }
 
 func (m *Bus) hand(s *BusState, slot int, f Frame, o *BusOutput) {

@@ -68,7 +68,6 @@ func (c ReducerConfig) Validate() error {
 // the laws do not say whether the data of a known type is well-formed, or whether a type is known, each answer is an outcome.
 type Reducer struct {
 	cfg ReducerConfig
-	bug reducerBug
 }
 
 // NewReducer returns the machine for cfg, or the error of cfg.Validate.
@@ -102,7 +101,7 @@ func (m *Reducer) Step(v View, f ReducerFrame) iter.Seq2[View, View] {
 // Outcomes returns every view that the laws allow after f.
 func (m *Reducer) Outcomes(v View, f ReducerFrame) []View {
 	// EVENTBUS-REDUCER-003
-	if f.ID > v.LastEventID || m.bug == bugCursorGoesBack && f.ID != 0 {
+	if f.ID > v.LastEventID {
 		v.LastEventID = f.ID
 	}
 	counted := v
@@ -110,28 +109,16 @@ func (m *Reducer) Outcomes(v View, f ReducerFrame) []View {
 	switch judge(m.cfg.Dialect, f) {
 	case judgedUnknown:
 		// EVENTBUS-REDUCER-008
-		if m.bug == bugCountsUnknown {
-			return []View{counted}
-		}
 		return []View{v}
 	case judgedMalformed:
-		if m.bug == bugIgnoresMalformed {
-			return []View{v}
-		}
 		return []View{counted}
 	case judgedOpen:
-		if m.bug == bugReplayEnds && f.Type == TypeReplayComplete {
-			v.Alive = false
-		}
 		return []View{v, counted}
 	case judgedAny:
 		return []View{v, counted, m.apply(v, f)}
 	}
 	// EVENTBUS-REDUCER-002
 	if v.Awaiting && !m.passes(f.Type) {
-		if m.bug == bugSkipForgetsCursor {
-			v.LastEventID = 0
-		}
 		return []View{v}
 	}
 	return []View{m.apply(v, f)}
@@ -141,11 +128,9 @@ func (m *Reducer) Outcomes(v View, f ReducerFrame) []View {
 func (m *Reducer) passes(kind string) bool {
 	switch kind {
 	case TypeResync, "session_died", "session_closed", TypeEvicted, "stream_error", "session_snapshot":
-		return m.bug != bugTerminalsWait || kind == TypeResync
+		return true
 	case "history_truncated", "session_recording_degraded":
 		return m.cfg.Dialect == Later
-	case TypeWarning:
-		return m.bug == bugWarningsPass
 	}
 	return false
 }
@@ -156,25 +141,14 @@ func (m *Reducer) apply(v View, f ReducerFrame) View {
 	case TypeResync:
 		// EVENTBUS-REDUCER-001
 		v.Awaiting, v.Resyncs, v.LastResync = true, v.Resyncs+1, f.Data
-		switch m.bug {
-		case bugResyncEnds:
-			v.Alive = false
-		case bugResyncToggles:
-			v.Awaiting = v.Resyncs%2 == 1
-		}
 	case TypeWarning:
 		// EVENTBUS-REDUCER-007
 		v.Warnings, v.LastWarning = v.Warnings+1, f.Data
-		if m.bug == bugWarningEnds {
-			v.Alive = false
-		}
 	case TypeEvicted, "stream_error", "session_died", "session_closed":
 		// EVENTBUS-REDUCER-005, EVENTBUS-REDUCER-006
 		v.Alive = false
-		if m.bug != bugTerminalKeepsPending {
-			v.Pending = nil
-		}
-		if v.Terminal == "" || !ofSession(v.Terminal) && ofSession(f.Type) || m.bug == bugLastTerminal {
+		v.Pending = nil
+		if v.Terminal == "" || !ofSession(v.Terminal) && ofSession(f.Type) {
 			v.Terminal, v.TerminalData = f.Type, f.Data
 		}
 	case "permission_request":
@@ -183,12 +157,9 @@ func (m *Reducer) apply(v View, f ReducerFrame) View {
 		gone := requestID(f.Data)
 		v.Pending = slices.DeleteFunc(slices.Clone(v.Pending), func(id string) bool { return id == gone })
 	case "session_snapshot":
+		// EVENTBUS-REDUCER-004: a snapshot does not end the wait for a resync.
 		if degraded, ok := snapshotDegraded(f.Data); ok {
 			v.Degraded = degraded
-		}
-		// EVENTBUS-REDUCER-004
-		if m.bug == bugSnapshotClears {
-			v.Awaiting = false
 		}
 	case "session_recording_degraded":
 		v.Degraded = true

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/model"
+	"github.com/assay/assay/model/internal/mutanttest"
 	"github.com/assay/assay/model/machinetest"
 	"github.com/assay/assay/spec/testtier"
 )
@@ -32,29 +33,25 @@ func TestReducerScopesHold(t *testing.T) {
 func TestEveryReducerInvariantCanFail(t *testing.T) {
 	testtier.Slow(t)
 	small := ReducerScopes(Later)[0].Config
-	seed := machinetest.Seed[ReducerConfig, reducerBug]
-	machinetest.Faults(t, model.Bounds{}, reducerBugCount, func(cfg ReducerConfig, bug reducerBug) *Reducer {
-		m := mustReducer(t, cfg)
-		m.bug = bug
-		return m
-	}, []machinetest.Fault[ReducerConfig, reducerBug]{
-		seed(bugCursorGoesBack, small, "EVENTBUS-REDUCER-003", "largest", 2),
-		seed(bugCountsUnknown, small, "EVENTBUS-REDUCER-008", "unknown type", 1),
-		seed(bugIgnoresMalformed, small, "EVENTBUS-REDUCER-008", "unknown type", 1),
-		seed(bugSkipForgetsCursor, small, "EVENTBUS-REDUCER-003", "largest", 2),
-		seed(bugTerminalsWait, small, "EVENTBUS-REDUCER-005", "a terminal frame ends", 2),
-		seed(bugTerminalsWait, small, "EVENTBUS-REDUCER-006", "the first", 3),
-		seed(bugWarningsPass, small, "EVENTBUS-REDUCER-002", "while", 2),
-		seed(bugResyncEnds, small, "EVENTBUS-REDUCER-001", "noted", 1),
-		seed(bugResyncEnds, small, "EVENTBUS-REDUCER-005", "who is not alive", 1),
-		seed(bugResyncToggles, small, "EVENTBUS-REDUCER-004", "no frame ends", 2),
-		seed(bugResyncToggles, small, "EVENTBUS-REDUCER-001", "exactly when", 2),
-		seed(bugResyncToggles, small, "EVENTBUS-REDUCER-001", "noted", 2),
-		seed(bugWarningEnds, small, "EVENTBUS-REDUCER-007", "only counts", 1),
-		seed(bugTerminalKeepsPending, small, "EVENTBUS-REDUCER-005", "a terminal frame ends", 2),
-		seed(bugLastTerminal, small, "EVENTBUS-REDUCER-006", "the first", 2),
-		seed(bugSnapshotClears, small, "EVENTBUS-REDUCER-004", "no frame ends", 2),
-		seed(bugReplayEnds, small, "EVENTBUS-REDUCER-010", "does nothing", 1),
+	breaks := mutanttest.Breaks[ReducerConfig]
+	mutanttest.Run(t, model.Bounds{}, func(cfg ReducerConfig) *Reducer { return mustReducer(t, cfg) }, []mutanttest.Row[ReducerConfig]{
+		breaks("cursor-goes-back", small, "EVENTBUS-REDUCER-003", "largest", 2),
+		breaks("counts-unknown", small, "EVENTBUS-REDUCER-008", "unknown type", 1),
+		breaks("ignores-malformed", small, "EVENTBUS-REDUCER-008", "unknown type", 1),
+		breaks("skip-forgets-cursor", small, "EVENTBUS-REDUCER-003", "largest", 2),
+		breaks("terminals-wait", small, "EVENTBUS-REDUCER-005", "a terminal frame ends", 2),
+		breaks("terminals-wait", small, "EVENTBUS-REDUCER-006", "the first", 3),
+		breaks("warnings-pass", small, "EVENTBUS-REDUCER-002", "while", 2),
+		breaks("resync-ends", small, "EVENTBUS-REDUCER-001", "noted", 1),
+		breaks("resync-ends", small, "EVENTBUS-REDUCER-005", "who is not alive", 1),
+		breaks("resync-toggles", small, "EVENTBUS-REDUCER-004", "no frame ends", 2),
+		breaks("resync-toggles", small, "EVENTBUS-REDUCER-001", "exactly when", 2),
+		breaks("resync-toggles", small, "EVENTBUS-REDUCER-001", "noted", 2),
+		breaks("warning-ends", small, "EVENTBUS-REDUCER-007", "only counts", 1),
+		breaks("terminal-keeps-pending", small, "EVENTBUS-REDUCER-005", "a terminal frame ends", 2),
+		breaks("last-terminal", small, "EVENTBUS-REDUCER-006", "the first", 2),
+		breaks("snapshot-clears", small, "EVENTBUS-REDUCER-004", "no frame ends", 2),
+		breaks("replay-ends", small, "EVENTBUS-REDUCER-010", "does nothing", 1),
 	})
 }
 

@@ -2,10 +2,10 @@ package machinetest
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 
 	"github.com/assay/assay/model"
+	"github.com/assay/assay/model/internal/mutanttest"
 )
 
 // A Fault is a bug that a test seeds into a machine, the scope in which it shows, and the one invariant that must see it.
@@ -34,123 +34,25 @@ func Stuck[C any, B ~uint8](bug B, config C, steps int) Fault[C, B] {
 // latter is explored as far as sound says. The liveness of a machine that is a model.Lively counts as one more invariant.
 func Faults[C any, B ~uint8, M model.Checked[S, A, O], S, A, O any](t *testing.T, sound model.Bounds, count B, build func(C, B) M, faults []Fault[C, B]) {
 	t.Helper()
-	var zero C
-	all := checksOf(build(zero, 0))
-	seeded, caught, held := make([]bool, count), make([]bool, len(all)), map[string]bool{}
-	_, lively := any(build(zero, 0)).(model.Lively[S, A, O])
-	stuck := false
+	var rows []mutanttest.Row[C]
+	seeded := make([]bool, count)
 	for _, f := range faults {
 		seeded[f.Bug] = true
+		row := mutanttest.Breaks(fmt.Sprint(f.Bug), f.Config, f.Law, f.Title, f.Steps)
+		rows = append(rows, row)
+		name := fmt.Sprintf("%d %s %s", f.Bug, f.Law, f.Title)
 		if f.Law == "" {
-			stuck = true
-			t.Run(fmt.Sprintf("%d liveness", f.Bug), func(t *testing.T) {
-				t.Parallel()
-				stuckIn(t, f.Steps, any(build(f.Config, 0)), any(build(f.Config, f.Bug)).(model.Lively[S, A, O]), sound)
-			})
-			continue
+			name = fmt.Sprintf("%d liveness", f.Bug)
 		}
-		var rest []check[S, A, O]
-		for i, c := range checksOf(build(f.Config, f.Bug)) {
-			if c.law == f.Law && strings.Contains(c.title, f.Title) {
-				caught[i] = true
-				rest = append(rest, c)
-			}
-		}
-		// Many faults share a scope, which holds without them once and for all.
-		scope := fmt.Sprintf("%+v", f.Config)
-		known := held[scope]
-		held[scope] = true
-		t.Run(fmt.Sprintf("%d %s %s", f.Bug, f.Law, f.Title), func(t *testing.T) {
+		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			if m := build(f.Config, 0); !known {
-				if r := exhaust(t, m, sound, checksOf(m)); r.Counterexample != nil {
-					t.Fatalf("without the fault: %v", r)
-				}
-			}
-			if len(rest) != 1 {
-				t.Fatalf("%d invariants match, want one", len(rest))
-			}
-			r := exhaust(t, build(f.Config, f.Bug), model.Bounds{Depth: f.Steps}, rest)
-			if r.Counterexample == nil {
-				t.Fatalf("the fault was not found: %v", r)
-			}
-			if n := len(r.Counterexample.Trace); n != f.Steps {
-				t.Errorf("want %d steps, found %d:\n%v", f.Steps, n, r.Counterexample)
-			}
+			mutanttest.Catch(t, build(f.Config, f.Bug), row)
 		})
 	}
+	mutanttest.Sound(t, sound, func(cfg C) M { return build(cfg, 0) }, rows)
 	for bug, yes := range seeded {
 		if bug > 0 && !yes {
 			t.Errorf("bug %d is seeded nowhere", bug)
 		}
 	}
-	if lively && !stuck {
-		t.Error("no fault is seeded for the liveness")
-	}
-	for i, yes := range caught {
-		if !yes {
-			t.Errorf("no fault is seeded for %s: %s", all[i].law, all[i].title)
-		}
-	}
-}
-
-// stuckIn shows that the faulty machine comes to where fair steps lead to no goal, and the sound one does not as far as the bounds say.
-func stuckIn[S, A, O any](t *testing.T, steps int, sound any, faulty model.Lively[S, A, O], b model.Bounds) {
-	t.Helper()
-	if m := sound.(model.Lively[S, A, O]); live(t, m, b).Counterexample != nil {
-		t.Fatalf("without the fault: %v", live(t, m, b))
-	}
-	r := live(t, faulty, model.Bounds{})
-	if r.Counterexample == nil {
-		t.Fatalf("the fault was not found: %v", r)
-	}
-	if n := len(r.Counterexample.Trace); n != steps {
-		t.Errorf("want %d steps, found %d:\n%v", steps, n, r.Counterexample)
-	}
-}
-
-func live[S, A, O any](t *testing.T, m model.Lively[S, A, O], b model.Bounds) model.Result[S, A, O] {
-	t.Helper()
-	r, err := model.Live(t.Context(), m, m.Liveness(), b)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return r
-}
-
-// A check is an invariant of either kind.
-type check[S, A, O any] struct {
-	law, title string
-	state      *model.Invariant[S]
-	edge       *model.EdgeInvariant[S, A, O]
-}
-
-// checksOf returns the invariants of m in order, those of states first.
-func checksOf[S, A, O any](m model.Checked[S, A, O]) []check[S, A, O] {
-	var out []check[S, A, O]
-	for _, inv := range m.Invariants() {
-		out = append(out, check[S, A, O]{inv.Law, inv.Title, &inv, nil})
-	}
-	for _, inv := range m.EdgeInvariants() {
-		out = append(out, check[S, A, O]{inv.Law, inv.Title, nil, &inv})
-	}
-	return out
-}
-
-// exhaust explores m and looks at the invariants given.
-func exhaust[S, A, O any](t *testing.T, m model.Machine[S, A, O], b model.Bounds, checks []check[S, A, O]) model.Result[S, A, O] {
-	t.Helper()
-	cfg := model.ExhaustConfig[S, A, O]{Bounds: b}
-	for _, c := range checks {
-		if c.state != nil {
-			cfg.Invariants = append(cfg.Invariants, *c.state)
-		} else {
-			cfg.EdgeInvariants = append(cfg.EdgeInvariants, *c.edge)
-		}
-	}
-	r, err := model.Exhaust(t.Context(), m, cfg)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return r
 }

@@ -7,6 +7,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/assay/assay/model"
+	"github.com/assay/assay/model/internal/mutanttest"
 )
 
 // Named returns the configuration of the scope of that name.
@@ -24,13 +25,13 @@ func Named[C any](t testing.TB, scopes []model.Scope[C], name string) C {
 // liveness has no law.
 func Holds[S, A, O any](t *testing.T, m model.Checked[S, A, O], states, edges int64) {
 	t.Helper()
-	r := exhaust(t, m, model.Bounds{}, checksOf(m))
+	r := mutanttest.Explore(t, m, model.ExhaustConfig[S, A, O]{Invariants: m.Invariants(), EdgeInvariants: m.EdgeInvariants()}, false)
 	if !r.Complete {
 		t.Fatal(r)
 	}
 	t.Log(r)
 	if m, ok := m.(model.Lively[S, A, O]); ok && m.Liveness().Law != "" {
-		if l := live(t, m, model.Bounds{}); !l.Complete || l.States != r.States || l.Edges != r.Edges {
+		if l := mutanttest.Explore(t, m, model.ExhaustConfig[S, A, O]{}, true); !l.Complete || l.States != r.States || l.Edges != r.Edges {
 			t.Error(l)
 		}
 	}

@@ -25,9 +25,6 @@ func (b *Broker) takeAck(s *BrokerState, si int, f inFrame) []string {
 			}
 		}
 	}
-	if b.bug == bugEarlyTxAck {
-		return b.settle(s, si, f)
-	}
 	return nil
 }
 
@@ -38,7 +35,7 @@ type cover struct{ message, hand int }
 func (b *Broker) covered(s *BrokerState, si int, f inFrame) []cover {
 	mi := s.message(f.Message)
 	if mi < 0 {
-		return b.coveredByNothing(s, si)
+		return nil
 	}
 	hi := s.messages[mi].held(si, f.ID)
 	if hi >= 0 && s.messages[mi].hands[hi].at != f.n {
@@ -47,15 +44,12 @@ func (b *Broker) covered(s *BrokerState, si int, f inFrame) []cover {
 	}
 	if hi < 0 {
 		// STOMP-ACK-005: an identifier that matches nothing settles nothing.
-		return b.coveredByNothing(s, si)
+		return nil
 	}
 	named := s.messages[mi].hands[hi]
 	out := []cover{{mi, hi}}
 	// STOMP-SUBSCRIBE-007: only client mode is cumulative. No text of 1.0 says that an ACK covers more than its message.
 	cumulative := named.mode == "client" && b.version(s.sessions[si].conn) != V10
-	if b.bug == bugCumulativeIndividual {
-		cumulative = true
-	}
 	if !cumulative {
 		return out
 	}
@@ -64,8 +58,8 @@ func (b *Broker) covered(s *BrokerState, si int, f inFrame) []cover {
 			switch {
 			case i == mi && j == hi, h.session != si, h.settled, h.dead:
 			// STOMP-SUBSCRIBE-006, STOMP-NACK-002: sent before it, on the same subscription.
-			case h.n != named.n && b.bug != bugCrossSubscriptions:
-			case h.at > named.at && !(b.bug == bugNackTooFar && f.Command == "NACK"):
+			case h.n != named.n:
+			case h.at > named.at:
 			default:
 				out = append(out, cover{i, j})
 			}
@@ -81,19 +75,6 @@ func (b *Broker) stale(s *BrokerState, mi, i int) {
 		m.hands[i].loose = true
 		m.sure = false
 	}
-}
-
-// coveredByNothing is empty, but for the bug of settling the oldest delivery instead of an unknown one.
-func (b *Broker) coveredByNothing(s *BrokerState, si int) []cover {
-	if b.bug != bugUnknownAckSettles {
-		return nil
-	}
-	for i := range s.messages {
-		if j := s.messages[i].held(si, ""); j >= 0 {
-			return []cover{{i, j}}
-		}
-	}
-	return nil
 }
 
 // settle applies an ACK or NACK and returns the bodies of the messages that it settled.

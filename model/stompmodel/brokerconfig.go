@@ -105,7 +105,6 @@ func (c BrokerConfig) Validate() error {
 // for a cause, and the same fault shows at once.
 type Broker struct {
 	cfg BrokerConfig
-	bug brokerBug
 }
 
 // NewBroker returns the machine for cfg, or the error of cfg.Validate.

@@ -37,7 +37,7 @@ func (ses *session) hasSub(n int) bool {
 // deliverTo yields each MESSAGE that may come next for subscription n of session si, which is open in s.
 func (b *Broker) deliverTo(s BrokerState, si, n int, seen Output, yield func(BrokerState, Output) bool) bool {
 	sub := s.sessions[si].subs[slices.IndexFunc(s.sessions[si].subs, func(sub subscription) bool { return sub.n == n })]
-	if b.cfg.Explicit && sub.closing && b.bug != bugDeliverAfterUnsubscribe {
+	if b.cfg.Explicit && sub.closing {
 		return true
 	}
 	if seen.Subscription != "" && seen.Subscription != sub.id {
@@ -48,7 +48,7 @@ func (b *Broker) deliverTo(s BrokerState, si, n int, seen Output, yield func(Bro
 			continue
 		}
 		letter := b.cfg.DeadLetter != "" && sub.dest == b.cfg.DeadLetter
-		if m.dest != sub.dest && !letter && b.bug != bugWrongSubscription {
+		if m.dest != sub.dest && !letter {
 			continue
 		}
 		t, ok := b.obtain(s, si, n, mi, letter && m.dest != sub.dest)
@@ -115,8 +115,6 @@ func (b *Broker) take(s BrokerState, mi, i int, letter bool) (BrokerState, bool)
 	}
 	stop := func(t *BrokerState) bool { return free(t) || t.messages[mi].hands[i].settled }
 	switch {
-	case b.bug == bugRedeliverSettled && h.settled, b.bug == bugTwoHands && !h.settled:
-		return s, true
 	case h.settled:
 		// STOMP-SUBSCRIBE-008: what was settled is consumed, unless the connection ended before the ACK was sure to be received.
 		if b.cfg.Explicit || h.confirmed || !holder.mayEnd() || letter {
@@ -220,9 +218,6 @@ func (b *Broker) emit(s BrokerState, si int, sub subscription, mi int, yield fun
 	m.nacked = false
 	t.routeOnce(b, m)
 	out := Output{Conn: ses.conn, Command: "MESSAGE", Subscription: sub.id, Destination: sub.dest, Body: m.body}
-	if b.bug == bugBody {
-		out.Body += "?"
-	}
 	if !yield(t, out) {
 		return false
 	}

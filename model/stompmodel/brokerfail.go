@@ -136,11 +136,7 @@ func (ses *session) trust(f ClientFrame) {
 func (b *Broker) blame(s BrokerState, si int, f ClientFrame, yield func(BrokerState, Output) bool) bool {
 	// STOMP-ERROR-004: that it names the receipt is a SHOULD.
 	if f.Receipt != "" {
-		id := f.Receipt
-		if b.bug == bugWrongErrorID {
-			id += "?"
-		}
-		if !b.fail(s, si, f, id, yield) {
+		if !b.fail(s, si, f, f.Receipt, yield) {
 			return false
 		}
 	}

@@ -26,7 +26,7 @@ func (b *Broker) receive(s BrokerState, si int, seen Output, yield func(BrokerSt
 	if ses.phase == gone {
 		return
 	}
-	if ses.phase == connecting && b.bug != bugEarlyFrames {
+	if ses.phase == connecting {
 		// STOMP-CONNECT-007: CONNECTED before anything else.
 		t := s.clone()
 		t.sessions[si].phase = open
@@ -34,15 +34,10 @@ func (b *Broker) receive(s BrokerState, si int, seen Output, yield func(BrokerSt
 		_ = yield(t, Output{Conn: conn, Command: "CONNECTED"}) && b.errors(s, si, yield) && b.close(s, si, yield)
 		return
 	}
-	if ses.phase == doomed && b.bug != bugErrorGoesOn {
+	if ses.phase == doomed {
 		// STOMP-ERROR-001, STOMP-ERROR-002
 		b.close(s, si, yield)
 		return
-	}
-	if b.bug == bugTwoConnected && ses.greeted < 2 {
-		t := s.clone()
-		t.sessions[si].greeted++
-		yield(t, Output{Conn: conn, Command: "CONNECTED"})
 	}
 	every := seen == (Output{})
 	if (every || seen.Command == "RECEIPT") && !b.receipts(s, si, seen, yield) {
@@ -94,13 +89,6 @@ func (b *Broker) receipts(s BrokerState, si int, seen Output, yield func(BrokerS
 		if f.Receipt == "" || seen.ReceiptID != "" && seen.ReceiptID != f.Receipt {
 			continue
 		}
-		if b.bug == bugEarlyReceipt {
-			t := s.clone()
-			t.sessions[si].answered = append(t.sessions[si].answered, f.Receipt)
-			if !yield(t, Output{Conn: ses.conn, Command: "RECEIPT", ReceiptID: f.Receipt}) {
-				return false
-			}
-		}
 		t, ok := b.advance(s, si, func(t *BrokerState) bool { return len(t.sessions[si].inbox) == left })
 		if !ok {
 			// What stops this frame stops those behind it.
@@ -121,9 +109,7 @@ func (b *Broker) answer(s BrokerState, si, i int, yield func(BrokerState, Output
 	ses := &t.sessions[si]
 	o := ses.owed[i]
 	// STOMP-RECEIPT-001: one RECEIPT for each request; no order among them is promised (STOMP-RECEIPT-004).
-	if b.bug != bugTwoReceipts {
-		ses.owed = slices.Delete(ses.owed, i, i+1)
-	}
+	ses.owed = slices.Delete(ses.owed, i, i+1)
 	ses.answered = append(ses.answered, o.frame.Receipt)
 	// STOMP-RECEIPT-001: what is answered by RECEIPT is not answered by ERROR.
 	ses.trust(o.frame)
@@ -144,9 +130,7 @@ func (b *Broker) answer(s BrokerState, si, i int, yield func(BrokerState, Output
 			if id != "" && !slices.ContainsFunc(ses.subs, twin) {
 				ses.removed = append(ses.removed, id)
 			}
-			if b.bug != bugDeliverAfterUnsubscribe {
-				ses.subs = slices.Delete(ses.subs, j, j+1)
-			}
+			ses.subs = slices.Delete(ses.subs, j, j+1)
 		}
 	}
 	for _, body := range o.about {
@@ -161,12 +145,7 @@ func (b *Broker) answer(s BrokerState, si, i int, yield func(BrokerState, Output
 			}
 		}
 	}
-	text := o.frame.Receipt
-	if b.bug == bugWrongReceipt {
-		text += "?"
-		ses.answered[len(ses.answered)-1] = text
-	}
-	return yield(t, Output{Conn: ses.conn, Command: "RECEIPT", ReceiptID: text})
+	return yield(t, Output{Conn: ses.conn, Command: "RECEIPT", ReceiptID: o.frame.Receipt})
 }
 
 // routeOnce fixes who was in time for a topic's message once it is certain that it was published.

@@ -176,7 +176,7 @@ func (b *Broker) explicitWork(s BrokerState, si int, yield func(BrokerState, Out
 		return
 	}
 	ses := &s.sessions[si]
-	if len(ses.inbox) == 0 || ses.ended || ses.phase == doomed || ses.phase == connecting && b.bug != bugEarlyFrames {
+	if len(ses.inbox) == 0 || ses.ended || ses.phase == doomed || ses.phase == connecting {
 		return
 	}
 	t := s.clone()

@@ -7,7 +7,7 @@ import "slices"
 func (b *Broker) work(s *BrokerState, si int) bool {
 	ses := &s.sessions[si]
 	f := ses.inbox[0]
-	if mustFail(b.version(ses.conn), f.ClientFrame) && b.bug != bugSilentFailure {
+	if mustFail(b.version(ses.conn), f.ClientFrame) {
 		return false
 	}
 	if !b.cfg.Explicit && b.faulty(s, si) {
@@ -91,9 +91,6 @@ func (b *Broker) takeSend(s *BrokerState, si int, f inFrame) []string {
 	t := &ses.txs[i]
 	t.frames = append(slices.Clip(t.frames), f)
 	m.state, m.txn = staged, t.n
-	if b.bug == bugEarlyPublish {
-		b.publish(s, m)
-	}
 	return nil
 }
 
@@ -172,25 +169,19 @@ func (b *Broker) loosen(s *BrokerState, mi int, match func(hand) bool) {
 			m.hands[i].loose = true
 			// STOMP-SUBSCRIBE-008: it may be delivered again, and need not.
 			m.sure = b.cfg.Redelivers && m.sure
-			if b.bug == bugLoseUnsettled {
-				m.state = void
-			}
 		}
 	}
 }
 
 func (b *Broker) commit(s *BrokerState, si int, t transaction) []string {
 	var about []string
-	for i, f := range t.frames {
+	for _, f := range t.frames {
 		if f.Command != "SEND" {
 			about = append(about, b.settle(s, si, f)...)
 			continue
 		}
 		m := s.edit(s.message(f.Body))
 		m.committed = true
-		if b.bug == bugHalfCommit && i > 0 {
-			continue
-		}
 		b.publish(s, m)
 		about = append(about, f.Body)
 	}
@@ -212,9 +203,6 @@ func (b *Broker) abort(s *BrokerState, si int, t transaction) {
 		}
 		m := s.edit(s.message(f.Body))
 		m.state, m.aborted = void, true
-		if b.bug == bugAbortPublishes {
-			b.publish(s, m)
-		}
 	}
 }
 

@@ -14,20 +14,17 @@ func (m *Session) settle(s SessionState, f Frame) (SessionState, *breach) {
 		return s, because(AckID, "STOMP-ACK-006")
 	}
 	covered := m.covers(s, at)
-	if s.deliveries[at].tx != "" && m.bug != bugStagedTwice {
+	if s.deliveries[at].tx != "" {
 		return s, because(Staged, "STOMP-ACK-008")
 	}
 	for _, i := range covered {
-		if i != at && s.deliveries[i].tx != "" && m.bug != bugOverlap {
+		if i != at && s.deliveries[i].tx != "" {
 			return s, because(Overlap, "STOMP-ACK-009")
 		}
 	}
-	if tx != "" && m.bug != bugStagingSettles {
+	if tx != "" {
 		// STOMP-ACK-008: they stay pending.
 		for _, i := range covered {
-			if m.bug == bugOverlap && s.deliveries[i].tx != "" {
-				continue
-			}
 			s.deliveries[i].tx = tx
 		}
 		return s, nil
@@ -63,10 +60,10 @@ func (s SessionState) named(f Frame) int {
 // covers returns the indices of the deliveries that an acknowledgement of the one at index at is about, in order.
 func (m *Session) covers(s SessionState, at int) []int {
 	// STOMP-ACK-007
-	cumulative := s.deliveries[at].mode == modeClient || m.bug == bugIndividualCovers
+	cumulative := s.deliveries[at].mode == modeClient
 	var out []int
 	for i, d := range s.deliveries[:at] {
-		if cumulative && (d.sub == s.deliveries[at].sub || m.bug == bugCrossSettles) {
+		if cumulative && d.sub == s.deliveries[at].sub {
 			out = append(out, i)
 		}
 	}
@@ -85,9 +82,8 @@ func (m *Session) finish(s SessionState, f Frame) (SessionState, *breach) {
 	// STOMP-TX-008
 	var left []clientDelivery
 	for _, d := range s.deliveries {
-		mine := d.tx == tx || m.bug == bugFinishAll && d.tx != ""
 		switch {
-		case !mine, m.bug == bugFinishForgets:
+		case d.tx != tx:
 			left = append(left, d)
 		case f.Command == "ABORT":
 			d.tx = ""

@@ -96,7 +96,6 @@ func (c SessionConfig) Validate() error {
 type Session struct {
 	cfg   SessionConfig
 	codec Codec
-	bug   sessionBug
 }
 
 // NewSession returns the machine for cfg, or the error of cfg.Validate.

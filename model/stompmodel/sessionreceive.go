@@ -56,7 +56,7 @@ func (m *Session) arrives(s *SessionState, now int64, some bool) *breach {
 		return err
 	}
 	// STOMP-HEARTBEAT-014: a part of a frame counts, nothing does not.
-	if some || m.bug == bugEmptyRefreshes {
+	if some {
 		s.received = now
 	}
 	return nil
@@ -64,14 +64,8 @@ func (m *Session) arrives(s *SessionState, now int64, some bool) *breach {
 
 // broken is the end of a receive that failed.
 func (m *Session) broken(s SessionState, events []SessionEvent, f *breach) (SessionState, []SessionEvent, *breach) {
-	// STOMP-CLIENT-006: closed, cleared, and no events.
-	if m.bug != bugFaultKeepsEvents {
-		events = nil
-	}
-	if m.bug == bugFreshStays && s.phase == SessionFresh {
-		return s, events, f
-	}
-	return s.closed(), events, f
+	// STOMP-CLIENT-006: closed, cleared, and none of the events so far.
+	return s.closed(), nil, f
 }
 
 // digest takes the frames of one chunk in order; the zero frame is a heart-beat.
@@ -85,9 +79,6 @@ func (m *Session) digest(s SessionState, frames []Frame) (SessionState, []Sessio
 			continue
 		}
 		if over != nil {
-			if m.bug == bugFramesAfterEnd {
-				continue
-			}
 			return m.broken(s, events, over)
 		}
 		kind, err := m.frame(&s, f)
@@ -110,9 +101,7 @@ func (m *Session) frame(s *SessionState, f Frame) (SessionEventKind, *breach) {
 	switch {
 	// STOMP-ERROR-006: in any of the three states.
 	case f.Command == "ERROR":
-		if m.bug != bugServerErrorGoesOn {
-			*s = s.closed()
-		}
+		*s = s.closed()
 		return EventServerError, nil
 	// STOMP-CONNECT-017
 	case s.phase == SessionConnecting && f.Command != "CONNECTED", s.phase != SessionConnecting && f.Command == "CONNECTED":
@@ -132,7 +121,7 @@ func (m *Session) connected(s *SessionState, f Frame) *breach {
 	version := Version(text)
 	if !m.cfg.MultiVersion {
 		// STOMP-NEGOTIATE-007
-		if version != V12 && m.bug != bugAnyVersion {
+		if version != V12 {
 			return because(VersionStrict, "STOMP-NEGOTIATE-007")
 		}
 	} else {
@@ -140,7 +129,7 @@ func (m *Session) connected(s *SessionState, f Frame) *breach {
 		if !ok {
 			version = V10
 		}
-		if !slices.Contains(s.offered, version) && m.bug != bugAnyVersion {
+		if !slices.Contains(s.offered, version) {
 			return because(VersionOffered, "STOMP-NEGOTIATE-008")
 		}
 	}
@@ -161,7 +150,7 @@ func (m *Session) connected(s *SessionState, f Frame) *breach {
 func (m *Session) beats(version Version, f Frame) (can, want int, err *breach) {
 	text, ok := f.Get("heart-beat")
 	// STOMP-HEARTBEAT-002. STOMP-HEARTBEAT-016: none in 1.0, whatever the header says.
-	if !ok || version == V10 && m.bug != bugBeatsIn10 {
+	if !ok || version == V10 {
 		return 0, 0, nil
 	}
 	// STOMP-HEARTBEAT-009
@@ -193,31 +182,25 @@ func (m *Session) message(s *SessionState, f Frame) *breach {
 			}
 		}
 	}
-	if m.bug == bugLeavingDeaf && at >= 0 && s.subs[at].leaving != "" {
-		at = -1
-	}
 	if at < 0 {
-		if m.bug == bugUnknownMessage {
-			return nil
-		}
 		return bad
 	}
 	sub := s.subs[at]
 	// STOMP-SUBSCRIBE-015: auto deliveries are never recorded.
-	if sub.mode == modeAuto && m.bug != bugAutoRecorded {
+	if sub.mode == modeAuto {
 		return nil
 	}
 	ack, _ := s.value(f, "ack")
 	d := clientDelivery{sub: sub.id, messageID: id, ack: ack, mode: sub.mode}
-	if s.version == V12 && ack == "" && m.bug != bugAutoRecorded {
+	if s.version == V12 && ack == "" {
 		return because(MessageAck, "STOMP-SUBSCRIBE-015")
 	}
 	// STOMP-LIMIT-017: staged ones count. STOMP-SUBSCRIBE-015, note: before the duplicate check.
-	if len(s.deliveries) >= m.cfg.Limits.Deliveries && m.bug != bugDeliveriesUnbounded {
+	if len(s.deliveries) >= m.cfg.Limits.Deliveries {
 		return because(DeliveryCapacity, "STOMP-LIMIT-017")
 	}
 	for _, other := range s.deliveries {
-		if s.key(other) != s.key(d) || m.bug == bugDeliveryTwice {
+		if s.key(other) != s.key(d) {
 			continue
 		}
 		if s.version == V12 {
@@ -234,29 +217,17 @@ func (m *Session) receipt(s *SessionState, f Frame) *breach {
 	at := s.receipt(id)
 	// STOMP-RECEIPT-005: no pending receipt is empty.
 	if at < 0 {
-		if m.bug == bugAnyReceipt {
-			return nil
-		}
 		return because(BadReceipt, "STOMP-RECEIPT-005")
-	}
-	if m.bug == bugOldestReceipt {
-		at = 0
 	}
 	// STOMP-RECEIPT-004: in any order, one each.
 	bye := s.receipts[at].bye
 	s.receipts = slices.Delete(s.receipts, at, at+1)
 	// STOMP-UNSUBSCRIBE-006
 	s.subs = slices.DeleteFunc(s.subs, func(sub clientSub) bool {
-		switch m.bug {
-		case bugAnyReceiptUnsubscribes:
-			return sub.leaving != ""
-		case bugReceiptKeepsSubscription:
-			return false
-		}
 		return sub.leaving == id && id != ""
 	})
 	// STOMP-DISCONNECT-005
-	if bye && m.bug != bugByeStays || m.bug == bugAnyReceiptCloses && s.phase == SessionDisconnecting {
+	if bye {
 		*s = s.closed()
 	}
 	return nil

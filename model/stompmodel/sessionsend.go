@@ -16,9 +16,9 @@ func (m *Session) command(s SessionState, f Frame) (SessionState, *breach) {
 		switch {
 		case id == "":
 			return s, because(ReceiptEmpty, "STOMP-RECEIPT-003")
-		case s.receipt(id) >= 0 && m.bug != bugReceiptTwice:
+		case s.receipt(id) >= 0:
 			return s, because(ReceiptPending, "STOMP-RECEIPT-003")
-		case len(s.receipts) >= m.cfg.Limits.Receipts && m.bug != bugReceiptsUnbounded:
+		case len(s.receipts) >= m.cfg.Limits.Receipts:
 			return s, because(ReceiptCapacity, "STOMP-LIMIT-016")
 		}
 	}
@@ -26,16 +26,13 @@ func (m *Session) command(s SessionState, f Frame) (SessionState, *breach) {
 	if err != nil {
 		return s, err
 	}
-	if asked && (m.bug != bugByeForgotten || f.Command != "DISCONNECT") {
+	if asked {
 		s.receipts = append(s.receipts, clientReceipt{id: id, bye: f.Command == "DISCONNECT"})
 	}
 	if f.Command == "DISCONNECT" {
 		// STOMP-DISCONNECT-005, STOMP-DISCONNECT-006
 		if asked {
 			s.phase = SessionDisconnecting
-			return s, nil
-		}
-		if m.bug == bugDisconnectStays {
 			return s, nil
 		}
 		return s.closed(), nil
@@ -90,9 +87,6 @@ func (m *Session) connect(s SessionState, f Frame) (SessionState, *breach) {
 		}
 	}
 	s.phase, s.offered, s.can, s.want = SessionConnecting, offered, can, want
-	if m.bug == bugConnectActive {
-		s.phase, s.connected, s.version = SessionActive, true, V12
-	}
 	// STOMP-NEGOTIATE-006: octets before CONNECTED ends follow the highest version offered.
 	s.decoder = m.codec.Init()
 	s.decoder.version = s.speaks()
@@ -117,14 +111,14 @@ func offeredVersions(list string) ([]Version, bool) {
 func (m *Session) inTransaction(s SessionState, f Frame) (string, *breach) {
 	// STOMP-SEND-005, STOMP-TX-007: an empty one is never open.
 	tx, ok := s.value(f, "transaction")
-	if ok && !slices.Contains(s.txs, tx) && m.bug != bugUnknownTransaction {
+	if ok && !slices.Contains(s.txs, tx) {
 		return "", because(TransactionUnknown, "STOMP-TX-007")
 	}
 	return tx, nil
 }
 
 func (m *Session) publish(s SessionState, f Frame) (SessionState, *breach) {
-	if dest, _ := s.value(f, "destination"); dest == "" && m.bug != bugNoDestination {
+	if dest, _ := s.value(f, "destination"); dest == "" {
 		return s, because(NoDestination, "STOMP-SEND-005")
 	}
 	_, err := m.inTransaction(s, f)
@@ -147,13 +141,13 @@ func (m *Session) subscribe(s SessionState, f Frame) (SessionState, *breach) {
 		return s, because(SubscriptionDestination, "STOMP-SUBSCRIBE-012")
 	case at >= 0 && s.subs[at].leaving != "":
 		return s, because(Unsubscribing, "STOMP-UNSUBSCRIBE-005")
-	case at >= 0 && m.bug != bugSubscribeTwice:
+	case at >= 0:
 		return s, because(SubscriptionDuplicate, "STOMP-SUBSCRIBE-012")
 	case !known:
 		return s, because(AckMode, "STOMP-SUBSCRIBE-012")
-	case slices.ContainsFunc(s.deliveries, func(d clientDelivery) bool { return d.sub == id }) && m.bug != bugReuseUnsettled:
+	case slices.ContainsFunc(s.deliveries, func(d clientDelivery) bool { return d.sub == id }):
 		return s, because(Unsettled, "STOMP-SUBSCRIBE-013")
-	case len(s.subs) >= m.cfg.Limits.Subscriptions && m.bug != bugSubscriptionsUnbounded:
+	case len(s.subs) >= m.cfg.Limits.Subscriptions:
 		return s, because(SubscriptionCapacity, "STOMP-LIMIT-014")
 	}
 	s.subs = append(s.subs, clientSub{id: id, dest: dest, mode: mode})
@@ -167,14 +161,11 @@ func (m *Session) unsubscribe(s SessionState, f Frame, receipt string) (SessionS
 	if at < 0 {
 		return s, because(UnsubscribeID, "STOMP-UNSUBSCRIBE-009")
 	}
-	if s.subs[at].leaving != "" && m.bug != bugUnsubscribeTwice {
+	if s.subs[at].leaving != "" {
 		return s, because(Unsubscribing, "STOMP-UNSUBSCRIBE-005")
 	}
-	if m.bug == bugUnsubscribeDrops {
-		s.deliveries = slices.DeleteFunc(s.deliveries, func(d clientDelivery) bool { return d.sub == id })
-	}
 	// STOMP-UNSUBSCRIBE-004, STOMP-UNSUBSCRIBE-007. STOMP-UNSUBSCRIBE-008: deliveries stay.
-	if receipt != "" && m.bug != bugUnsubscribeAtOnce {
+	if receipt != "" {
 		s.subs[at].leaving = receipt
 		return s, nil
 	}
@@ -184,10 +175,10 @@ func (m *Session) unsubscribe(s SessionState, f Frame, receipt string) (SessionS
 
 func (m *Session) open(s SessionState, f Frame) (SessionState, *breach) {
 	tx, _ := s.value(f, "transaction")
-	if tx == "" || slices.Contains(s.txs, tx) && m.bug != bugBeginTwice {
+	if tx == "" || slices.Contains(s.txs, tx) {
 		return s, because(TransactionID, "STOMP-TX-006")
 	}
-	if len(s.txs) >= m.cfg.Limits.Transactions && m.bug != bugTransactionsUnbounded {
+	if len(s.txs) >= m.cfg.Limits.Transactions {
 		return s, because(TransactionCapacity, "STOMP-LIMIT-015")
 	}
 	s.txs = append(s.txs, tx)

@@ -66,28 +66,20 @@ func (m *Session) send(s SessionState, now int64, f Frame) (SessionState, string
 	before := s
 	// STOMP-CLIENT-003: this order. STOMP-CLOCK-002: nothing changes, not even the time.
 	if err := s.accept(now, "STOMP-CLOCK-002"); err != nil {
-		if m.bug == bugRegressionCounts {
-			before.now = max(now, 0)
-		}
 		return before, "", err
 	}
 	// STOMP-CLOCK-005: whatever comes now, the time has advanced. STOMP-CLIENT-002: but nothing else.
 	refused := before
-	if m.bug != bugRefusalStopsTime {
-		refused.now = now
-	}
+	refused.now = now
 	octets, err := m.sendable(s, f)
 	if err == nil {
 		s, err = m.command(s, f)
 	}
 	if err != nil {
-		if id, ok := s.value(f, "receipt"); m.bug == bugRefusalRegisters && ok && s.phase == SessionActive {
-			refused.receipts = append(refused.receipts, clientReceipt{id: id})
-		}
 		return refused, "", err
 	}
 	// STOMP-HEARTBEAT-014
-	if s.phase != SessionClosed && m.bug != bugSendKeepsTimer {
+	if s.phase != SessionClosed {
 		s.sent = now
 	}
 	return s, octets, nil
@@ -120,7 +112,7 @@ func (m *Session) sendable(s SessionState, f Frame) (string, *breach) {
 	switch {
 	case s.phase == SessionFresh && !opens:
 		return "", because(NotConnect, "STOMP-CONNECT-014")
-	case s.phase == SessionConnecting && m.bug != bugEarlySend:
+	case s.phase == SessionConnecting:
 		return "", because(NotConnected, "STOMP-CONNECT-016")
 	// STOMP-CLIENT-008: V12 has the nine and the two that open.
 	case s.phase == SessionActive && (opens || !V12.ClientCommand(f.Command)):
@@ -128,7 +120,7 @@ func (m *Session) sendable(s SessionState, f Frame) (string, *breach) {
 	// STOMP-DISCONNECT-002
 	case s.phase == SessionDisconnecting:
 		return "", because(IsDisconnecting, "STOMP-DISCONNECT-005")
-	case s.phase == SessionClosed && m.bug != bugClosedSends:
+	case s.phase == SessionClosed:
 		return "", because(IsClosed, "STOMP-CLIENT-010")
 	}
 	return string(octets), nil
@@ -140,47 +132,25 @@ func (m *Session) tick(s SessionState, now int64) (SessionState, string, *breach
 	if s.phase == SessionClosed {
 		return s, "", nil
 	}
-	was := s.now
 	if err := s.accept(now, "STOMP-CLOCK-003"); err != nil {
-		if m.bug == bugRegressionTolerated {
-			return s, "", err
-		}
 		return s.closed(), "", err
 	}
-	if m.bug == bugTickKeepsTime {
-		s.now = was
-	}
 	// STOMP-CLOCK-006, STOMP-HEARTBEAT-016: nothing but the time outside Active, and in 1.0 the intervals are 0.
-	if s.phase != SessionActive && (m.bug != bugBeatDisconnecting || s.phase != SessionDisconnecting) {
+	if s.phase != SessionActive {
 		return s, "", nil
 	}
 	// STOMP-HEARTBEAT-011: strictly greater. STOMP-HEARTBEAT-013: before any beat.
 	limit := s.expectEvery + m.cfg.Tolerance
-	if m.bug == bugDeadAtBound {
-		limit--
-	}
 	if s.expectEvery > 0 && now-s.received > limit {
-		octets := ""
-		if m.bug == bugTimeoutBeats {
-			octets = "\n"
-		}
-		return s.closed(), octets, because(TimedOut, "STOMP-HEARTBEAT-011")
+		return s.closed(), "", because(TimedOut, "STOMP-HEARTBEAT-011")
 	}
 	// STOMP-HEARTBEAT-010: at exactly the interval.
-	every := s.sendEvery
-	if m.bug == bugLateBeat && every > 0 {
-		every++
-	}
-	if every == 0 || now-s.sent < every {
+	if s.sendEvery == 0 || now-s.sent < s.sendEvery {
 		return s, "", nil
 	}
 	// STOMP-HEARTBEAT-015: recorded as sent. STOMP-HEARTBEAT-013, STOMP-HEARTBEAT-006: one LF, however late.
-	octets := "\n"
-	if m.bug == bugTwoBeats && now-s.sent >= 2*every {
-		octets = "\n\n"
-	}
 	s.sent = now
-	return s, octets, nil
+	return s, "\n", nil
 }
 
 // end answers SessionEnd: the peer closed the stream.
@@ -190,9 +160,6 @@ func (m *Session) end(s SessionState) (SessionState, *breach) {
 		return s, &breach{reason: SessionSpent, law: "STOMP-CLIENT-009"}
 	}
 	after := s.closed()
-	if m.bug == bugEndStays {
-		after = s
-	}
 	if s.phase == SessionFresh {
 		return after, nil
 	}
@@ -205,9 +172,5 @@ func (m *Session) end(s SessionState) (SessionState, *breach) {
 // fail answers SessionFail: the transport broke.
 func (m *Session) fail(s SessionState) SessionState {
 	// STOMP-CLIENT-005
-	after := s.closed()
-	if m.bug == bugFailKeepsReceipts {
-		after.receipts = s.receipts
-	}
-	return after
+	return s.closed()
 }

@@ -6,7 +6,7 @@
 // from the edge to the browser, [Journal] a browser's outbox. Each is a model.Lively: it has invariants and a liveness goal. [Handshakes]
 // lists the ways in which a man in the middle can tamper with a handshake, and [Handshake.Ready] gives the expected result.
 //
-// The scopes ([PairScopes] and so on) are configurations small enough to explore exhaustively. For each invariant, a test seeds a bug to
+// The scopes ([PairScopes] and so on) are configurations small enough to explore exhaustively. For each invariant, testdata/mutants has an edit to
 // show that the invariant can fail.
 //
 // # Lockstep testing of an implementation

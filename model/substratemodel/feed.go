@@ -54,18 +54,15 @@ func (c FeedConfig) Validate() error {
 // goes to a different edge.
 type Feed struct {
 	cfg     FeedConfig
-	bug     feedBug
 	actions []FeedAction
 }
 
 // NewFeed returns the machine for cfg, or the error of cfg.Validate.
-func NewFeed(cfg FeedConfig) (*Feed, error) { return newFeed(cfg, 0) }
-
-func newFeed(cfg FeedConfig, bug feedBug) (*Feed, error) {
+func NewFeed(cfg FeedConfig) (*Feed, error) {
 	if err := cfg.Validate(); err != nil {
 		return nil, err
 	}
-	m := &Feed{cfg: cfg, bug: bug}
+	m := &Feed{cfg: cfg}
 	for op := range feedOps {
 		for object := range uint8(feedObjects) {
 			if object == 0 || op.ofObject() {
@@ -87,23 +84,6 @@ func FeedScopes() []model.Scope[FeedConfig] {
 		{Name: "trimmed", Config: FeedConfig{Stream: sparse[:3], Drop: 1, Disconnect: 1, Trim: 2}},
 	}
 }
-
-// A feedBug is a bug that a test seeds into the model.
-type feedBug uint8
-
-const (
-	noFeedBug        feedBug = iota
-	bugJumpIsLoss            // fault 37: a jump in seq counts as a loss
-	bugLastTooEarly          // fault 37: after a crash the browser skips the frames that were in its inbox
-	bugFeedFullMoves         // the last accepted seq advances past a frame that did not fit in the inbox
-	bugResumesAll            // the edge resumes without checking authorization
-	bugLossUnseen            // a frame is accepted although its predecessor is missing
-	bugTakesAgain            // a duplicate frame is accepted again
-	bugAsksAlways            // every frame after a loss asks for a resync
-	bugHidesTrim             // the edge skips trimmed entries without reporting them
-	bugNoRepeat              // a resync is not repeated
-	feedBugCount
-)
 
 // A FeedOp is the kind of a FeedAction.
 type FeedOp uint8
@@ -259,7 +239,7 @@ func (m *Feed) take(s FeedState, a FeedAction) (FeedState, FeedOutcome, bool) {
 		m.arrive(&s, &o)
 	case a.Op == FeedAsk && s.asked > 0:
 		m.resume(&s, &o)
-	case a.Op == FeedRepeat && s.n == 0 && s.asked == 0 && s.misses() && m.bug != bugNoRepeat:
+	case a.Op == FeedRepeat && s.n == 0 && s.asked == 0 && s.misses():
 		for object := range uint8(feedObjects) {
 			if s.waits[object] {
 				s.ask(object, &o)
@@ -329,9 +309,7 @@ func (s *FeedState) disconnect() {
 func (m *Feed) crash(s *FeedState) {
 	s.disconnect()
 	s.inbox, s.depth = [feedObjects][maxFeedInbox]uint8{}, [feedObjects]uint8{}
-	if m.bug != bugLastTooEarly {
-		s.last = s.handled
-	}
+	s.last = s.handled
 }
 
 func (m *Feed) denied(object uint8) bool { return m.cfg.Denied&(1<<object) != 0 }
@@ -368,12 +346,10 @@ func (m *Feed) push(s *FeedState, object uint8, o *FeedOutcome) bool {
 	if !ok || s.n == maxFeedBox || gone && s.n == maxFeedBox-1 {
 		return false
 	}
-	if gone && m.bug != bugHidesTrim {
+	if gone {
 		s.frames[s.n] = feedFrame{object: object, base: seq}
 		s.n++
 		o.Base = seq
-	} else if gone {
-		prev = 0
 	}
 	s.frames[s.n] = feedFrame{object: object, seq: seq, prev: prev}
 	s.n++
@@ -395,7 +371,7 @@ func (m *Feed) gone(s *FeedState, object uint8) (seq uint8) {
 // resume moves the edge's cursor to the seq that the browser requested, if authorization allows it. SUBSTRATE-FEED-003, SUBSTRATE-FEED-007
 func (m *Feed) resume(s *FeedState, o *FeedOutcome) {
 	a := s.takeAsk()
-	o.Object, o.Denied = a[0], m.denied(a[0]) && m.bug != bugResumesAll
+	o.Object, o.Denied = a[0], m.denied(a[0])
 	if !o.Denied {
 		s.cursor[a[0]], o.Resumed = a[1], a[1]
 	}
@@ -416,18 +392,15 @@ func (m *Feed) arrive(s *FeedState, o *FeedOutcome) {
 			s.silent |= m.between(f.object, last, f.base)
 			s.waits[f.object] = false
 		}
-	case f.seq <= last && m.bug != bugTakesAgain:
+	case f.seq <= last:
 		o.Known = true
-	case f.prev > last && m.bug != bugLossUnseen, m.bug == bugJumpIsLoss && last != 0 && f.seq > last+1:
-		if !s.waits[f.object] || m.bug == bugAsksAlways && s.asked < maxFeedBox {
+	case f.prev > last:
+		if !s.waits[f.object] {
 			s.ask(f.object, o)
 		}
 		s.waits[f.object] = true
 	case depth == max(m.cfg.Inbox, 1):
 		s.waits[f.object] = true
-		if m.bug == bugFeedFullMoves {
-			s.last[f.object] = f.seq
-		}
 	default:
 		s.inbox[f.object][depth] = f.seq
 		s.depth[f.object]++

@@ -5,13 +5,14 @@ import (
 	"testing"
 
 	"github.com/assay/assay/model"
+	"github.com/assay/assay/model/internal/mutanttest"
 	"github.com/assay/assay/model/machinetest"
 	"github.com/assay/assay/spec/testtier"
 )
 
-func mustFeed(t testing.TB, cfg FeedConfig, bug feedBug) *Feed {
+func mustFeed(t testing.TB, cfg FeedConfig) *Feed {
 	t.Helper()
-	m, err := newFeed(cfg, bug)
+	m, err := NewFeed(cfg)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -26,33 +27,33 @@ func TestFeedScopesHold(t *testing.T) {
 			if n[0] > 10_000 {
 				testtier.Long(t)
 			}
-			machinetest.Holds(t, mustFeed(t, sc.Config, 0), n[0], n[1])
+			machinetest.Holds(t, mustFeed(t, sc.Config), n[0], n[1])
 		})
 	}
 }
 
 func TestEveryFeedInvariantCanFail(t *testing.T) {
 	in := func(scope string) FeedConfig { return machinetest.Named(t, FeedScopes(), scope) }
-	seed, stuck := machinetest.Seed[FeedConfig, feedBug], machinetest.Stuck[FeedConfig, feedBug]
-	machinetest.Faults(t, model.Bounds{States: testtier.Pick(500, 4000)}, feedBugCount, func(cfg FeedConfig, bug feedBug) *Feed { return mustFeed(t, cfg, bug) },
-		[]machinetest.Fault[FeedConfig, feedBug]{
-			seed(bugJumpIsLoss, in("sparse"), "SUBSTRATE-FEED-002", "triggers no resync", 6),
-			stuck(bugJumpIsLoss, in("sparse"), 0), // SUBSTRATE-FEED-003
-			seed(bugLastTooEarly, in("crash"), "SUBSTRATE-FEED-004", "up to last", 5),
-			seed(bugFeedFullMoves, in("inbox"), "SUBSTRATE-FEED-004", "up to last", 8),
-			seed(bugResumesAll, in("inbox"), "SUBSTRATE-FEED-007", "", 4),
-			seed(bugLossUnseen, in("reconnects"), "SUBSTRATE-FEED-002", "delivered once", 7),
-			seed(bugTakesAgain, in("reconnects"), "SUBSTRATE-FEED-002", "delivered once", 16),
-			seed(bugAsksAlways, in("sparse"), "SUBSTRATE-FEED-004", "outstanding", 8),
-			seed(bugHidesTrim, in("trimmed"), "SUBSTRATE-FEED-006", "", 4),
-			stuck(bugNoRepeat, in("reconnects"), 6),
+	breaks, stuck := mutanttest.Breaks[FeedConfig], mutanttest.Stuck[FeedConfig]
+	mutanttest.Run(t, model.Bounds{States: testtier.Pick(500, 4000)}, func(cfg FeedConfig) *Feed { return mustFeed(t, cfg) },
+		[]mutanttest.Row[FeedConfig]{
+			breaks("jump-is-loss", in("sparse"), "SUBSTRATE-FEED-002", "triggers no resync", 6),
+			stuck("jump-is-loss", in("sparse"), 0), // SUBSTRATE-FEED-003
+			breaks("last-too-early", in("crash"), "SUBSTRATE-FEED-004", "up to last", 5),
+			breaks("feed-full-moves", in("inbox"), "SUBSTRATE-FEED-004", "up to last", 8),
+			breaks("resumes-all", in("inbox"), "SUBSTRATE-FEED-007", "", 4),
+			breaks("loss-unseen", in("reconnects"), "SUBSTRATE-FEED-002", "delivered once", 7),
+			breaks("takes-again", in("reconnects"), "SUBSTRATE-FEED-002", "delivered once", 16),
+			breaks("asks-always", in("sparse"), "SUBSTRATE-FEED-004", "outstanding", 8),
+			breaks("hides-trim", in("trimmed"), "SUBSTRATE-FEED-006", "", 4),
+			stuck("no-repeat", in("reconnects"), 6),
 		})
 }
 
 func TestFeedWalks(t *testing.T) {
 	var machines []*Feed
 	for _, sc := range FeedScopes() {
-		machines = append(machines, mustFeed(t, sc.Config, 0))
+		machines = append(machines, mustFeed(t, sc.Config))
 	}
 	machinetest.Walks(t, machines, nil)
 }

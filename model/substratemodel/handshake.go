@@ -100,22 +100,6 @@ func Handshakes() []Handshake {
 	return out
 }
 
-// A handshakeBug is a bug that a test seeds: an element missing from the transcript, or a flaw in the proofs.
-type handshakeBug uint8
-
-const (
-	// bugLeavesOut+e omits element e from the transcript, both from the tuple and from the hellos.
-	bugLeavesOut      handshakeBug = 1 // fault 39 in the list that pairBug describes
-	bugRelativeRoles               = bugLeavesOut + handshakeBug(elements)
-	bugReusableProofs              = bugRelativeRoles + 1
-	bugNoProof                     = bugReusableProofs + 1
-	handshakeBugCount              = bugNoProof + 1
-)
-
-// Ready reports which sides become ready under a real auth method. After tampering neither does (SUBSTRATE-HANDSHAKE-002,
-// SUBSTRATE-AUTH-004, SUBSTRATE-AUTH-005, SUBSTRATE-AUTH-007); without tampering both do, with the same tuple.
-func (h Handshake) Ready() (dialer, listener bool) { return h.ready(0) }
-
 // Same reports whether both sides negotiated the same tuple, ready or not.
 func (h Handshake) Same() bool {
 	views := h.views()
@@ -241,40 +225,27 @@ const (
 )
 
 // prove returns the proof for a role, computed over this side's view of the handshake.
-func (v *view) prove(role uint8, challenges [2]uint8, bug handshakeBug) proof {
-	p := proof{role: role, transcript: [2]hello{v.hello, v.reply}, tuple: v.tuple, challenges: challenges}
-	if bug >= bugLeavesOut && bug < bugLeavesOut+handshakeBug(elements) {
-		e := Element(bug - bugLeavesOut)
-		p.tuple[e], p.transcript[0][e], p.transcript[1][e] = 0, offer{}, offer{}
-	}
-	switch bug {
-	case bugRelativeRoles:
-		p.role = 0
-	case bugReusableProofs:
-		p.challenges = [2]uint8{}
-		p.tuple[ElementConnID], p.transcript[0][ElementConnID], p.transcript[1][ElementConnID] = 0, offer{}, offer{}
-	}
-	return p
+func (v *view) prove(role uint8, challenges [2]uint8) proof {
+	return proof{role: role, transcript: [2]hello{v.hello, v.reply}, tuple: v.tuple, challenges: challenges}
 }
 
-func (h Handshake) ready(bug handshakeBug) (dialer, listener bool) {
+// Ready reports which sides become ready under a real auth method. After tampering neither does (SUBSTRATE-HANDSHAKE-002,
+// SUBSTRATE-AUTH-004, SUBSTRATE-AUTH-005, SUBSTRATE-AUTH-007); without tampering both do, with the same tuple.
+func (h Handshake) Ready() (dialer, listener bool) {
 	views := h.views()
 	if views[0].refused || views[1].refused && h.Attack != AttackReplay {
 		return false, false
 	}
-	if bug == bugNoProof {
-		return true, true
-	}
 	fresh := [2]uint8{challengeD, challengeL}
 	// The proof that each side expects, and the proof that it sends.
-	wantFromListener := views[0].prove(roleListener, fresh, bug)
-	wantFromDialer := views[1].prove(roleDialer, fresh, bug)
-	fromDialer := views[0].prove(roleDialer, fresh, bug)
-	fromListener := views[1].prove(roleListener, fresh, bug)
+	wantFromListener := views[0].prove(roleListener, fresh)
+	wantFromDialer := views[1].prove(roleDialer, fresh)
+	fromDialer := views[0].prove(roleDialer, fresh)
+	fromListener := views[1].prove(roleListener, fresh)
 	switch h.Attack {
 	case AttackReflect:
 		// The man in the middle can only send each side its own proof.
-		fromDialer, fromListener = views[1].prove(roleListener, fresh, bug), views[0].prove(roleDialer, fresh, bug)
+		fromDialer, fromListener = views[1].prove(roleListener, fresh), views[0].prove(roleDialer, fresh)
 	case AttackSplice, AttackReplay:
 		// Another handshake has different nonces and challenges. A replayed one was recorded without tampering.
 		other := Handshake{Tampers: h.Tampers}.views()
@@ -286,7 +257,7 @@ func (h Handshake) ready(bug handshakeBug) (dialer, listener bool) {
 			other[i].hello[ElementConnID], other[i].reply[ElementConnID] = offer{0xf0}, offer{0x0f}
 		}
 		old := [2]uint8{challengeOld, challengeOld}
-		fromDialer, fromListener = other[0].prove(roleDialer, old, bug), other[1].prove(roleListener, old, bug)
+		fromDialer, fromListener = other[0].prove(roleDialer, old), other[1].prove(roleListener, old)
 	}
 	dialer = fromListener == wantFromListener
 	// A dialer sends its proof only after verifying the listener's, but an attacker already has a proof to send.

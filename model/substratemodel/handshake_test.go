@@ -1,6 +1,10 @@
 package substratemodel
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/assay/assay/model/internal/mutanttest"
+)
 
 // TestNoTamperReachesReady: 48 single tampers, 1 128 pairs, and three attacks on the proofs, each alone and with each single tamper. SUBSTRATE-HANDSHAKE-002,
 // SUBSTRATE-AUTH-004, SUBSTRATE-AUTH-005, SUBSTRATE-AUTH-007
@@ -32,21 +36,25 @@ func TestUntouchedHandshakeIsReady(t *testing.T) {
 	}
 }
 
-// TestEveryHandshakeBugIsSeen: an element that is left out, roles that are relative, proofs that can be used again, and no proof at all let some meddling through.
+// TestHandshakeCanFail: an element that is left out, roles that are relative, proofs that can be used again, and no proof at all let some meddling through.
 // SUBSTRATE-HANDSHAKE-002, SUBSTRATE-AUTH-005, SUBSTRATE-AUTH-006, SUBSTRATE-AUTH-007
-func TestEveryHandshakeBugIsSeen(t *testing.T) {
-	lets := map[handshakeBug]Handshake{
-		bugRelativeRoles:  {Attack: AttackReflect},
-		bugReusableProofs: {Attack: AttackReplay},
-		bugNoProof:        {Tampers: []Tamper{{ElementVersion, false, Alter}}},
+func TestHandshakeCanFail(t *testing.T) {
+	lets := map[string]Handshake{
+		"relative-roles":  {Attack: AttackReflect},
+		"reusable-proofs": {Attack: AttackReplay},
+		"no-proof":        {Tampers: []Tamper{{ElementVersion, false, Alter}}},
 	}
-	for e := range elements {
-		lets[bugLeavesOut+handshakeBug(e)] = Handshake{Tampers: []Tamper{{e, true, Alter}}}
+	for e, name := range [elements]string{"version", "features", "auth", "seal", "sign", "codec", "scope", "conn-id"} {
+		lets["leaves-out-"+name] = Handshake{Tampers: []Tamper{{Element(e), true, Alter}}}
 	}
-	for bug := bugLeavesOut; bug < handshakeBugCount; bug++ {
-		h, ok := lets[bug]
-		if dialer, listener := h.ready(bug); !ok || !h.tampered() || !dialer && !listener {
-			t.Errorf("bug %d does not let %v through", bug, h)
+	for mutant, h := range lets {
+		if !h.tampered() {
+			t.Errorf("%v changes nothing", h)
 		}
+		mutanttest.With(t, mutant, func(t *testing.T) {
+			if dialer, listener := h.Ready(); !dialer && !listener {
+				t.Errorf("%v does not get through", h)
+			}
+		})
 	}
 }

@@ -40,18 +40,15 @@ func (c JournalConfig) Validate() error {
 // [JournalState], [JournalAction] and [JournalOutcome].
 type Journal struct {
 	cfg     JournalConfig
-	bug     journalBug
 	actions []JournalAction
 }
 
 // NewJournal returns the machine for cfg, or the error of cfg.Validate.
-func NewJournal(cfg JournalConfig) (*Journal, error) { return newJournal(cfg, 0) }
-
-func newJournal(cfg JournalConfig, bug journalBug) (*Journal, error) {
+func NewJournal(cfg JournalConfig) (*Journal, error) {
 	if err := cfg.Validate(); err != nil {
 		return nil, err
 	}
-	m := &Journal{cfg: cfg, bug: bug}
+	m := &Journal{cfg: cfg}
 	for op := range journalOps {
 		m.actions = append(m.actions, JournalAction{op})
 	}
@@ -65,22 +62,6 @@ func JournalScopes() []model.Scope[JournalConfig] {
 		{Name: "J2", Config: JournalConfig{Ops: 2, Reload: 1, Halves: 3}},
 	}
 }
-
-// A journalBug is a bug that a test seeds into the model.
-type journalBug uint8
-
-const (
-	noJournalBug       journalBug = iota
-	bugPutIsDurable               // fault 38: a put that succeeded counts as durable before its transaction commits
-	bugWriteBurns                 // fault 38: a failed write uses up a seq
-	bugFailsSilently              // a failed write is not reported to the caller
-	bugDeletesEarly               // a row is deleted when it is sent
-	bugRestoresLast               // restored rows are queued behind new ones
-	bugRestoresNothing            // a reload forgets the rows
-	bugExpiresFresh               // a row's age is reset whenever it is resent
-	bugSendsExpired               // a row is sent again however old it is
-	journalBugCount
-)
 
 // A JournalOp is the kind of a JournalAction.
 type JournalOp uint8
@@ -228,25 +209,21 @@ func (m *Journal) AppendKey(dst []byte, s JournalState) []byte {
 
 func (m *Journal) take(s JournalState, op JournalOp) (JournalState, JournalOutcome, bool) {
 	var o JournalOutcome
-	ready := s.restored || m.bug == bugRestoresLast
 	switch {
-	case op == JournalSend && s.stage == writeNone && s.asked < m.cfg.Ops && ready:
+	case op == JournalSend && s.stage == writeNone && s.asked < m.cfg.Ops && s.restored:
 		// SUBSTRATE-JOURNAL-004: writes are serial.
 		s.asked++
 		s.writing, s.stage = s.asked, writeBegun
 		o.Op = s.writing
 	case op == JournalPut && s.stage == writeBegun:
 		s.stage = writePut
-		if m.bug == bugPutIsDurable {
-			s.rows.put(journalRow{s.writing, s.last + 1})
-		}
 		o.Op = s.writing
 	case op == JournalComplete && s.stage == writePut:
 		m.complete(&s, &o)
 	case op == JournalRestore && !s.restored:
 		m.restore(&s)
 		m.expire(&s, &o)
-	case op == JournalTransmit && s.rows.n > 0 && !s.flight && ready:
+	case op == JournalTransmit && s.rows.n > 0 && !s.flight && s.restored:
 		m.transmit(&s, &o)
 	case op == JournalArrive && s.frames.n > 0:
 		r := s.frames.take(0)
@@ -293,17 +270,14 @@ func (m *Journal) transmit(s *JournalState, o *JournalOutcome) {
 	s.flight = true
 	s.frames.put(r)
 	o.Op, o.Seq, o.Sent = r.op, r.seq, true
-	if s.sent[r.op] == 0 || m.bug == bugExpiresFresh {
+	if s.sent[r.op] == 0 {
 		s.sent[r.op] = s.halves + 1
-	}
-	if m.bug == bugDeletesEarly {
-		s.disk.remove(r.seq)
 	}
 }
 
 // expire permanently drops rows from the front of the outbox whose resend window has passed. SUBSTRATE-OUTBOX-008
 func (m *Journal) expire(s *JournalState, o *JournalOutcome) {
-	for s.restored && s.rows.n > 0 && s.old(s.rows.rows[0].op) && m.bug != bugSendsExpired {
+	for s.restored && s.rows.n > 0 && s.old(s.rows.rows[0].op) {
 		r := s.rows.take(0)
 		s.flight = false
 		s.disk.remove(r.seq)
@@ -330,9 +304,7 @@ func (m *Journal) complete(s *JournalState, o *JournalOutcome) {
 	s.last++
 	r := journalRow{s.writing, s.last}
 	s.disk.put(r)
-	if m.bug != bugPutIsDurable {
-		s.rows.put(r)
-	}
+	s.rows.put(r)
 	if s.rows.rows[0] == r {
 		s.sent[r.op] = s.halves + 1
 	}
@@ -343,13 +315,8 @@ func (m *Journal) complete(s *JournalState, o *JournalOutcome) {
 
 // abort ends a failed write: the call is rejected and the write leaves no trace. SUBSTRATE-JOURNAL-003, SUBSTRATE-JOURNAL-004
 func (m *Journal) abort(s *JournalState, o *JournalOutcome) {
-	o.Op, o.Rejected = s.writing, m.bug != bugFailsSilently
-	if o.Rejected {
-		s.rejected |= 1 << s.writing
-	}
-	if m.bug == bugWriteBurns {
-		s.last++
-	}
+	o.Op, o.Rejected = s.writing, true
+	s.rejected |= 1 << s.writing
 	s.writing, s.stage = 0, writeNone
 }
 
@@ -359,9 +326,6 @@ func (m *Journal) reload(s *JournalState) {
 	s.writing, s.stage = 0, writeNone
 	s.rows, s.deletes, s.frames, s.acks = journalRows{}, journalRows{}, journalRows{}, journalRows{}
 	s.flight, s.restored = false, false
-	if m.bug == bugRestoresNothing {
-		s.restored = true
-	}
 }
 
 // reloadWritten completes the pending write and deletes, then reloads.
@@ -375,16 +339,7 @@ func (m *Journal) reloadWritten(s *JournalState, o *JournalOutcome) {
 
 // restore loads the stored rows in seq order, ahead of any new operation. SUBSTRATE-JOURNAL-006
 func (m *Journal) restore(s *JournalState) {
-	fresh := s.rows
 	s.rows = s.disk
-	if m.bug == bugRestoresLast {
-		s.rows = fresh
-		for _, r := range s.disk.all() {
-			if !slices.Contains(fresh.all(), r) {
-				s.rows.put(r)
-			}
-		}
-	}
 	s.restored = true
 }
 

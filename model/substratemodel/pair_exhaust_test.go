@@ -74,7 +74,7 @@ func TestPairScopesHold(t *testing.T) {
 			if tc.states > 10_000 {
 				testtier.Long(t)
 			}
-			machinetest.Holds(t, mustPair(t, machinetest.Named(t, PairScopes(), tc.scope), 0), tc.states, tc.edges)
+			machinetest.Holds(t, mustPair(t, machinetest.Named(t, PairScopes(), tc.scope)), tc.states, tc.edges)
 		})
 	}
 }
@@ -85,14 +85,14 @@ func TestNightlyScopesHold(t *testing.T) {
 		t.Skip("-nightly is not set")
 	}
 	for _, sc := range NightlyScopes() {
-		t.Run(sc.Name, func(t *testing.T) { machinetest.Holds(t, mustPair(t, sc.Config, 0), 3325576, 18556347) })
+		t.Run(sc.Name, func(t *testing.T) { machinetest.Holds(t, mustPair(t, sc.Config), 3325576, 18556347) })
 	}
 }
 
 // TestPairExpands: Expand and Step are one machine.
 func TestPairExpands(t *testing.T) {
 	for _, sc := range PairScopes() {
-		if err := model.CheckExpander(t.Context(), mustPair(t, sc.Config, 0), model.Bounds{States: testtier.Pick(100, 300)}); err != nil {
+		if err := model.CheckExpander(t.Context(), mustPair(t, sc.Config), model.Bounds{States: testtier.Pick(100, 300)}); err != nil {
 			t.Errorf("%s: %v", sc.Name, err)
 		}
 	}
@@ -100,7 +100,7 @@ func TestPairExpands(t *testing.T) {
 
 // TestPairKeys: two states of a scope whose keys differ only by a collision of fingerprints would be lost, so whole keys are compared once.
 func TestPairKeys(t *testing.T) {
-	m := mustPair(t, machinetest.Named(t, PairScopes(), "C2"), 0)
+	m := mustPair(t, machinetest.Named(t, PairScopes(), "C2"))
 	r, err := model.Exhaust(t.Context(), m, model.ExhaustConfig[PairState, PairAction, PairOutcome]{Exact: true})
 	if err != nil || r.States != 16571 || r.Collisions != 0 {
 		t.Errorf("%v, %v", r, err)
@@ -112,7 +112,7 @@ func TestPairWalks(t *testing.T) {
 	testtier.Slow(t)
 	var machines []*Pair
 	for _, sc := range append(PairScopes(), NightlyScopes()...) {
-		machines = append(machines, mustPair(t, sc.Config, 0))
+		machines = append(machines, mustPair(t, sc.Config))
 	}
 	machinetest.Walks(t, machines, nil)
 }

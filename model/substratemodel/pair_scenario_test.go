@@ -17,7 +17,7 @@ type played struct {
 // play takes a pair through actions, in order: "op" or "op side".
 func play(t *testing.T, cfg PairConfig, script string) *played {
 	t.Helper()
-	p := &played{t: t, m: mustPair(t, cfg, 0)}
+	p := &played{t: t, m: mustPair(t, cfg)}
 	p.s = p.m.Init()
 	p.on(script)
 	return p

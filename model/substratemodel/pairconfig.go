@@ -148,7 +148,6 @@ func (b *Budgets) all() []budget {
 // A Pair models one object shared by two sides: a model.Lively over [PairState], [PairAction] and [PairOutcome].
 type Pair struct {
 	cfg     PairConfig
-	bug     pairBug
 	actions []PairAction
 	window  uint8
 	resends uint8
@@ -156,13 +155,11 @@ type Pair struct {
 }
 
 // NewPair returns the machine for cfg, or the error of cfg.Validate.
-func NewPair(cfg PairConfig) (*Pair, error) { return newPair(cfg, 0) }
-
-func newPair(cfg PairConfig, bug pairBug) (*Pair, error) {
+func NewPair(cfg PairConfig) (*Pair, error) {
 	if err := cfg.Validate(); err != nil {
 		return nil, err
 	}
-	m := &Pair{cfg: cfg, bug: bug, window: cfg.Window}
+	m := &Pair{cfg: cfg, window: cfg.Window}
 	if m.window == 0 {
 		m.window = DefaultWindow
 	}

@@ -15,23 +15,13 @@ func (p *pairRun) foreign(n uint8) {
 		p.foreignOperation()
 		return
 	}
-	if e.live() {
-		switch p.m.bug {
-		case bugForeignCloses:
-			e.obj = phaseClosed
-		case bugForeignMoves:
-			e.next = max(e.next, f.Seq) + 1
-		case bugForeignKept:
-			e.ledger[0] |= 1 << f.ID
-		}
-	}
 	// A close gets one error per connection, and an err gets none (SUBSTRATE-FINALITY-005). The err refers to an unknown object, so it is
 	// acked; otherwise its sender would resend it for ever (SUBSTRATE-BOUNCE-004).
 	if f.Kind == KindErr {
 		p.o.add(WhatSent, B, Frame{Kind: KindAck, ID: f.ID})
 		return
 	}
-	if p.s.foreignTold && p.m.bug != bugForeignToldTwice {
+	if p.s.foreignTold {
 		return
 	}
 	p.s.foreignTold, p.s.foreignToldAt = true, p.m.stamp(p.s)
@@ -44,9 +34,6 @@ func (p *pairRun) foreignOperation() {
 	if !p.s.foreignKept {
 		p.s.foreignKept = true
 		p.o.add(WhatHanded, B, Frame{Kind: KindSend, ID: 1})
-		if p.m.bug == bugKeyWithoutPeer {
-			p.s.side[B].ledger[0] |= 1 << 1
-		}
 	}
 	p.o.add(WhatSent, B, Frame{Kind: KindAck, ID: 1})
 }

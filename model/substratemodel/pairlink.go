@@ -6,20 +6,10 @@ func (p *pairRun) connect() {
 	for x := range p.s.side {
 		e, peer := &p.s.side[x], &p.s.side[Side(x).Peer()]
 		// A new epoch means a new outbox, whose seqs are unrelated to the expected seq. SUBSTRATE-SEQ-011
-		if e.built != peer.epoch && p.m.bug != bugNoEpoch {
+		if e.built != peer.epoch {
 			e.next = 0
 		}
 		e.built = peer.epoch
-		switch {
-		case p.m.bug == bugLedgerOfConnection:
-			e.ledger = [2]uint32{}
-		case p.m.bug == bugRequeuesAtTail && e.queued > 1 && e.rows[0].sent:
-			head := e.rows[0]
-			copy(e.rows[:], e.rows[1:e.queued])
-			e.rows[e.queued-1] = head
-		case p.m.bug == bugConnectionEatsRow && e.queued > 0 && e.rows[0].sent:
-			p.remove(Side(x), 0)
-		}
 	}
 }
 
@@ -64,17 +54,13 @@ func (p *pairRun) takeover() {
 // deliverOld delivers a frame from a superseded connection, which is ignored. SUBSTRATE-RECONNECT-004, SUBSTRATE-ACK-007
 func (p *pairRun) deliverOld(x Side) {
 	f := p.s.old[x].take()
-	if p.m.bug == bugOldConnectionLives {
-		p.receive(x, f)
-		return
-	}
 	p.o.add(WhatDropped, x, f)
 }
 
 // crash stops the process of x and starts it again. SUBSTRATE-OUTBOX-007, SUBSTRATE-SEQ-010
 func (p *pairRun) crash(x Side) {
 	p.hangUp()
-	e, seen, bug := &p.s.side[x], &p.s.seen[x], p.m.bug
+	e, seen := &p.s.side[x], &p.s.seen[x]
 	// The other side sees only that the connection is gone.
 	e.calls, e.tombs, e.codes, e.refused, e.next = 0, 0, [16]Code{}, [16]uint8{}, 0
 	e.run++
@@ -83,22 +69,10 @@ func (p *pairRun) crash(x Side) {
 		seen.interrupted |= 1 << seen.running
 		e.busy, seen.running = false, 0
 	}
-	switch bug {
-	case bugLedgerVolatile:
-		e.ledger = [2]uint32{}
-	case bugFrontierIsOne:
-		e.next = 1
-	case bugInboxVolatile:
-		e.inbox, e.waiting = [maxInbox]arrival{}, 0
-	case bugPredecessorVolatile:
-		e.pred = 0
-	}
 	for i := uint8(0); i < e.queued; {
 		r := &e.rows[i]
 		if r.saved {
-			if bug != bugReceiptSurvives {
-				r.receipt = 0
-			}
+			r.receipt = 0
 			i++
 			continue
 		}

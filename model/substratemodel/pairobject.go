@@ -18,7 +18,7 @@ func (p *pairRun) ended(x Side, to phase) {
 // (SUBSTRATE-VERB-001), so the close is for an earlier incarnation and crossed the open.
 func (p *pairRun) closedBy(x Side, f Frame) {
 	e := &p.s.side[x]
-	if (!e.alive() || e.awaitsOpenAnswer()) && p.m.bug != bugCloseMistaken {
+	if !e.alive() || e.awaitsOpenAnswer() {
 		return
 	}
 	p.endIncarnation(x, e.inc, CodeClosed)
@@ -30,7 +30,7 @@ func (p *pairRun) closedBy(x Side, f Frame) {
 // object still existed when this side's open arrived, the peer would have rejected the open. SUBSTRATE-OBJ-006
 func (p *pairRun) reopen(x Side) {
 	e := &p.s.side[x]
-	if e.obj != phaseClosed && e.obj != phaseRejected || e.opener || p.m.bug == bugGivesUp {
+	if e.obj != phaseClosed && e.obj != phaseRejected || e.opener {
 		return
 	}
 	for op := uint8(1); op < 8; op++ {
@@ -49,7 +49,7 @@ func (p *pairRun) endIncarnation(x Side, inc uint8, code Code) {
 	e := &p.s.side[x]
 	for i := uint8(0); i < e.queued; {
 		r := e.rows[i]
-		if r.inc != inc && p.m.bug != bugDeathPurgesAll && (r.inc != noIncarnation || p.m.bug != bugDeathPurgesAnswers) {
+		if r.inc != inc {
 			i++
 			continue
 		}
@@ -81,9 +81,9 @@ func (p *pairRun) failCalls(x Side, from, to uint8, code Code) {
 func (p *pairRun) lookup(x Side, f Frame) Code {
 	e := &p.s.side[x]
 	switch {
-	case f.Kind == KindOpen || f.Kind.Answer() && e.calls&(1<<f.Op) != 0, f.Kind == KindAccept && p.m.bug == bugAcceptRevives:
+	case f.Kind == KindOpen || f.Kind.Answer() && e.calls&(1<<f.Op) != 0:
 		return CodeNone
-	case f.Kind == KindClose && (e.obj == phaseClosed || e.obj == phaseRejected) && p.m.bug != bugCloseBounces:
+	case f.Kind == KindClose && (e.obj == phaseClosed || e.obj == phaseRejected):
 		// SUBSTRATE-FINALITY-009
 		return CodeNone
 	}
@@ -92,7 +92,7 @@ func (p *pairRun) lookup(x Side, f Frame) Code {
 		return CodeNone
 	case phaseOpening:
 		// SUBSTRATE-OBJ-005
-		if f.Kind != KindSend && f.Kind != KindReq || p.m.bug == bugOpeningTakes {
+		if f.Kind != KindSend && f.Kind != KindReq {
 			return CodeNone
 		}
 		return CodeNotAccepted
@@ -112,10 +112,10 @@ func (p *pairRun) deadErr(x Side, f Frame) bool {
 func (p *pairRun) opened(x Side, f Frame) {
 	e := &p.s.side[x]
 	switch {
-	case e.awaitsOpenAnswer() && (x == A || p.m.bug == bugGlareRejectsBoth):
+	case e.awaitsOpenAnswer() && x == A:
 		p.queue(x, row{kind: KindReject, op: f.Op, id: f.ID, code: CodeOpenConflict})
 		return
-	case e.alive() && !e.awaitsOpenAnswer() && p.m.bug != bugOpensTwice:
+	case e.alive() && !e.awaitsOpenAnswer():
 		p.queue(x, row{kind: KindReject, op: f.Op, id: f.ID, code: CodeAlreadyExists})
 		return
 	}
@@ -134,13 +134,11 @@ func (p *pairRun) answered(x Side, f Frame) {
 		p.o.add(WhatAnswered, x, r.frame())
 		p.remove(x, uint8(i))
 		p.s.seen[x].freed |= 1 << r.op
-		if p.m.bug != bugAnswerNoPredecessor {
-			p.precede(x, r.seq)
-		}
+		p.precede(x, r.seq)
 	}
 	waits := e.awaitsOpenAnswer() && e.opening == f.ID
 	switch {
-	case f.Kind == KindAccept && (waits || p.m.bug == bugAcceptRevives):
+	case f.Kind == KindAccept && waits:
 		e.obj = phaseLive
 	case f.Kind == KindReject && waits:
 		p.ended(x, phaseRejected)
@@ -179,9 +177,6 @@ func (p *pairRun) handover(x Side) {
 	seen.handed |= 1 << in.op
 	if p.m.cfg.Handler {
 		e.busy, seen.running = true, in.op
-		if p.m.bug == bugMarksEarly {
-			p.shift(x)
-		}
 		return
 	}
 	p.handled(x)

@@ -30,35 +30,18 @@ func (p *pairRun) receiveWithFailedCommit(x Side, f Frame) {
 // operation takes an operation or an answer through the steps in the order that the laws require: authorization, dedupe ledger, tombstone, object
 // state, limits, sequence, commit, ack.
 func (p *pairRun) operation(x Side, f Frame) {
-	e, bug := &p.s.side[x], p.m.bug
+	e := &p.s.side[x]
 	denied := p.denies(x, f)
-	if bug == bugLedgerBeforeGate && e.knows(f) {
-		denied = false
-	}
 	// SUBSTRATE-AUTHZ-002, SUBSTRATE-AUTHZ-012
-	if denied && bug != bugGateLast {
+	if denied {
 		p.o.add(WhatDenied, x, f)
-		if bug == bugDenialMoves && f.Seq >= e.next {
-			e.next = f.Seq + 1
-		}
 		p.refuse(x, f, CodeUnauthorized)
 		return
 	}
-	if bug == bugLookupFirst {
-		if code := p.lookup(x, f); code != CodeNone {
-			p.refuse(x, f, code)
-			return
-		}
-	}
 	// A duplicate is acked, whatever the object's state. SUBSTRATE-DEDUPE-004
-	if e.knows(f) && bug != bugNoLedger && (bug != bugAnswersTwice || !f.Kind.Answer()) {
+	if e.knows(f) {
 		p.o.add(WhatDuplicate, x, f)
-		if bug == bugRefreshes {
-			p.s.at[x][f.slot()] = p.m.stamp(p.s)
-		}
-		if bug != bugNoReack {
-			p.acknowledge(x, f)
-		}
+		p.acknowledge(x, f)
 		return
 	}
 	if code, refused := p.tombstone(x, f); refused {
@@ -71,9 +54,7 @@ func (p *pairRun) operation(x Side, f Frame) {
 			// The err is acked, so the next frame will name it as prev. SUBSTRATE-SEQ-009
 			e.next = f.Seq + 1
 		}
-		if bug != bugDeadErrUnacked {
-			p.acknowledge(x, f)
-		}
+		p.acknowledge(x, f)
 		return
 	}
 	if code := p.lookup(x, f); code != CodeNone {
@@ -81,19 +62,13 @@ func (p *pairRun) operation(x Side, f Frame) {
 		return
 	}
 	// At the limit of unacked answers, only answers and closes are accepted: they cause no further answer. SUBSTRATE-LIMIT-008
-	if p.m.atAnswerLimit(e) && !f.Kind.Answer() && f.Kind != KindClose && bug != bugNoDebts {
-		if bug == bugDebtsMove {
-			e.next = f.Seq + 1
-		}
+	if p.m.atAnswerLimit(e) && !f.Kind.Answer() && f.Kind != KindClose {
 		p.busy(x, f, CodeBusy)
 		return
 	}
 	// SUBSTRATE-LIMIT-002: a close and an answer are always admitted.
 	if p.s.left.Full > 0 && x == B && !f.Kind.Answer() && f.Kind != KindClose && e.fresh(f) {
 		p.s.left.Full--
-		if bug == bugFullMoves {
-			e.next = f.Seq + 1
-		}
 		p.busy(x, f, CodeQueueFull)
 		return
 	}
@@ -115,28 +90,16 @@ func (p *pairRun) denies(x Side, f Frame) bool {
 // tombstone returns the code with which f was refused before, if any. Tombstones are keyed by id. SUBSTRATE-TOMBSTONE-001
 func (p *pairRun) tombstone(x Side, f Frame) (Code, bool) {
 	e := &p.s.side[x]
-	switch p.m.bug {
-	case bugTombstoneOfName:
-		for i, c := range e.codes {
-			if e.tombs&(1<<i) != 0 {
-				return c, true
-			}
-		}
-	case bugTombstoneYields:
-		if e.live() {
-			return CodeNone, false
-		}
-	}
 	return e.codes[f.tombSlot()], e.tombs&(1<<f.tombSlot()) != 0
 }
 
 // sequence commits f if it is next in order, and buffers it if it is early.
 func (p *pairRun) sequence(x Side, f Frame) {
-	e, bug := &p.s.side[x], p.m.bug
+	e := &p.s.side[x]
 	switch {
-	case e.next == 0, bug == bugNoOrder:
+	case e.next == 0:
 		// SUBSTRATE-SEQ-010: with no expected seq yet, the first new operation is in sequence by definition.
-	case f.Seq < e.next && bug != bugBelowIsFresh:
+	case f.Seq < e.next:
 		// SUBSTRATE-SEQ-005
 		p.o.add(WhatBelow, x, f)
 		p.acknowledge(x, f)
@@ -154,10 +117,6 @@ func (p *pairRun) sequence(x Side, f Frame) {
 	if p.failing {
 		// SUBSTRATE-STORE-008
 		p.failed = true
-		if bug == bugStoreLies {
-			p.acknowledge(x, f)
-			return
-		}
 		p.busy(x, f, CodeStoreUnavailable)
 		return
 	}
@@ -169,12 +128,6 @@ func (p *pairRun) sequence(x Side, f Frame) {
 // buffer holds f, without an ack, until its predecessor arrives. SUBSTRATE-SEQ-013
 func (p *pairRun) buffer(x Side, f Frame) {
 	e := &p.s.side[x]
-	if p.m.bug == bugBufferAcks {
-		p.acknowledge(x, f)
-	}
-	if p.m.bug == bugGapRestarts {
-		e.since = p.s.now
-	}
 	for _, held := range e.gap[:e.gaps] {
 		if held.Seq == f.Seq {
 			p.o.add(WhatDropped, x, f)
@@ -235,23 +188,12 @@ func (p *pairRun) drain(x Side) {
 	}
 	e.since, e.asked, e.askedAt = slices.Min(e.came[:e.gaps]), 0, 0
 	seen.began, seen.left = e.since, p.s.now+1
-	if p.m.bug == bugSecondGapFresh {
-		e.since = p.s.now
-	}
 }
 
 // commit writes the ledger, the inbox and the object in one transaction, and acks. SUBSTRATE-DEDUPE-007, SUBSTRATE-ACK-001
 func (p *pairRun) commit(x Side, f Frame) {
-	e, bug := &p.s.side[x], p.m.bug
-	if bug == bugAckFirst && p.variant == 1 {
-		p.acknowledge(x, f)
-		return
-	}
+	e := &p.s.side[x]
 	in := class(f.Kind)
-	if bug == bugNoClass {
-		e.ledger[0] |= 1 << f.ID
-		e.ledger[1] |= 1 << f.ID
-	}
 	e.ledger[in] |= 1 << f.ID
 	p.s.at[x][f.slot()] = p.m.stamp(p.s)
 	p.s.seen[x].committedAt[f.slot()] = p.m.stamp(p.s)
@@ -269,10 +211,6 @@ func (p *pairRun) commit(x Side, f Frame) {
 		p.arrive(x, f)
 	}
 	p.acknowledge(x, f)
-	if bug == bugGateLast && p.denies(x, f) {
-		p.o.add(WhatDenied, x, f)
-		p.refuse(x, f, CodeUnauthorized)
-	}
 }
 
 // acknowledge sends the ack for f, echoing its receipt. SUBSTRATE-ACK-003
@@ -288,11 +226,8 @@ func (p *pairRun) refuse(x Side, f Frame, code Code) {
 		p.o.add(WhatDropped, x, f)
 		return
 	}
-	told := e.here&bit != 0 || p.m.bug == bugTombstoneForEver && e.tombs&bit != 0
-	if p.m.bug == bugTombstoneOfName {
-		told = e.here != 0
-	}
-	if told && p.m.bug != bugNoTombstone {
+	told := e.here&bit != 0
+	if told {
 		p.o.add(WhatSwallowed, x, f)
 		return
 	}

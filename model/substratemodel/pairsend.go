@@ -37,9 +37,6 @@ func (e *endpoint) refuses(k Kind) bool {
 
 // askWithFailedWrite is a call whose store write fails. It uses up no seq, and the application calls again. SUBSTRATE-OUTBOX-009
 func (p *pairRun) askWithFailedWrite() {
-	if p.m.bug == bugFailureBurns {
-		p.s.side[A].last++
-	}
 	p.o.add(WhatFailed, A, Frame{Kind: p.m.cfg.Script[p.s.script], Op: p.s.script + 1, Code: CodeStoreUnavailable})
 }
 
@@ -71,9 +68,6 @@ func (p *pairRun) queue(x Side, r row) {
 		r.inc = noIncarnation
 	}
 	// SUBSTRATE-ANSWER-002: answers are as durable as operations.
-	if p.m.bug == bugVolatileAnswers && r.kind.Answer() || p.m.bug == bugWireFirst && p.variant == 1 {
-		r.saved = false
-	}
 	e.rows[e.queued] = r
 	e.queued++
 	p.s.seen[x].enqueued++
@@ -85,9 +79,6 @@ func (p *pairRun) transmit(x Side) {
 	i := e.flight
 	e.flight++
 	r := &e.rows[i]
-	if r.sent && p.m.bug == bugFreshID {
-		r.id = (r.id + 8) & 31
-	}
 	if !r.sent {
 		r.sent, r.first = true, p.m.stamp(p.s)
 	}
@@ -112,26 +103,15 @@ func (p *pairRun) setPrevAndReceipt(x Side, i uint8) {
 		// The condition matters for a pipelining sender, which may already have an ack for a later row.
 		r.prev = e.pred
 	}
-	if r.receipt == 0 || p.m.bug != bugReceiptSurvives {
-		r.receipt = ReceiptOf(e.run, r.seq)
-	}
+	r.receipt = ReceiptOf(e.run, r.seq)
 	if i > 0 {
 		r.prev = e.rows[i-1].seq
-	}
-	switch p.m.bug {
-	case bugNoPredecessor:
-		r.prev = r.seq - 1
-	case bugReceiptPerConnection:
-		r.receipt = ReceiptOf(e.run, r.seq) | p.s.left.Disconnect<<6
 	}
 }
 
 // retransmit sends the first row again, unchanged. SUBSTRATE-OUTBOX-003, SUBSTRATE-OUTBOX-004
 func (p *pairRun) retransmit(x Side) {
 	r := &p.s.side[x].rows[0]
-	if p.m.bug == bugFreshID {
-		r.id = (r.id + 8) & 31
-	}
 	p.copy(x)
 	p.send(x, r.frame())
 }
@@ -154,8 +134,8 @@ func (p *pairRun) acked(x Side, f Frame) {
 		if i >= e.flight && r.receipt == 0 {
 			break
 		}
-		fits := r.id == f.ID && (r.receipt == f.Receipt || p.m.bug == bugAnyReceipt)
-		if !fits && p.m.bug != bugAckFreesHead {
+		fits := r.id == f.ID && r.receipt == f.Receipt
+		if !fits {
 			continue
 		}
 		p.o.add(WhatAcked, x, r.frame())
@@ -204,24 +184,20 @@ func (p *pairRun) remove(x Side, i uint8) {
 func (p *pairRun) bounced(x Side, f Frame) {
 	e := &p.s.side[x]
 	i := e.named(f.ID)
-	if e.consumeOwedReply(f.ID) && p.m.bug != bugOwesNothing || i < 0 {
+	if e.consumeOwedReply(f.ID) || i < 0 {
 		p.o.add(WhatDropped, x, f)
 		// SUBSTRATE-BOUNCE-002
-		if p.m.bug == bugErrAnswersErr {
-			p.send(x, Frame{Kind: KindBounce, Op: f.Op, ID: f.ID, Code: CodeNoSuchObject})
-		}
 		return
 	}
 	r := e.rows[i]
 	switch {
 	case f.Code.Retryable() && i == 0 && p.purgeBlockedHead(x, f.Code):
-	case f.Code.Retryable() && p.m.bug != bugRetryablePurges:
+	case f.Code.Retryable():
 		// The row keeps its place, and the rows behind it wait too. SUBSTRATE-FINALITY-007
 		if i < int(e.flight) {
 			e.flight = uint8(i)
 			e.resends = 0
 		}
-	case p.m.bug == bugNoPurge:
 	default:
 		// SUBSTRATE-FINALITY-006
 		p.purge(x, uint8(i), f.Code)
@@ -240,10 +216,10 @@ func (p *pairRun) purgeBlockedHead(x Side, code Code) bool {
 	e := &p.s.side[x]
 	e.copies -= min(e.copies, 1)
 	r := e.rows[0]
-	if !p.m.atAnswerLimit(e) && p.m.bug != bugYieldsSoon || r.kind.Answer() || r.kind == KindClose || p.m.bug == bugNeverYields {
+	if !p.m.atAnswerLimit(e) || r.kind.Answer() || r.kind == KindClose {
 		return false
 	}
-	if e.copies > 0 && p.m.bug != bugYieldsSure {
+	if e.copies > 0 {
 		p.s.seen[x].unknown |= 1 << r.op
 	}
 	p.purge(x, 0, code)
@@ -274,9 +250,6 @@ func (p *pairRun) purge(x Side, i uint8, code Code) {
 	}
 	p.remove(x, i)
 	p.s.seen[x].purged |= 1 << f.slot()
-	if p.m.bug == bugBounceIsPredecessor {
-		p.precede(x, r.seq)
-	}
 	if r.kind.Answer() {
 		p.o.add(WhatFutile, x, Frame{Kind: r.kind, Op: r.op, ID: r.id, Code: code, OfAnswer: true})
 		return
@@ -300,7 +273,7 @@ func (p *pairRun) openFailed(x Side, r row) {
 // settle completes a call, at most once, and reports whether it did. SUBSTRATE-ANSWER-001
 func (p *pairRun) settle(x Side, op uint8, code Code) bool {
 	e := &p.s.side[x]
-	if e.calls&(1<<op) == 0 && p.m.bug != bugAnswersTwice {
+	if e.calls&(1<<op) == 0 {
 		return false
 	}
 	e.calls &^= 1 << op

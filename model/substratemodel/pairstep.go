@@ -9,8 +9,6 @@ type pairRun struct {
 	o *PairOutcome
 	// failing makes any commit in this step fail; failed records that one was attempted.
 	failing, failed bool
-	// variant selects the outcome where a seeded bug allows more than one.
-	variant int
 }
 
 // Step yields the next states and the outcomes of a in s, or nothing if a is not enabled.
@@ -34,27 +32,14 @@ func (m *Pair) take(s *pairState, a PairAction, yield func(PairAction, PairState
 	if !m.possible(s, a) {
 		return true
 	}
-	for variant := range m.variants(a) {
-		next, o := new(pairState), PairOutcome{}
-		*next = *s
-		p := pairRun{m: m, s: next, o: &o, variant: variant}
-		p.do(a)
-		if p.failing && !p.failed {
-			continue
-		}
-		if !yield(a, PairState{next}, o) {
-			return false
-		}
+	next, o := new(pairState), PairOutcome{}
+	*next = *s
+	p := pairRun{m: m, s: next, o: &o}
+	p.do(a)
+	if p.failing && !p.failed {
+		return true
 	}
-	return true
-}
-
-// variants returns how many outcomes a can have: one, unless a seeded bug leaves a choice.
-func (m *Pair) variants(a PairAction) int {
-	if m.bug == bugAckFirst && a.Op == OpDeliver || m.bug == bugWireFirst && a.Op == OpEnqueue {
-		return 2
-	}
-	return 1
+	return yield(a, PairState{next}, o)
 }
 
 // possible reports whether a is enabled in s.
@@ -82,7 +67,7 @@ func (m *Pair) possible(s *pairState, a PairAction) bool {
 	case OpResend:
 		return s.up && e.flight > 0 && e.resends < m.resends && m.quiet(s, a.Side)
 	case OpEscalate:
-		return s.up && e.flight > 0 && e.resends >= m.resends && m.quiet(s, a.Side) && m.bug != bugNoEscalation
+		return s.up && e.flight > 0 && e.resends >= m.resends && m.quiet(s, a.Side)
 	case OpSpurious:
 		return s.left.Spurious > 0 && s.up && e.flight > 0 && e.resends < m.resends
 	case OpHandover:
@@ -136,7 +121,7 @@ func (m *Pair) asks(s *pairState) bool {
 
 // inFlight returns how many rows the side may have in flight. SUBSTRATE-OUTBOX-002
 func (m *Pair) inFlight(x Side) uint8 {
-	if x == A && (m.cfg.Pipeline || m.bug == bugTwoInFlight) {
+	if x == A && m.cfg.Pipeline {
 		return max(m.cfg.Flight, 2)
 	}
 	return 1

@@ -56,7 +56,7 @@ func (p *pairRun) expireRows(x Side) {
 	for i := uint8(0); i < e.queued; {
 		r := e.rows[i]
 		age := p.m.age(p.s, r.first)
-		if !r.sent || age < horizon || p.m.bug == bugResendsAtHorizon && age == horizon {
+		if !r.sent || age < horizon {
 			i++
 			continue
 		}
@@ -109,7 +109,7 @@ func (p *pairRun) expireLedger(x Side) {
 		for id := range uint8(8) {
 			slot := slotOf(id, c == 1)
 			age := p.m.age(p.s, p.s.at[x][slot])
-			if e.ledger[c]&(1<<id) != 0 && (age > retention || p.m.bug == bugExpiresEarly && age == retention) {
+			if e.ledger[c]&(1<<id) != 0 && age > retention {
 				e.ledger[c] &^= 1 << id
 				p.s.at[x][slot], p.s.seen[x].committedAt[slot] = 0, 0
 			}
@@ -127,9 +127,9 @@ func (p *pairRun) askForGap(x Side) {
 	age := p.m.age(p.s, e.since)
 	due := int64(e.asked+1) * gapStep
 	// A gap may already be old when the one before it is filled. Its resyncs are still gapStep apart.
-	soon := e.asked > 0 && p.m.age(p.s, e.askedAt) < gapStep && p.m.bug != bugGapHastens
+	soon := e.asked > 0 && p.m.age(p.s, e.askedAt) < gapStep
 	switch {
-	case soon, age < due || age == due && p.m.bug != bugGapAtEdge:
+	case soon, age <= due:
 	case e.asked < maxAsked:
 		e.asked++
 		e.askedAt = p.s.now
@@ -144,14 +144,14 @@ func (p *pairRun) askForGap(x Side) {
 func (p *pairRun) resynced(x Side, f Frame) {
 	e := &p.s.side[x]
 	if f.Prev != 0 {
-		if f.Prev > e.next || p.m.bug == bugBaseLowers {
+		if f.Prev > e.next {
 			e.next = f.Prev
 		}
 		p.drain(x)
 		return
 	}
 	soon := e.heard != 0 && p.m.age(p.s, e.heard-1) < resyncGap
-	if f.Seq < 1 || f.Seq > e.last+1 || soon && p.m.bug != bugResyncStorm {
+	if f.Seq < 1 || f.Seq > e.last+1 || soon {
 		p.o.add(WhatDropped, x, f)
 		return
 	}

@@ -38,19 +38,16 @@ func (c RelayConfig) Validate() error {
 // Every connection goes to a different edge.
 type Relay struct {
 	cfg     RelayConfig
-	bug     relayBug
 	actions []RelayAction
 }
 
 // NewRelay returns the machine for cfg, or the error of cfg.Validate.
-func NewRelay(cfg RelayConfig) (*Relay, error) { return newRelay(cfg, 0) }
-
-func newRelay(cfg RelayConfig, bug relayBug) (*Relay, error) {
+func NewRelay(cfg RelayConfig) (*Relay, error) {
 	if err := cfg.Validate(); err != nil {
 		return nil, err
 	}
 	cfg.Flight = max(cfg.Flight, 1)
-	m := &Relay{cfg: cfg, bug: bug}
+	m := &Relay{cfg: cfg}
 	for op := range relayOps {
 		m.actions = append(m.actions, RelayAction{Op: op})
 	}
@@ -64,22 +61,6 @@ func RelayScopes() []model.Scope[RelayConfig] {
 		{Name: "R2", Config: RelayConfig{Ops: 3, Flight: 2, StoreFail: 2, Disconnect: 2, Spurious: 1}},
 	}
 }
-
-// A relayBug is a bug that a test seeds into the model.
-type relayBug uint8
-
-const (
-	noRelayBug       relayBug = iota
-	bugAcksOnCall             // fault 36: the ack does not wait for the store
-	bugGoesOn                 // fault 36: queued store calls continue after a failure
-	bugNoRollback             // fault 36: the next expected seq is not rolled back after a failure
-	bugAcksByMemory           // fault 36: an old seq is acked without calling the store
-	bugRollsToReplay          // fault 36: a failed duplicate lowers the next expected seq
-	bugStoresTwice            // the sink stores duplicates
-	bugTwoCalls               // two calls of the store for one object at once
-	bugAcksFailure            // a failed store call is acked
-	relayBugCount
-)
 
 // A RelayOp is the kind of a RelayAction.
 type RelayOp uint8
@@ -107,7 +88,7 @@ const (
 	RelayDropLate
 	// RelaySpurious is a resend that comes too early.
 	RelaySpurious
-	// RelaySecond completes the second queued store call before the first. Only a seeded bug enables it.
+	// RelaySecond completes the second queued store call before the first. Only a mutant of the model enables it.
 	RelaySecond
 	relayOps
 )
@@ -229,8 +210,6 @@ func (m *Relay) take(s RelayState, op RelayOp) (RelayState, RelayOutcome, bool) 
 		}
 	case op == RelayStored && pending:
 		m.stored(&s, 0, &o)
-	case op == RelaySecond && m.bug == bugTwoCalls && s.chain.n > 1:
-		m.stored(&s, 1, &o)
 	case op == RelayFails && fails, op == RelayLate && fails:
 		s.fails--
 		m.failed(&s, op == RelayLate, &o)
@@ -285,8 +264,6 @@ func (m *Relay) arrive(s *RelayState, seq uint8, o *RelayOutcome) {
 			m.queueStoreCall(s, s.gap.take(uint8(i)), o)
 			i = 0
 		}
-	case seq < s.next && m.bug == bugAcksByMemory:
-		m.ack(s, seq, o)
 	case seq < s.next:
 		m.queueStoreCall(s, seq, o)
 	case !slices.Contains(s.gap.all(), seq):
@@ -299,9 +276,6 @@ func (m *Relay) queueStoreCall(s *RelayState, seq uint8, o *RelayOutcome) {
 	if s.chain.n == 1 {
 		o.Called = seq
 	}
-	if m.bug == bugAcksOnCall {
-		m.ack(s, seq, o)
-	}
 }
 
 func (m *Relay) ack(s *RelayState, seq uint8, o *RelayOutcome) {
@@ -312,7 +286,7 @@ func (m *Relay) ack(s *RelayState, seq uint8, o *RelayOutcome) {
 // keep adds an operation to the sink, unless it is already there. SUBSTRATE-RELAY-006
 func (m *Relay) keep(s *RelayState, seq uint8, o *RelayOutcome) {
 	o.Stored = seq
-	if !slices.Contains(s.sink.all(), seq) || m.bug == bugStoresTwice {
+	if !slices.Contains(s.sink.all(), seq) {
 		s.sink.put(seq)
 	}
 }
@@ -322,9 +296,7 @@ func (m *Relay) stored(s *RelayState, i uint8, o *RelayOutcome) {
 	seq := s.chain.take(i)
 	m.keep(s, seq, o)
 	s.stored = max(s.stored, seq)
-	if m.bug != bugAcksOnCall {
-		m.ack(s, seq, o)
-	}
+	m.ack(s, seq, o)
 	if s.chain.n > 0 {
 		o.Called = s.chain.seqs[0]
 	}
@@ -337,18 +309,9 @@ func (m *Relay) failed(s *RelayState, late bool, o *RelayOutcome) {
 	if late {
 		m.keep(s, seq, o)
 	}
-	switch m.bug {
-	case bugAcksFailure:
-		m.ack(s, seq, o)
-	case bugGoesOn:
-		return
-	case bugNoRollback:
-		s.chain, s.gap = relayBox{}, relayBox{}
-		return
-	}
 	s.chain, s.gap = relayBox{}, relayBox{}
 	s.next = seq
-	if s.stored > 0 && m.bug != bugRollsToReplay {
+	if s.stored > 0 {
 		s.next = s.stored + 1
 	}
 }

@@ -5,12 +5,13 @@ import (
 	"testing"
 
 	"github.com/assay/assay/model"
+	"github.com/assay/assay/model/internal/mutanttest"
 	"github.com/assay/assay/model/machinetest"
 )
 
-func mustRelay(t testing.TB, cfg RelayConfig, bug relayBug) *Relay {
+func mustRelay(t testing.TB, cfg RelayConfig) *Relay {
 	t.Helper()
-	m, err := newRelay(cfg, bug)
+	m, err := NewRelay(cfg)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -22,35 +23,35 @@ func mustRelay(t testing.TB, cfg RelayConfig, bug relayBug) *Relay {
 func TestRelayScopesHold(t *testing.T) {
 	for i, n := range [][2]int64{{1734, 4532}, {6549, 20689}} {
 		sc := RelayScopes()[i]
-		t.Run(sc.Name, func(t *testing.T) { machinetest.Holds(t, mustRelay(t, sc.Config, 0), n[0], n[1]) })
+		t.Run(sc.Name, func(t *testing.T) { machinetest.Holds(t, mustRelay(t, sc.Config), n[0], n[1]) })
 	}
 }
 
 func TestEveryRelayInvariantCanFail(t *testing.T) {
 	in := func(scope string) RelayConfig { return machinetest.Named(t, RelayScopes(), scope) }
-	seed, stuck := machinetest.Seed[RelayConfig, relayBug], machinetest.Stuck[RelayConfig, relayBug]
-	machinetest.Faults(t, model.Bounds{}, relayBugCount, func(cfg RelayConfig, bug relayBug) *Relay { return mustRelay(t, cfg, bug) },
-		[]machinetest.Fault[RelayConfig, relayBug]{
-			seed(bugAcksOnCall, in("R1"), "SUBSTRATE-RELAY-003", "", 3),
-			seed(bugAcksOnCall, in("R1"), "SUBSTRATE-RECONNECT-001", "", 4),
-			stuck(bugAcksOnCall, in("R1"), 4),
-			seed(bugGoesOn, in("R2"), "SUBSTRATE-RELAY-004", "", 6),
-			seed(bugGoesOn, in("R2"), "SUBSTRATE-RELAY-002", "", 7),
-			seed(bugNoRollback, in("R2"), "SUBSTRATE-RELAY-005", "", 4),
-			seed(bugNoRollback, in("R2"), "SUBSTRATE-RELAY-002", "", 7),
-			seed(bugAcksByMemory, in("R1"), "SUBSTRATE-RELAY-006", "without a store call", 5),
-			seed(bugAcksByMemory, in("R1"), "SUBSTRATE-RELAY-003", "", 5),
-			seed(bugRollsToReplay, in("R1"), "SUBSTRATE-RELAY-005", "", 7),
-			seed(bugStoresTwice, in("R1"), "SUBSTRATE-RELAY-006", "once", 7),
-			seed(bugTwoCalls, in("R2"), "SUBSTRATE-RELAY-002", "", 6),
-			seed(bugAcksFailure, in("R1"), "SUBSTRATE-RELAY-008", "", 4),
+	breaks, stuck := mutanttest.Breaks[RelayConfig], mutanttest.Stuck[RelayConfig]
+	mutanttest.Run(t, model.Bounds{}, func(cfg RelayConfig) *Relay { return mustRelay(t, cfg) },
+		[]mutanttest.Row[RelayConfig]{
+			breaks("acks-on-call", in("R1"), "SUBSTRATE-RELAY-003", "", 3),
+			breaks("acks-on-call", in("R1"), "SUBSTRATE-RECONNECT-001", "", 4),
+			stuck("acks-on-call", in("R1"), 4),
+			breaks("goes-on", in("R2"), "SUBSTRATE-RELAY-004", "", 6),
+			breaks("goes-on", in("R2"), "SUBSTRATE-RELAY-002", "", 7),
+			breaks("no-rollback", in("R2"), "SUBSTRATE-RELAY-005", "", 4),
+			breaks("no-rollback", in("R2"), "SUBSTRATE-RELAY-002", "", 7),
+			breaks("acks-by-memory", in("R1"), "SUBSTRATE-RELAY-006", "without a store call", 5),
+			breaks("acks-by-memory", in("R1"), "SUBSTRATE-RELAY-003", "", 5),
+			breaks("rolls-to-replay", in("R1"), "SUBSTRATE-RELAY-005", "", 7),
+			breaks("stores-twice", in("R1"), "SUBSTRATE-RELAY-006", "once", 7),
+			breaks("two-calls", in("R2"), "SUBSTRATE-RELAY-002", "", 6),
+			breaks("acks-failure", in("R1"), "SUBSTRATE-RELAY-008", "", 4),
 		})
 }
 
 func TestRelayWalks(t *testing.T) {
 	var machines []*Relay
 	for _, sc := range RelayScopes() {
-		machines = append(machines, mustRelay(t, sc.Config, 0))
+		machines = append(machines, mustRelay(t, sc.Config))
 	}
 	machinetest.Walks(t, machines, nil)
 }

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/model"
+	"github.com/assay/assay/model/internal/mutanttest"
 	"github.com/assay/assay/model/machinetest"
 	"github.com/assay/assay/spec/testtier"
 )
@@ -50,8 +51,8 @@ func TestBrokerScopesHold(t *testing.T) {
 	}
 }
 
-func brokerFaults() []machinetest.Fault[BrokerConfig, brokerBug] {
-	seed := machinetest.Seed[BrokerConfig, brokerBug]
+func brokerFaults() []mutanttest.Row[BrokerConfig] {
+	breaks := mutanttest.Breaks[BrokerConfig]
 	healthy := func(scope ...Action) BrokerConfig {
 		return BrokerConfig{Healthy: true, Explicit: true, Scope: scope}
 	}
@@ -68,36 +69,36 @@ func brokerFaults() []machinetest.Fault[BrokerConfig, brokerBug] {
 	nack := []Action{subscribe(0, "s", "client"), sends(1, "a", ""), sends(1, "b", ""), acks(0, "NACK", "a", ""), acks(0, "NACK", "b", "")}
 	unknown := []Action{subscribe(0, "s", "client"), sends(1, "a", ""), acks(0, "ACK", "nobody", "")}
 	txAck := []Action{subscribe(0, "s", "client"), sends(1, "a", ""), transact(0, "BEGIN", ""), acks(0, "ACK", "a", "t"), transact(0, "ABORT", "")}
-	return []machinetest.Fault[BrokerConfig, brokerBug]{
-		seed(bugRedeliverSettled, healthy(consumers...), "STOMP-SUBSCRIBE-008", "consumed at most once", 6),
-		seed(bugTwoHands, healthy(subscribe(0, "s", "client"), subscribe(1, "u", "client"), sends(1, "a", "")), "STOMP-SUBSCRIBE-008", "two hands", 6),
-		seed(bugLoseUnsettled, healthy(subscribe(0, "s", "client"), sends(1, "a", ""), drop0()), "STOMP-SUBSCRIBE-008", "lost", 7),
-		seed(bugDeliverAfterUnsubscribe, healthy(subscribe(0, "s", ""), leave0(), sends(1, "a", "")), "STOMP-UNSUBSCRIBE-003", "no MESSAGE", 8),
-		seed(bugEarlyPublish, healthy(tx...), "STOMP-TX-003", "no MESSAGE before COMMIT", 7),
-		seed(bugEarlyPublish, healthy(tx...), "STOMP-TX-003", "if, and only if", 4),
-		seed(bugHalfCommit, healthy(tx...), "STOMP-TX-003", "if, and only if", 8),
-		seed(bugAbortPublishes, healthy(tx...), "STOMP-TX-005", "aborted", 6),
-		seed(bugAbortPublishes, healthy(append(tx[:3:3], drop0())...), "STOMP-TX-005", "aborted", 6),
-		seed(bugEarlyTxAck, healthy(txAck...), "STOMP-TX-004", "before COMMIT", 9),
-		seed(bugCrossSubscriptions, healthy(twoSubs...), "STOMP-SUBSCRIBE-006", "covers", 12),
-		seed(bugCumulativeIndividual, healthy(individual...), "STOMP-SUBSCRIBE-007", "covers its message", 10),
-		seed(bugCumulativeIndividual, healthy(individual...), "STOMP-NACK-002", "individual", 10),
-		seed(bugNackTooFar, healthy(nack...), "STOMP-NACK-002", "in client mode", 10),
-		seed(bugUnknownAckSettles, healthy(unknown...), "STOMP-ACK-005", "settles nothing", 7),
-		seed(bugEarlyReceipt, healthy(asked), "STOMP-RECEIPT-001", "sent once", 2),
-		seed(bugTwoReceipts, healthy(asked), "STOMP-RECEIPT-001", "sent once", 3),
-		seed(bugWrongReceipt, healthy(asked), "STOMP-RECEIPT-001", "an id that was requested", 3),
-		seed(bugEarlyReceipt, healthy(asked, bye), "STOMP-DISCONNECT-003", "earlier frames", 2),
-		seed(bugSilentFailure, healthy(noDestination), "STOMP-SEND-001", "not processed", 2),
-		seed(bugSilentFailure, healthy(noID), "STOMP-SUBSCRIBE-001", "not processed", 2),
-		seed(bugSilentFailure, healthy(noTx), "STOMP-TX-001", "not processed", 2),
-		seed(bugErrorGoesOn, healthy(asked, noDestinationOf("b")), "STOMP-ERROR-001", "nothing but the close", 5),
-		seed(bugErrorGoesOn, in11(healthy(asked, noDestinationOf("b"))), "STOMP-ERROR-002", "nothing but the close", 5),
-		seed(bugWrongErrorID, healthy(noDestination), "STOMP-ERROR-004", "names no receipt", 2),
-		seed(bugEarlyFrames, fresh(asked), "STOMP-CONNECT-007", "precedes", 4),
-		seed(bugTwoConnected, fresh(), "STOMP-CONNECT-007", "at most one", 3),
-		seed(bugWrongSubscription, healthy(sends(1, "a", ""), act(0, ClientFrame{Command: "SUBSCRIBE", ID: "s", Destination: "/other"})), "STOMP-SUBSCRIBE-010", "open subscription", 5),
-		seed(bugBody, healthy(consumers...), "STOMP-SEND-004", "body", 5),
+	return []mutanttest.Row[BrokerConfig]{
+		breaks("redeliver-settled", healthy(consumers...), "STOMP-SUBSCRIBE-008", "consumed at most once", 6),
+		breaks("two-hands", healthy(subscribe(0, "s", "client"), subscribe(1, "u", "client"), sends(1, "a", "")), "STOMP-SUBSCRIBE-008", "two hands", 6),
+		breaks("lose-unsettled", healthy(subscribe(0, "s", "client"), sends(1, "a", ""), drop0()), "STOMP-SUBSCRIBE-008", "lost", 7),
+		breaks("deliver-after-unsubscribe", healthy(subscribe(0, "s", ""), leave0(), sends(1, "a", "")), "STOMP-UNSUBSCRIBE-003", "no MESSAGE", 8),
+		breaks("early-publish", healthy(tx...), "STOMP-TX-003", "no MESSAGE before COMMIT", 7),
+		breaks("early-publish", healthy(tx...), "STOMP-TX-003", "if, and only if", 4),
+		breaks("half-commit", healthy(tx...), "STOMP-TX-003", "if, and only if", 8),
+		breaks("abort-publishes", healthy(tx...), "STOMP-TX-005", "aborted", 6),
+		breaks("abort-publishes", healthy(append(tx[:3:3], drop0())...), "STOMP-TX-005", "aborted", 6),
+		breaks("early-tx-ack", healthy(txAck...), "STOMP-TX-004", "before COMMIT", 9),
+		breaks("cross-subscriptions", healthy(twoSubs...), "STOMP-SUBSCRIBE-006", "covers", 12),
+		breaks("cumulative-individual", healthy(individual...), "STOMP-SUBSCRIBE-007", "covers its message", 10),
+		breaks("cumulative-individual", healthy(individual...), "STOMP-NACK-002", "individual", 10),
+		breaks("nack-too-far", healthy(nack...), "STOMP-NACK-002", "in client mode", 10),
+		breaks("unknown-ack-settles", healthy(unknown...), "STOMP-ACK-005", "settles nothing", 7),
+		breaks("early-receipt", healthy(asked), "STOMP-RECEIPT-001", "sent once", 2),
+		breaks("two-receipts", healthy(asked), "STOMP-RECEIPT-001", "sent once", 3),
+		breaks("wrong-receipt", healthy(asked), "STOMP-RECEIPT-001", "an id that was requested", 3),
+		breaks("early-receipt", healthy(asked, bye), "STOMP-DISCONNECT-003", "earlier frames", 2),
+		breaks("silent-failure", healthy(noDestination), "STOMP-SEND-001", "not processed", 2),
+		breaks("silent-failure", healthy(noID), "STOMP-SUBSCRIBE-001", "not processed", 2),
+		breaks("silent-failure", healthy(noTx), "STOMP-TX-001", "not processed", 2),
+		breaks("error-goes-on", healthy(asked, noDestinationOf("b")), "STOMP-ERROR-001", "nothing but the close", 5),
+		breaks("error-goes-on", in11(healthy(asked, noDestinationOf("b"))), "STOMP-ERROR-002", "nothing but the close", 5),
+		breaks("wrong-error-id", healthy(noDestination), "STOMP-ERROR-004", "names no receipt", 2),
+		breaks("early-frames", fresh(asked), "STOMP-CONNECT-007", "precedes", 4),
+		breaks("two-connected", fresh(), "STOMP-CONNECT-007", "at most one", 3),
+		breaks("wrong-subscription", healthy(sends(1, "a", ""), act(0, ClientFrame{Command: "SUBSCRIBE", ID: "s", Destination: "/other"})), "STOMP-SUBSCRIBE-010", "open subscription", 5),
+		breaks("body", healthy(consumers...), "STOMP-SEND-004", "body", 5),
 	}
 }
 
@@ -109,9 +110,5 @@ func fresh(scope ...Action) BrokerConfig {
 
 // TestEveryBrokerInvariantCanFail: each fault breaks a law, and each invariant is broken by a fault.
 func TestEveryBrokerInvariantCanFail(t *testing.T) {
-	machinetest.Faults(t, model.Bounds{}, brokerBugCount, func(cfg BrokerConfig, bug brokerBug) *Broker {
-		b := mustBroker(t, cfg)
-		b.bug = bug
-		return b
-	}, brokerFaults())
+	mutanttest.Run(t, model.Bounds{}, func(cfg BrokerConfig) *Broker { return mustBroker(t, cfg) }, brokerFaults())
 }
