@@ -33,8 +33,10 @@ build: ## Build the command as ./assay
 # Half of the tests' time is spent waiting for deadlines, so six packages, with four tests each, keep two cores busy. lint runs all of vet.
 JOBS ?= 6
 
-# Each package's tests are linked anew, which is a third of the time, and a quarter faster without debug information.
-GO_TEST := GOGC=200 go test -p $(JOBS) -parallel 4 -vet=off -gcflags=all=-dwarf=false
+# The tests share the build cache with go run, so they keep its compiler flags. Only the two largest modules that the command does not
+# import get their own.
+TEST_ONLY_FLAGS ?= $(foreach module,github.com/nats-io/nats-server github.com/twmb/franz-go,-gcflags='$(module)/...=-N -l -dwarf=false')
+GO_TEST := GOGC=400 go test -p $(JOBS) -parallel 4 -vet=off $(TEST_ONLY_FLAGS)
 
 # The files and the names of the tests that call testtier.Slow.
 SLOW_FILES = $(shell grep -rlF --include='*_test.go' --exclude-dir=.cache testtier.Slow .)
@@ -46,7 +48,7 @@ ifdef SLOW
 	$(GO_TEST) -run '^($(SLOW_NAMES))$$' $(sort $(dir $(SLOW_FILES)))
 else
 	ASSAY_SKIP_SLOW=1 $(GO_TEST) ./...
-	go -C $(EXAMPLE) test -vet=off -gcflags=all=-dwarf=false .
+	go -C $(EXAMPLE) test -vet=off .
 endif
 
 # The packages that start goroutines of their own.
@@ -151,6 +153,11 @@ fuzz-smoke: ## Run each fuzz target FUZZTIME (20000x; 2000x if it runs sessions)
 			echo "$$out" | tail -n 3; \
 		done; \
 	done
+
+# Go plays a target's seeds before any mutation. The count is below theirs, so that no input is random.
+.PHONY: fuzz-seeds
+fuzz-seeds: ## Run one target for a moment under go test -fuzz, with its instrumentation and worker processes
+	go test ./model/stompmodel -vet=off -run '^$$' -fuzz '^FuzzDecode$$' -fuzztime 100x
 
 .PHONY: bench
 bench: ## Print the speed ratios of codec, broker, client, event bus, data bus, substrate and explorer beside their peers; fail at the end if a whole confidence interval misses its goal
