@@ -2624,11 +2624,12 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
-  basis: stated
-  title: "CLI requires TLS for remote logins"
-  statement: "The command-line tool refuses a connection that carries login credentials to a non-loopback host unless TLS is enabled."
+  basis: derived
+  title: "The client requires TLS for remote logins"
+  statement: "The reference client refuses to send login credentials to a non-loopback host without TLS, unless its caller allows that with PlainLogin."
   source: "MoonSTOMP boundaries: Protocol and backends (transport row, candidate)"
-  check: "With a stub dialer: login plus host 192.0.2.1 without --tls fails and the dialer is not called; with --tls, or with 127.0.0.1 or ::1 without --tls, it is called."
+  check: "With a stub dialer: a login for tcp://192.0.2.1 fails and the dialer is not called; with tls://, or with 127.0.0.1 or ::1, it is called."
+  notes: "MoonSTOMP states this of its command-line client. The reference client is a library, so Dial applies the rule. It does not bind the assay command, which sends a login over whichever transport it is asked to test."
 - id: STOMP-TLS-008
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]

@@ -1773,10 +1773,13 @@
   basis: stated
   title: The capability token is passed on unchanged and never parsed
   statement: >-
-    A cap given to open or openStream reaches the remote chain as ctx.cap byte-identical; the substrate never inspects, stores in metrics or logs it.
+    A cap given to open reaches the remote chain as ctx.cap byte-identical; the substrate never inspects, stores in metrics or logs it.
   kind: function
   source: The authorize gate is required too
   check: Random 0..4096 bytes; equality; log and metric scan for the token.
+  notes: >-
+    The source says the same of openStream, but does not describe the streams that it opens. The reference has no such call: it authorizes an inbound
+    establish (AUTHZ-009) and then refuses it as unsupported (VERB-006).
 
 - id: SUBSTRATE-AUTHZ-011
   role: receiver
