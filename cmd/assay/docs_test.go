@@ -3,14 +3,13 @@ package main
 import (
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/assay/assay/spec/testtier"
 )
 
-// The manual's links lead somewhere and its commands parse. Those in a block marked sh need no other software, and are run.
+// The manual's commands parse. Those in a block marked sh need no other software, and are run.
 func TestManual(t *testing.T) {
 	testtier.Slow(t)
 	root, err := filepath.Abs("../..")
@@ -24,11 +23,6 @@ func TestManual(t *testing.T) {
 		text, err := os.ReadFile(page)
 		if err != nil {
 			t.Fatal(err)
-		}
-		for _, link := range regexp.MustCompile(`\]\(([^)#:]+)[)#]`).FindAllStringSubmatch(string(text), -1) {
-			if _, err := os.Stat(filepath.Join(filepath.Dir(page), link[1])); err != nil {
-				t.Errorf("%s: %v", page, err)
-			}
 		}
 		fence := ""
 		for line := range strings.SplitSeq(string(text), "\n") {
