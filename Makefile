@@ -157,7 +157,7 @@ fuzz-smoke: ## Run each fuzz target FUZZTIME (20000x; 2000x if it runs sessions)
 # Go plays a target's seeds before any mutation. The count is below theirs, so that no input is random.
 .PHONY: fuzz-seeds
 fuzz-seeds: ## Run one target for a moment under go test -fuzz, with its instrumentation and worker processes
-	go test ./model/stompmodel -vet=off -run '^$$' -fuzz '^FuzzDecode$$' -fuzztime 100x
+	go test ./impl/substrate/wire -vet=off -run '^$$' -fuzz '^FuzzDecode$$' -fuzztime 80x
 
 .PHONY: bench
 bench: ## Print the speed ratios of codec, broker, client, event bus, data bus, substrate and explorer beside their peers; fail at the end if a whole confidence interval misses its goal
