@@ -193,7 +193,7 @@ func (h *history) reportAge(b basic, now int64, trial conformance.CaseResult, fo
 	// The counts differ from run to run, so they stay out of what a baseline compares.
 	found.Symptom = found.For("once it has been in use")
 	found.Conditional, found.Monitored = true, true
-	found.Example = fmt.Sprintf("right after %s events of this run, wrong after %s", humanize.Comma(r.lastHeld), humanize.Comma(r.failed))
+	found.Example = fmt.Sprintf("correct after %s events of this run, wrong after %s", humanize.Comma(r.lastHeld), humanize.Comma(r.failed))
 	found.Reason = "what held earlier in the run still holds: " + found.Reason
 	if !found.Timed && !(h.generated && h.Reported(found.Law, found.Reason)) {
 		h.memory().failedAt.Store(r.failed)
