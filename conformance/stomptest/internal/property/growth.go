@@ -258,7 +258,7 @@ func (x *search) pursueGrowth(g *growth) (reported bool) {
 		}
 		again := g.grow(x, g.done+2*batchCycles, until)
 		if _, shows := again.finding(f.Base()); shows {
-			want := grownFailure{Of: g.name, Count: g.done, Headline: f.Base(), Racy: again.done < g.done-batchCycles}
+			want := grownFailure{Of: g.name, Count: g.done, Headline: f.Base()}
 			return x.reportGrown(want, again)
 		}
 	}
@@ -270,6 +270,8 @@ func (x *search) reportGrown(want grownFailure, g *growth) (shows bool) {
 	if !shows {
 		return false
 	}
+	// Two sessions may meet a race at about the same count, so the one that confirms them is compared too.
+	want.Racy = want.Racy || g.done < want.Count-batchCycles
 	plain := f.Symptom
 	if want.Racy {
 		f = counterexample{Racy: true}.name(f)
