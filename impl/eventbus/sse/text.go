@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"strconv"
 	"time"
+	"unicode/utf8"
 
 	"github.com/assay/assay/impl/eventbus"
 )
@@ -44,6 +45,16 @@ func (h *textHandler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
+// unquote returns the text of a JSON string. Each stream does so for every event, and most texts need no decoder.
+func unquote(payload []byte) (text string, ok bool) {
+	rest, opens := bytes.CutPrefix(payload, []byte(`"`))
+	if plain, closes := bytes.CutSuffix(rest, []byte(`"`)); opens && closes && bytes.IndexByte(plain, '\\') < 0 && utf8.Valid(plain) {
+		return string(plain), true
+	}
+	ok = opens && json.Unmarshal(payload, &text) == nil
+	return text, ok
+}
+
 func textBlock(e *eventbus.Event) ([]byte, error) {
 	payload, err := e.Data()
 	if err != nil {
@@ -53,8 +64,7 @@ func textBlock(e *eventbus.Event) ([]byte, error) {
 	if !e.Synthetic() {
 		m.ID = strconv.FormatInt(e.ID, 10)
 	}
-	var text string
-	if bytes.HasPrefix(m.Data, []byte(`"`)) && json.Unmarshal(m.Data, &text) == nil {
+	if text, ok := unquote(m.Data); ok {
 		m.Data = []byte(text)
 	}
 	return AppendMessage(nil, m)

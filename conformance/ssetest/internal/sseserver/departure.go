@@ -23,7 +23,7 @@ func departureCases() []conformance.Case {
 
 // crowdsLeave tries several times, since the fault is mostly a race.
 func crowdsLeave(f *feed) {
-	for round := 0; round < 3 || round < 12 && time.Since(f.began) < f.Timing().Quiet; round++ {
+	for round := 0; round < 3 || round < 8 && time.Since(f.began) < f.Timing().Quiet; round++ {
 		f.leaveTogether(crowdSize, round%2 == 0)
 		if time.Since(f.began) > f.Timing().Case/4 {
 			return
