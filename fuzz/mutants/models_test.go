@@ -54,9 +54,10 @@ func catchInModels(t *testing.T, large bool) {
 	for dir, list := range byPackage {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			t.Parallel()
+			requireAnEditForEachRow(t, dir)
 			binary := buildModelTests(t, root, dir, list)
 			for _, m := range slices.CompactFunc(list, func(a, b Mutant) bool { return a.Name == b.Name }) {
-				run := exec.CommandContext(t.Context(), binary, "-test.run", "CanFail$", "-test.v")
+				run := exec.CommandContext(t.Context(), binary, "-test.run", "CanFail$", "-test.v", "-assay.mutant", m.Name)
 				run.Dir, run.Env = dir, append(os.Environ(), selectVariable+"="+m.Name)
 				out, err := run.CombinedOutput()
 				if caught := regexp.MustCompile(`--- PASS: \w+/` + regexp.QuoteMeta(m.Name) + ` `); err != nil || !caught.Match(out) {
@@ -67,14 +68,30 @@ func catchInModels(t *testing.T, large bool) {
 	}
 }
 
-func buildModelTests(t *testing.T, root, dir string, list []Mutant) (binary string) {
-	// go test repeats a cached result unless a file that the test has read has changed.
-	sources, _ := filepath.Glob(filepath.Join(dir, "*.go"))
-	for _, source := range sources {
-		if _, err := os.Stat(source); err != nil {
-			t.Fatal(err)
+var rowOfAMutant = regexp.MustCompile(`\b(?:breaks|stuck)\("([\w-]+)"`)
+
+// requireAnEditForEachRow reads all of the package, so that go test does not repeat a cached result after a change to it.
+func requireAnEditForEachRow(t *testing.T, dir string) {
+	read := func(pattern string) (text string) {
+		files, _ := filepath.Glob(filepath.Join(dir, pattern))
+		for _, file := range files {
+			data, err := os.ReadFile(file)
+			if err != nil {
+				t.Fatal(err)
+			}
+			text += string(data)
+		}
+		return text
+	}
+	edits := read("testdata/mutants/*.yaml")
+	for _, row := range rowOfAMutant.FindAllStringSubmatch(read("*.go"), -1) {
+		if !strings.Contains(edits, "- name: "+row[1]+"\n") {
+			t.Errorf("testdata/mutants has no mutant %s", row[1])
 		}
 	}
+}
+
+func buildModelTests(t *testing.T, root, dir string, list []Mutant) (binary string) {
 	files, _, err := combine(root, list)
 	if err != nil {
 		t.Fatal(err)

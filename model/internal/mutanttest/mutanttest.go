@@ -3,9 +3,8 @@
 package mutanttest
 
 import (
+	"flag"
 	"fmt"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -14,7 +13,7 @@ import (
 )
 
 // selected names the mutant that this process has; empty for the model as it is written.
-var selected = os.Getenv("ASSAY_MUTANT")
+var selected = flag.String("assay.mutant", "", "the mutant of a model that this build has")
 
 // A Row says in which scope a mutant shows, and which one invariant must see it.
 type Row[C any] struct {
@@ -38,26 +37,12 @@ func (r Row[C]) names(law, title string) bool {
 	return law == r.law && strings.Contains(title, r.title)
 }
 
-// With runs a subtest if the process has the mutant. Without any mutant, it checks that the edit exists.
+// With runs a subtest if the process has the mutant.
 func With(t *testing.T, mutant string, caught func(*testing.T)) {
 	t.Helper()
-	if selected == mutant {
+	if *selected == mutant {
 		t.Run(mutant, caught)
 	}
-	if selected != "" {
-		return
-	}
-	files, _ := filepath.Glob("testdata/mutants/*.yaml") // the pattern is well-formed
-	for _, file := range files {
-		data, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if strings.Contains(string(data), "- name: "+mutant+"\n") {
-			return
-		}
-	}
-	t.Errorf("testdata/mutants has no mutant %s", mutant)
 }
 
 // Run is [Catch] for the rows of the mutant that the process has, and otherwise [Sound].
@@ -66,7 +51,7 @@ func Run[C any, M model.Checked[S, A, O], S, A, O any](t *testing.T, sound model
 	for _, row := range rows {
 		With(t, row.mutant, func(t *testing.T) { Catch(t, build(row.config), row) })
 	}
-	if selected == "" {
+	if *selected == "" {
 		Sound(t, sound, build, rows)
 	}
 }
