@@ -65,6 +65,9 @@ func (h *app) id(n int) string {
 	if h.is("opaque ids") {
 		return strconv.FormatUint(uint64(uint32(n+h.epoch<<20)*2654435761), 36)
 	}
+	if h.is("has had a million events") {
+		n += 1 << 20
+	}
 	return fmt.Sprintf("%d-%d", h.epoch, n)
 }
 

@@ -125,8 +125,9 @@ const (
 	smallCrowdSize = 3
 )
 
-// leaveTogether has so many new streams end at once, while events are being published to the readers that stay.
-func (f *feed) leaveTogether(streams int, reset bool) {
+// leaveTogether has so many new streams end at once, while events are being published to the readers that stay. It reports whether
+// the server has let that situation come about.
+func (f *feed) leaveTogether(streams int, reset bool) (reached bool) {
 	if !f.mayExhaust() || f.memory().refusesStreams.Load() {
 		streams = min(streams, smallCrowdSize)
 	}
@@ -138,7 +139,8 @@ func (f *feed) leaveTogether(streams int, reset bool) {
 	crowd := f.gather(streams)
 	f.addBystander(younger)
 	f.record(repro.FeedDisperse, "", inFlight)
-	f.publishAround(func() {
+	leaving := countServed(crowd)
+	accepted := f.publishAround(func() {
 		for i, s := range crowd {
 			if reset || i%2 == 1 {
 				s.Conn.Reset()
@@ -149,6 +151,17 @@ func (f *feed) leaveTogether(streams int, reset bool) {
 	f.simpler = onFeed(publishersAlone)
 	f.judgeBystanders("when other subscribers leave while events are published")
 	f.simpler = nil
+	return leaving > 1 && accepted > 0 && len(f.readers) > 0
+}
+
+// countServed includes streams without an answer if the first has none, since some servers send the head with the first event.
+func countServed(streams []*subscriber) (served int) {
+	for _, s := range streams {
+		if !s.until(0, s.ended) && s.Resp.Status < 300 && (s.answered() || !streams[0].answered()) {
+			served++
+		}
+	}
+	return served
 }
 
 // gather opens streams that no check reads. It stops at the first that the server turns away or keeps waiting.
@@ -166,12 +179,13 @@ func (f *feed) gather(streams int) (crowd []*subscriber) {
 }
 
 // publishAround publishes before, during and after an action, since a server notices a closed stream only at its second write.
-func (f *feed) publishAround(action func()) {
+func (f *feed) publishAround(action func()) (accepted int) {
 	p := &wire.Publishers{Session: f.session}
 	defer p.Close()
 	for _, meanwhile := range []func(){func() {}, action, func() {}} {
-		f.publishTogether(p, meanwhile)
+		accepted += f.publishTogether(p, meanwhile)
 	}
+	return accepted
 }
 
 const whenConcurrent = "that are published at the same time"

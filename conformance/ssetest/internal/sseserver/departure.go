@@ -23,11 +23,15 @@ func departureCases() []conformance.Case {
 
 // crowdsLeave tries several times, since the fault is mostly a race.
 func crowdsLeave(f *feed) {
+	reached := false
 	for round := 0; round < 3 || round < 8 && time.Since(f.began) < f.Timing().Quiet; round++ {
-		f.leaveTogether(crowdSize, round%2 == 0)
+		reached = f.leaveTogether(crowdSize, round%2 == 0) || reached
 		if time.Since(f.began) > f.Timing().Case/4 {
-			return
+			break
 		}
+	}
+	if !reached {
+		f.Unsupported("this needs two streams that leave, one that stays and events meanwhile, and the server has refused or ended some of them")
 	}
 }
 

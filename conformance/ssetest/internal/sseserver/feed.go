@@ -66,6 +66,7 @@ type memory struct {
 	ages                          ages
 	failedAt                      atomic.Int64           // the age at which the running case has met a failure of age
 	grown                         atomic.Pointer[string] // how far
+	passedRound                   atomic.Bool
 }
 
 type memoryKey struct{}

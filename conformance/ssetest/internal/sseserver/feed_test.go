@@ -197,6 +197,26 @@ func TestLegalFeeds(t *testing.T) {
 	}
 }
 
+func TestNoPassWithoutTheSituation(t *testing.T) {
+	testtier.Slow(t)
+	t.Parallel()
+	for _, want := range []struct {
+		suite      *conformance.Suite
+		traits, id string
+		verdict    conformance.Verdict
+	}{
+		{Suite(), "", "departure/together", conformance.Pass},
+		{Suite(), "two streams", "departure/together", conformance.Unsupported},
+		{Suite().Campaign(), "has had a million events", "age/growth", conformance.Unsupported},
+	} {
+		res := judgeApp(t, want.suite, want.traits, conformance.Config{Selection: conformance.Selection{Only: []string{want.id}}})
+		c := res.Cases[slices.IndexFunc(res.Cases, func(c conformance.CaseResult) bool { return strings.Contains(c.ID, want.id) })]
+		if c.Verdict != want.verdict {
+			t.Errorf("%s with %q is %.700s, want %s", want.id, want.traits, suitetest.Told(c), want.verdict)
+		}
+	}
+}
+
 func TestSizesAreLearnt(t *testing.T) {
 	testtier.Long(t)
 	for _, want := range []struct {

@@ -136,6 +136,7 @@ func (f *feed) pass(age, round int, until time.Time) (stopped string) {
 	if stopped := f.grow(round-age-approach, until); stopped != "" {
 		return stopped
 	}
+	f.memory().passedRound.Store(true)
 	f.began, f.example = time.Now(), fmt.Sprintf("near event %s", humanize.Comma(int64(round)))
 	defer f.circumstance("as the number of its events passes a round figure")()
 	resumes := f.memory().textualIDs.Load() == nil && f.memory().ages.get(basicReplay).failed == 0 && f.resumesPlainly()
@@ -221,6 +222,9 @@ func growOld(f *feed) {
 	f.suspectAge()
 	if grown := f.memory().grown.Load(); grown != nil {
 		f.Note("age", "%s", *grown)
+		if !f.memory().passedRound.Load() {
+			f.Unsupported("the server has passed no round number of events: %s", *grown)
+		}
 	}
 }
 
