@@ -90,7 +90,7 @@ func newPlainSearch(t *conformance.T, p preset) *search {
 		preset: p, abilities: abilitiesOf(s, p.peers), t: t, shared: casecontext.From(t.Context()).Search,
 		known: casecontext.Shared[triggers](t.Context(), triggersKey{}), early: map[string]int{},
 	}
-	if p.sample && p.plan != nil {
+	if p.sample {
 		x.known = &triggers{} // a sample that fails beside the others is played again alone, and has to find the same
 	}
 	x.pairs, x.mutesUnsubscribe = casecontext.Shared[metPairs](t.Context(), metPairsKey{x.version}), !s.Receipts("UNSUBSCRIBE")

@@ -206,6 +206,16 @@ func TestFaultsOfHistoryAreNamed(t *testing.T) {
 	}
 }
 
+func TestTheSampleReportsItsOnlyFinding(t *testing.T) {
+	testtier.Slow(t)
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		if defects := defectsOf(t, []string{"varied/{sessions,at-the-end}"}, faultNamed("abort-commits")); len(defects) != 1 {
+			t.Errorf("want one defect:%s", headlines(defects))
+		}
+	})
+}
+
 func TestTheBystanderOfAnEvictionIsJudged(t *testing.T) {
 	testtier.Long(t)
 	virtual.Test(t, func(t *testing.T) {
