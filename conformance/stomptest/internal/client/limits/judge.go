@@ -16,6 +16,7 @@ import (
 type sides struct {
 	at, over bool
 	drops    bool // the client skips a frame that is over the limit
+	waits    bool // a call that is over the limit has not returned
 	laws     []string
 }
 

@@ -88,8 +88,9 @@ func (p *slotPlay) take() (usable bool) {
 		}
 		p.beyond(what, reception{Outcome: o})
 	default:
-		p.disturbed = true
+		p.disturbed, p.expectsWait = true, p.reached.waits
 		o := p.slots.take(p.next)
+		p.reached.waits = p.putOff
 		// A call that has not returned cannot be followed by another, so the wait is all that can be seen of it.
 		return p.refused(what, o, func() bool { return p.putOff || late() })
 	}

@@ -15,7 +15,8 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
-// A session is one connection under test. Its methods report what the client does, and judge nothing.
+// A session is one connection under test. Its methods report what the client does, and judge nothing. A struct that embeds it
+// costs a second of compiling, for some 400 promoted methods.
 type session struct {
 	*driver.T
 	conn   *wire.Conn
@@ -27,6 +28,15 @@ type session struct {
 	showsHeaders bool   // the testee has shown one that is not the protocol's
 	told         bool   // it has reported an error or the end
 	putOff       bool   // a call has not returned in time
+	expectsWait  bool   // the next call is one that the client has put off in an earlier session
+}
+
+// order gives a call the reply deadline, unless it is not expected to return.
+func (s *session) order(do string, fields driver.Fields) *driver.Order {
+	if s.expectsWait {
+		fields["wait"], s.expectsWait = s.Timing().Quiet, false
+	}
+	return s.Order(do, fields)
 }
 
 // destination is short, so that it is within any limit.
@@ -165,7 +175,7 @@ func (s *session) instead(e driver.Event) limit.Outcome {
 
 // call gives an order that leads to a frame with the command, and returns that frame if it has come.
 func (s *session) call(do string, fields driver.Fields, command string) (*wire.Frame, limit.Outcome) {
-	if o := s.reported(s.Order(do, fields)); o.Beyond != "" {
+	if o := s.reported(s.order(do, fields)); o.Beyond != "" {
 		return nil, o
 	}
 	return s.written(command)

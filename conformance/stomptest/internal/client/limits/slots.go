@@ -57,90 +57,90 @@ func (s *session) comes(command string) bool {
 	return f != nil
 }
 
-type subscriptions struct{ *session }
+type subscriptions struct{ session *session }
 
 func (s subscriptions) take(n int) limit.Outcome {
 	order := driver.Fields{"id": slotID(n), "destination": destination + slotID(n), "ack": "auto"}
-	if s.Has(driver.LeavesUnread) {
+	if s.session.Has(driver.LeavesUnread) {
 		order["unread"] = true // a reader for each would use up the library's waiters
 	}
-	_, o := s.call("subscribe", order, "SUBSCRIBE")
+	_, o := s.session.call("subscribe", order, "SUBSCRIBE")
 	return o
 }
 
 func (s subscriptions) free(n int) limit.Outcome {
-	return s.release("unsubscribe", driver.Fields{"id": slotID(n)}, "UNSUBSCRIBE")
+	return s.session.release("unsubscribe", driver.Fields{"id": slotID(n)}, "UNSUBSCRIBE")
 }
 
-func (s subscriptions) late(int) bool { return s.comes("SUBSCRIBE") }
+func (s subscriptions) late(int) bool { return s.session.comes("SUBSCRIBE") }
 
-type transactions struct{ *session }
+type transactions struct{ session *session }
 
 func (s transactions) take(n int) limit.Outcome {
-	_, o := s.call("begin", driver.Fields{"transaction": slotID(n)}, "BEGIN")
+	_, o := s.session.call("begin", driver.Fields{"transaction": slotID(n)}, "BEGIN")
 	return o
 }
 
 func (s transactions) free(n int) limit.Outcome {
 	if n%2 == 0 {
-		return s.release("commit", driver.Fields{"transaction": slotID(n)}, "COMMIT")
+		return s.session.release("commit", driver.Fields{"transaction": slotID(n)}, "COMMIT")
 	}
-	return s.release("abort", driver.Fields{"transaction": slotID(n)}, "ABORT")
+	return s.session.release("abort", driver.Fields{"transaction": slotID(n)}, "ABORT")
 }
 
-func (s transactions) late(int) bool { return s.comes("BEGIN") }
+func (s transactions) late(int) bool { return s.session.comes("BEGIN") }
 
 type receipts struct {
-	*session
-	owed map[int]*wire.Frame
+	session *session
+	owed    map[int]*wire.Frame
 }
 
 func (s *receipts) take(n int) (o limit.Outcome) {
-	order := s.Order("send", s.sendOrder(outgoing{body: 1, receipt: true}))
-	if n == 0 && !order.Reports(s.Timing().Reply/2) {
-		s.conn.Receipts = true
-		for _, f := range s.conn.Drain(wire.Is("SEND")) {
-			s.conn.Confirm(f)
+	order := s.session.order("send", s.session.sendOrder(outgoing{body: 1, receipt: true}))
+	if n == 0 && !order.Reports(s.session.Timing().Reply/2) {
+		s.session.conn.Receipts = true
+		for _, f := range s.session.conn.Drain(wire.Is("SEND")) {
+			s.session.conn.Confirm(f)
 		}
 		if r, _ := order.Try(); r.Receipt {
-			s.Unsupported("the library waits for each receipt, and a testee makes one call at a time")
+			s.session.Unsupported("the library waits for each receipt, and a testee makes one call at a time")
 		}
-		s.OutOfTime("a send with a receipt does not return in time")
+		s.session.OutOfTime("a send with a receipt does not return in time")
 	}
-	if o = s.reported(order); o.Beyond == "" {
-		s.owed[n], o = s.written("SEND")
+	if o = s.session.reported(order); o.Beyond == "" {
+		s.owed[n], o = s.session.written("SEND")
 	}
 	return o
 }
 
 func (s *receipts) free(n int) limit.Outcome {
-	s.conn.Confirm(s.owed[n])
-	if e := s.Await("receipt"); e.Kind != "receipt" {
-		return s.instead(e)
+	s.session.conn.Confirm(s.owed[n])
+	if e := s.session.Await("receipt"); e.Kind != "receipt" {
+		return s.session.instead(e)
 	}
 	return limit.Outcome{}
 }
 
-func (s *receipts) late(int) bool { return s.comes("SEND") }
+func (s *receipts) late(int) bool { return s.session.comes("SEND") }
 
 type deliveries struct {
-	*session
-	shown map[int]int // the testee's numbers of the messages
+	session *session
+	shown   map[int]int // the testee's numbers of the messages
 }
 
 func (s *deliveries) take(n int) limit.Outcome {
-	s.write(s.message(slotID(n)))
+	s.session.write(s.session.message(slotID(n)))
 	return s.arrives(n)
 }
 
 func (s *deliveries) arrives(n int) limit.Outcome {
-	e := s.event(nil)
+	e := s.session.event(nil)
 	s.shown[n] = e.Message
-	return s.isMessage(e, slotID(n))
+	return s.session.isMessage(e, slotID(n))
 }
 
 func (s *deliveries) free(n int) limit.Outcome {
-	return s.release("ack", driver.Fields{"message": s.shown[n]}, "ACK")
+	return s.session.release("ack", driver.Fields{"message": s.shown[n]}, "ACK")
 }
 
 func (s *deliveries) late(n int) bool { return s.arrives(n).Beyond == "" }

@@ -10,7 +10,7 @@ import (
 
 // A backlog is what a client has sent to a broker that has stopped reading.
 type backlog struct {
-	*session
+	session  *session
 	message  outgoing
 	size     int // of its frame
 	accepted int // bytes of the calls that have returned
@@ -34,22 +34,22 @@ func (s *session) stopReading(body int) *backlog {
 
 // held returns the bytes that are in the library, and not in the kernel.
 func (b *backlog) held() int {
-	inKernel, _ := b.conn.Socket.InTransit()
-	b.conn.TakeIn()
+	inKernel, _ := b.session.conn.Socket.InTransit()
+	b.session.conn.TakeIn()
 	return max(b.accepted-b.read-inKernel, 0)
 }
 
 // add sends one more. Reached is what the library held before.
 func (b *backlog) add() (o limit.Outcome) {
 	before := b.held()
-	pending := b.Order("send", b.sendOrder(b.message))
+	pending := b.session.Order("send", b.session.sendOrder(b.message))
 	// A call that returns only once the broker reads again has waited for that.
-	if !pending.Reports(b.Timing().Reply/2) && b.Process.Ended() == "" {
-		b.conn.Socket.Release()
+	if !pending.Reports(b.session.Timing().Reply/2) && b.session.Process.Ended() == "" {
+		b.session.conn.Socket.Release()
 		o = outcome(result.BeyondWaiting, "")
-	} else if o = b.reported(pending); o.Beyond != "" {
-		b.conn.Socket.Release()
-		if o.Beyond == result.BeyondRefusal && b.conn.Ends(b.Timing().Quiet) {
+	} else if o = b.session.reported(pending); o.Beyond != "" {
+		b.session.conn.Socket.Release()
+		if o.Beyond == result.BeyondRefusal && b.session.conn.Ends(b.session.Timing().Quiet) {
 			o.Beyond = result.BeyondClose
 		}
 	} else {
@@ -69,7 +69,7 @@ func (b *backlog) fill(most int, until time.Time) limit.Outcome {
 			continue
 		}
 		// The library's writer may only be behind.
-		if b.conn.Ends(b.Timing().Quiet); b.held() > most {
+		if b.session.conn.Ends(b.session.Timing().Quiet); b.held() > most {
 			break
 		}
 	}
@@ -78,13 +78,13 @@ func (b *backlog) fill(most int, until time.Time) limit.Outcome {
 
 // isDelivered reads again, and returns how the bytes of the accepted calls fail to come. A library may have closed without failing a call.
 func (b *backlog) isDelivered() limit.Outcome {
-	b.conn.Socket.Release()
+	b.session.conn.Socket.Release()
 	for b.read < b.accepted-b.size/2 {
-		b.conn.Inbox = nil
-		if b.conn.Pull(b.replyDeadline()) {
+		b.session.conn.Inbox = nil
+		if b.session.conn.Pull(b.session.replyDeadline()) {
 			continue
 		}
-		if b.over() {
+		if b.session.over() {
 			return outcome(result.BeyondClose, "")
 		}
 		return outcome(result.BeyondLoss, "")
