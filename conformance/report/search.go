@@ -53,10 +53,16 @@ func searchLines(t *Target) (lines []string) {
 
 func searchLine(s conformance.Search) string {
 	line := fmt.Sprintf("Searched for %.0f s: %s.", s.Seconds, Explored(s))
+	// A round with a finding counts as confirming, and a campaign may have had no other.
+	inseparable := s.Seconds < 0.5 && s.Confirming >= 1
+	if inseparable {
+		s.Seconds += s.Confirming
+		line = fmt.Sprintf("Searched for %.0f s, with confirming: %s.", s.Seconds, Explored(s))
+	}
 	if len(s.Unreached) > 0 {
 		line += " Never reached: " + count(len(s.Unreached), "situation") + "."
 	}
-	if s.Confirming >= 1 {
+	if s.Confirming >= 1 && !inseparable {
 		line += fmt.Sprintf(" Finishing sessions and confirming took %.0f s more.", s.Confirming)
 	}
 	return line
