@@ -141,7 +141,7 @@ func (l *lockstep[S, A, O]) fail(t *rapid.T, a A, got O) {
 		t.Fatal(b.String())
 	}
 	allowed := p.allowed(a)
-	fmt.Fprintf(&b, "lockstep: step %d: %+v: the real thing did what the machine does not allow", len(l.taken)+1, a)
+	fmt.Fprintf(&b, "lockstep: step %d: %+v: the code did what the model does not allow", len(l.taken)+1, a)
 	fmt.Fprintf(&b, "\n  seen:    %+v\n  allowed: ", got)
 	writeList(&b, allowed)
 	fmt.Fprintf(&b, "\n  states possible before (%d): ", len(p.states))

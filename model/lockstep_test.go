@@ -24,7 +24,7 @@ func TestLockstepCatchesAWrongRealThing(t *testing.T) {
 		Lockstep(t, m, &realWindow{off: 1}, windowLockstep{})
 	})
 	wantParts(t, text,
-		"lockstep: step 4: count: the real thing did what the machine does not allow",
+		"lockstep: step 4: count: the code did what the model does not allow",
 		"seen:    4",
 		"allowed: 3",
 		"states possible before (1): {Sent:3 Acked:0}",
