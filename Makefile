@@ -33,10 +33,13 @@ build: ## Build the command as ./assay
 # Half of the tests' time is spent waiting for deadlines, so six packages, with four tests each, keep two cores busy. lint runs all of vet.
 JOBS ?= 6
 
-# The tests share the build cache with go run, so they keep its compiler flags. Only the two largest modules that the command does not
-# import get their own.
-TEST_ONLY_FLAGS ?= $(foreach module,github.com/nats-io/nats-server github.com/twmb/franz-go,-gcflags='$(module)/...=-N -l -dwarf=false')
+# The tests share the build cache with go run, so they keep its compiler flags. Only NATS, which is large and which the command does not
+# import, gets its own.
+TEST_ONLY_FLAGS ?= -gcflags='github.com/nats-io/...=-N -l -dwarf=false'
 GO_TEST := GOGC=400 go test -p $(JOBS) -parallel 4 -vet=off $(TEST_ONLY_FLAGS)
+
+# With ./..., go test would also compile the lab's drivers and the libraries that only they import.
+WITH_TESTS := $$(go list -find -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' ./...)
 
 # The files and the names of the tests that call testtier.Slow.
 SLOW_FILES = $(shell grep -rlF --include='*_test.go' --exclude-dir=.cache testtier.Slow .)
@@ -47,7 +50,7 @@ test: ## Run the quick tier of every package's tests, JOBS (6) packages at a tim
 ifdef SLOW
 	$(GO_TEST) -run '^($(SLOW_NAMES))$$' $(sort $(dir $(SLOW_FILES)))
 else
-	ASSAY_SKIP_SLOW=1 $(GO_TEST) ./...
+	packages=$(WITH_TESTS); ASSAY_SKIP_SLOW=1 $(GO_TEST) $$packages
 	go -C $(EXAMPLE) test -vet=off .
 endif
 

@@ -213,7 +213,7 @@ func (t *T) usedAdapter() *adapted {
 	if t.resetAdapter == nil || t.attempt > 1 {
 		return nil
 	}
-	a := t.env.adapters.Take()
+	a, _ := t.env.adapters.Take().(*adapted)
 	if a != nil {
 		t.reusedAdapter = true
 		a.record.Store(t.record)

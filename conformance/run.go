@@ -120,9 +120,9 @@ func (r *run) connect(ctx context.Context) (stop func(), err error) {
 		if !strings.HasSuffix(r.cfg.Listen, ":0") {
 			room = 0 // a kept process would hold a fixed port against the next one
 		}
-		r.testees = pool.NewProcesses(room, (*Testee).end)
+		r.testees = pool.NewProcesses(room, func(p pool.Process) { p.(*Testee).end() })
 	}
-	r.adapters = pool.NewProcesses(r.cfg.Parallel, func(a *adapted) { _ = a.end() }) // no case is left to blame
+	r.adapters = pool.NewProcesses(r.cfg.Parallel, func(p pool.Process) { _ = p.(*adapted).end() }) // no case is left to blame
 	r.atEnd = append(r.atEnd, r.testees.Close, r.adapters.Close)
 	if err == nil {
 		r.masker = r.newMasker()

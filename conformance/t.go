@@ -26,6 +26,7 @@ import (
 	"github.com/assay/assay/conformance/internal/neterr"
 	"github.com/assay/assay/conformance/internal/repro"
 	"github.com/assay/assay/conformance/internal/stall"
+	"github.com/assay/assay/conformance/internal/syncmap"
 	"github.com/assay/assay/conformance/internal/transport"
 	"github.com/assay/assay/conformance/internal/words"
 	"github.com/assay/assay/conformance/result"
@@ -75,7 +76,7 @@ type T struct {
 	window    time.Duration
 	steps     json.RawMessage
 	testee    *Testee
-	turn      pool.Turn[Testee]
+	turn      pool.Turn
 	cleanups  []func() // the case's goroutine's
 	adapted   *adapted
 
@@ -103,7 +104,7 @@ type environment struct {
 	reported  campaign.Keys // the checks that a campaign has seen fail
 	coverage  campaign.Coverage
 	corpus    *campaign.Corpus
-	shared    sync.Map            // by the generators
+	shared    syncmap.Map         // by the generators
 	earlier   casecontext.Earlier // set before the cases that come last
 	made      atomic.Uint64       // how many Ts; attempts may repeat their number, names must not
 	health    liveness.Monitor
@@ -115,14 +116,14 @@ type environment struct {
 	caps      Capabilities
 	reference *Reference
 	masker    *mask.Masker
-	testees   *pool.Processes[Testee] // nil unless the target is a testee's command
-	skipped   atomic.Pointer[string]  // the first step that the current attempt of a replay has left out
-	atEnd     []func()                // added by the probe
+	testees   *pool.Processes        // of *Testee; nil unless the target is a testee's command
+	skipped   atomic.Pointer[string] // the first step that the current attempt of a replay has left out
+	atEnd     []func()               // added by the probe
 
 	maskOutput func(string) string // set by the probe; nil: the masker is enough
 	restart    func() bool         // for the probe; nil: the target has not died
 
-	adapters *pool.Processes[adapted]
+	adapters *pool.Processes // of *adapted
 	stalls   *stall.Detector
 	throttle *pool.Throttle
 

@@ -205,10 +205,10 @@ func (x *Testee) Kept() any { return x.left }
 
 // keptTestee returns a kept process for the case, or nil if it has to start one.
 func (t *T) keptTestee() *Testee {
-	x := t.turn.Kept
+	x, _ := t.turn.Kept.(*Testee)
 	t.turn.Kept = nil
 	if x == nil && t.inst.Case.reuses(t.attempt) {
-		x = t.env.testees.Take()
+		x, _ = t.env.testees.Take().(*Testee)
 	}
 	if x == nil {
 		return nil
@@ -233,7 +233,7 @@ func (t *T) releaseTestee(keep bool) {
 	if t.testee != nil && !(keep && t.env.testees.Offer(t.testee)) {
 		t.testee.end()
 	}
-	if unused := t.turn.Kept; unused != nil && !t.env.testees.Offer(unused) {
+	if unused, kept := t.turn.Kept.(*Testee); kept && !t.env.testees.Offer(unused) {
 		unused.end()
 	}
 	t.turn.Started()

@@ -1,9 +1,9 @@
 package campaign
 
-import "sync"
+import "github.com/assay/assay/conformance/internal/syncmap"
 
 // Keys is the set of a campaign's findings. It is safe for concurrent use, and its zero value is empty.
-type Keys struct{ recorded, pending sync.Map }
+type Keys struct{ recorded, pending syncmap.Map }
 
 // Has reports whether the finding is recorded.
 func (k *Keys) Has(key string) bool {
@@ -17,12 +17,12 @@ func (k *Keys) Pending(key string) bool {
 	return ok
 }
 
-func (k *Keys) add(key string) { k.recorded.Store(key, nil) }
+func (k *Keys) add(key string) { k.recorded.LoadOrStore(key, nil) }
 
 // hold marks findings as pending until release is called.
 func (k *Keys) hold(keys []string) (release func()) {
 	for _, key := range keys {
-		k.pending.Store(key, nil)
+		k.pending.LoadOrStore(key, nil)
 	}
 	return func() {
 		for _, key := range keys {

@@ -4,10 +4,10 @@ import (
 	"context"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/assay/assay/conformance/internal/campaign"
+	"github.com/assay/assay/conformance/internal/syncmap"
 	"github.com/assay/assay/conformance/internal/words"
 	"github.com/assay/assay/conformance/result"
 )
@@ -16,7 +16,7 @@ import (
 type Search struct {
 	Coverage *campaign.Coverage
 	Corpus   *campaign.Corpus
-	Shared   *sync.Map // see [Shared]
+	Shared   *syncmap.Map // see [Shared]
 	Words    *words.Dictionary
 	// Parallel is how many cases the user allows at a time, however slow the target is at the moment.
 	Parallel int

@@ -12,6 +12,7 @@ import (
 
 	"github.com/assay/assay/conformance/internal/longlock"
 	"github.com/assay/assay/conformance/internal/repro"
+	"github.com/assay/assay/conformance/internal/syncmap"
 )
 
 // maxReproAttempts is from how many cases a program for one headline is sought. The versions of a case count as one, since they
@@ -29,7 +30,7 @@ type Programs struct {
 	// Restartable leaves the judging of each program to [Programs.PlayAgain], since a maintainer runs a script on a fresh target.
 	Restartable bool
 
-	attempts sync.Map // a *reproAttempts by verdict and headline
+	attempts syncmap.Map // a *reproAttempts by verdict and headline
 	mu       sync.Mutex
 	outcomes map[*repro.Repro]repro.Outcome // of the latest play of those that are played again
 }

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/syncmap"
 )
 
 // Behaviour is how a target acts where STOMP leaves it a choice. The probe fills it in, and cases read it.
@@ -50,8 +51,8 @@ type Behaviour struct {
 	taken, unreached           int // by the cleanups so far
 
 	drainsPerConn atomic.Int32 // how many subscriptions it takes on one connection; 0: all of a drain
-	found         sync.Map     // by Once
-	unrefused     sync.Map     // the kinds of invalid frame that got no ERROR
+	found         syncmap.Map  // by Once
+	unrefused     syncmap.Map  // the kinds of invalid frame that got no ERROR
 	failsSplits   atomic.Bool  // an experiment has failed for nothing but a frame in two packets
 	shortIDs      atomic.Int64
 	errs          atomic.Bool // an ERROR has arrived in some case
@@ -79,11 +80,7 @@ func (b *Behaviour) Once(name string, experiment func() bool) bool {
 
 // neverErrs reports whether several kinds of invalid frame have gone without an ERROR, and no frame has had one.
 func (b *Behaviour) neverErrs() bool {
-	kinds := 0
-	for range b.unrefused.Range {
-		kinds++
-	}
-	return kinds >= 3 && !b.errs.Load()
+	return b.unrefused.Len() >= 3 && !b.errs.Load()
 }
 
 // TopicsRetain reports whether a topic keeps a message for a later subscriber.

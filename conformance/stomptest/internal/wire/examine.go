@@ -120,7 +120,7 @@ func (p *Conn) Showing(symptom conformance.Symptom, frames ...*Frame) conformanc
 		return symptom
 	}
 	if symptom.Kind == conformance.SymptomMissing && symptom.Subject == "ERROR" {
-		s.Known.unrefused.Store(symptom.Headline, true)
+		s.Known.unrefused.LoadOrStore(symptom.Headline, true)
 	}
 	var last []byte
 	excerpt := s.recorder.journal.excerpt(func(e *entry) bool {
