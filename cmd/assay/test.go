@@ -50,6 +50,7 @@ Exit status: 0 all held; 1 a law is broken; 2 inconclusive; 3 the baseline is st
 
 // Run executes the command.
 func (c *testCommand) Run(ctx context.Context, s streams) error {
+	go conformance.BinaryHash() // the result needs it, and it takes as long as loading the suite
 	suite, err := findSuite("test", c.Protocol)
 	if err != nil {
 		return err

@@ -1,6 +1,7 @@
 package limits
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -101,15 +102,14 @@ func (j *judge) prepared(v verdict) {
 
 // modelListens follows [session.listen].
 func (j *judge) modelListens() {
-	mode, id := "auto", "s"
+	mode := "auto"
 	if j.acked {
 		mode = "client"
 	}
-	if j.subscription != "" {
-		id = j.subscription
-	}
-	j.prepared(j.modelSends("SUBSCRIBE", "id", id, "destination", destination, "ack", mode))
+	j.prepared(j.modelSends("SUBSCRIBE", "id", j.modelSubscription(), "destination", destination, "ack", mode))
 }
+
+func (j *judge) modelSubscription() string { return cmp.Or(j.subscription, "s") }
 
 // reach notes that the situation of a law has come about, and returns the law.
 func (j *judge) reach(law string) string {

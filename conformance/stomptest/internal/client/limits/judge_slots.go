@@ -158,12 +158,11 @@ func (j *judge) modelFrees(n int) verdict {
 	case stated.Queue:
 		return j.modelHolds(stompmodel.TransportAction{Op: stompmodel.TransportWait, Kind: stompmodel.EventMessage})
 	}
-	subscription, _ := j.modelMessage(id, "").Get("subscription")
-	return j.modelSends("ACK", "id", id, "message-id", id, "subscription", subscription)
+	return j.modelSends("ACK", "id", id, "message-id", id, "subscription", j.modelSubscription())
 }
 
 func (j *judge) modelMessage(id, body string) stompmodel.Frame {
-	f := stompmodel.Sends(0, "MESSAGE", "destination", destination, "message-id", id, "ack", id, "subscription", j.state.Records().Subscriptions[0]).Frame
+	f := stompmodel.Sends(0, "MESSAGE", "destination", destination, "message-id", id, "ack", id, "subscription", j.modelSubscription()).Frame
 	f.Body = []byte(body)
 	return f
 }
