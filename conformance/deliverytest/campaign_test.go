@@ -34,6 +34,7 @@ type journal struct {
 	segment        int   // the last message of each is neither recovered nor resent
 	resends        int   // of a stream, after which it resends nothing
 	wrapsAt        int   // the receiver drops the message with that number
+	skipsAtStart   int   // the receiver drops its first message after it has been started that often
 	wearsOut       int64 // the receivers hand everything over twice once they have had so many messages together
 	hitsNeighbours bool  // when any connection ends, the receivers drop the next message of all others
 
@@ -53,6 +54,14 @@ func (j *journal) Receiver(ctx context.Context, e deliverytest.Endpoint, events 
 		return err
 	}
 	context.AfterFunc(ctx, func() { l.Close() })
+	var skips atomic.Bool
+	if e.State != "" && j.skipsAtStart > 0 {
+		if _, err := os.MkdirTemp(e.State, "start-"); err != nil {
+			return err
+		}
+		starts, _ := filepath.Glob(filepath.Join(e.State, "start-*"))
+		skips.Store(len(starts) == j.skipsAtStart)
+	}
 	serve := func(c net.Conn) {
 		defer c.Close()
 		for r, ended := bufio.NewReader(c), j.ended.Load(); ; ended = j.ended.Load() {
@@ -68,7 +77,7 @@ func (j *journal) Receiver(ctx context.Context, e deliverytest.Endpoint, events 
 			if deliverytest.Failpoint(events, "received", text) != nil {
 				return
 			}
-			if number(text) != j.wrapsAt && !(j.hitsNeighbours && ended != j.ended.Load()) {
+			if number(text) != j.wrapsAt && !skips.Swap(false) && !(j.hitsNeighbours && ended != j.ended.Load()) {
 				events.Got(text)
 			}
 			if j.wearsOut > 0 && j.received.Add(1) > j.wearsOut {
@@ -270,6 +279,22 @@ func TestACampaignKillsTheSender(t *testing.T) {
 			script := scripttest.Of(t, res)
 			script.Exits(t, 1, "--", os.Args[0], "toy", name)
 		}
+	})
+}
+
+func TestACampaignKillsTheReceiver(t *testing.T) {
+	testtier.Long(t)
+	t.Parallel()
+	atOnce(t, map[string]string{
+		"journal":            "",
+		"journal that skips": loses + " after the receiver is killed( twice|, and again during its recovery)",
+	}, func(t *testing.T, headline string) {
+		name := strings.ReplaceAll(filepath.Base(t.Name()), "_", " ")
+		cfg := configWith(program(name), deliverytest.Settings{Expect: []string{"at-least-once"}, Crash: []string{"receiver"}})
+		cfg.Selection.Only, cfg.For, cfg.Sessions = []string{"delivery/fuzz/receiver-kills"}, 1, 110
+		cfg.Profile.Deadlines = conformance.ProfileDeadlines{Reply: conformance.Duration(time.Second), Case: conformance.Duration(time.Minute)}
+		res, headlines := run(t, deliverytest.Suite().Campaign(), cfg)
+		wantDefect(t, res, headlines, headline)
 	})
 }
 

@@ -48,6 +48,7 @@ var programs = map[string]deliverytest.Library{
 
 	"journal": &journal{}, "journal that empties": &journal{emptiesAtStart: true}, "journal with two recoveries": &journal{recoveries: 2},
 	"journal with a page": &journal{page: 100}, "journal with segments": &journal{segment: 64}, "journal that takes EOF": &journal{eofIsAck: true},
+	"journal that skips": &journal{skipsAtStart: 3},
 }
 
 // crowded hangs for good, or dies, once too many runs are open.

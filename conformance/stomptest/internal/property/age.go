@@ -120,8 +120,11 @@ func (x *search) playAtTheEnd() {
 				want.Headlines = append(want.Headlines, f.Base())
 			}
 		}
-		if want.Headlines != nil && x.failsAged(s, want) {
-			return
+		if want.Headlines != nil {
+			if x.failsAged(s, want) {
+				return
+			}
+			x.t.Note("not in every play of "+s.name, "%s", strings.Join(want.Headlines, "; "))
 		}
 		if !o.ended {
 			unjudged = append(unjudged, s.name+": "+o.whyUnfinished())
