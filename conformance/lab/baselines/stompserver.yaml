@@ -103,3 +103,8 @@ entries:
   checks: "STOMP-UNSUBSCRIBE-003#10"
   reason: a subscription that has been removed gets no further MESSAGE
   link: STOMP-UNSUBSCRIBE-003
+- case: stomp/server/varied/sessions
+  verdict: lax
+  checks: "STOMP-BODY-007#missing:content-length"
+  reason: Sends a body without content-length when a SEND has no content-length
+  link: STOMP-BODY-007
