@@ -11,6 +11,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/generate"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/spec"
 )
 
 // A preset is the generator with some of its choices made.
@@ -326,6 +327,13 @@ func (a abilities) untested(s *wire.T) (untested []string) {
 	} {
 		if !tested {
 			untested = append(untested, law)
+		}
+	}
+	if catalogue, err := spec.Load(); err == nil {
+		for _, id := range laws {
+			if law, _ := catalogue.Law(id); !law.AppliesTo(a.version) {
+				untested = append(untested, id)
+			}
 		}
 	}
 	return untested

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"slices"
 	"strings"
 	"sync"
 	syncatomic "sync/atomic"
@@ -212,6 +213,16 @@ func TestTheSampleReportsItsOnlyFinding(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		if defects := defectsOf(t, []string{"varied/{sessions,at-the-end}"}, faultNamed("abort-commits")); len(defects) != 1 {
 			t.Errorf("want one defect:%s", headlines(defects))
+		}
+	})
+}
+
+func TestASampleCitesNoLawOfAnotherVersion(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		got := suitetest.One(t, Suite(), conformance.Config{Target: faulty(t)}, "stomp/server/varied/at-the-end")
+		if !slices.Contains(got.Laws, "STOMP-UNSUBSCRIBE-003") || slices.Contains(got.Laws, "STOMP-UNSUBSCRIBE-002") {
+			t.Errorf("sessions of 1.2 cite %v", got.Laws)
 		}
 	})
 }
