@@ -83,9 +83,11 @@ func (w *sweep) shortestKills(pilot *play.Outcome) [][]play.Schedule {
 		inBurst[i].Burst = exchange
 	}
 	twice := slices.Concat(pairs(places, inRecovery)[:len(places)], pairs(inBurst, inRecovery))
-	once := slices.Concat(times(places, 1), inTurns(append(w.killsAtPointsOf(pilot), w.kills()...)))
+	// A slow target gets only a few kills in a short campaign, so the very first also meets the first boundaries.
+	firstAged, atBoundary := aged(places, boundaries[0]...), len(places)*len(boundaries[0])
+	once := slices.Concat(times(places, 1), firstAged[:atBoundary], inTurns(append(w.killsAtPointsOf(pilot), w.kills()...)))
 	lists := [][]play.Schedule{
-		once, twice, aged(places, boundaries[0]...), manyInRecovery, aged(places, boundaries[1]...), backlogs,
+		once, twice, firstAged[atBoundary:], manyInRecovery, aged(places, boundaries[1]...), backlogs,
 		times(places, 2), aged(places, boundaries[2]...), times(places, many), aged(places, boundaries[3]...),
 	}
 	if w.crash == play.Broker && w.Acks {

@@ -61,6 +61,10 @@ func (w *sweep) options(s play.Schedule) play.Options {
 	o := play.Options{Timing: w.timing, Linger: 2 * w.timing.Quiet, Waits: r.waits, Ended: r.ended, Slow: w.slow}
 	o.JudgesRestart, o.Unjudged = w.generated, w.last
 	if limit := w.ageWithin; limit > 0 {
+		// A kill that comes before the first boundaries would have to be repeated, which takes longer than getting there.
+		if w.crash != "" && s.Age <= slices.Max(boundaries[0]) {
+			limit = max(limit, 2*w.timing.Case)
+		}
 		o.Aging = func(spent time.Duration) bool { return spent < limit }
 	}
 	w.mu.Lock()
