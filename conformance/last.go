@@ -56,7 +56,11 @@ func (r *run) judgeLast(ctx context.Context, last []Instance) {
 		last = slices.DeleteFunc(last, func(in Instance) bool { return !slices.Contains(unpassed, in) })
 	}
 	for i, in := range last {
-		r.earlier = r.foundBefore(last[i:])
+		toCome := last[i:]
+		if !r.isListed(in) {
+			toCome = toCome[:1] // it must not report as new what the baseline lists for a later case
+		}
+		r.earlier = r.foundBefore(toCome)
 		res, final := r.first(ctx, job{in: in})
 		if !final && confirm.Suspicious(res) {
 			c := *in.Case
@@ -65,6 +69,12 @@ func (r *run) judgeLast(ctx context.Context, last []Instance) {
 		}
 		r.record(r.explained(ctx, res))
 	}
+}
+
+func (r *run) isListed(in Instance) bool {
+	return r.cfg.Baseline != nil && slices.ContainsFunc(r.cfg.Baseline.Entries, func(entry BaselineEntry) bool {
+		return entry.Case == in.ID() || entry.Case == spec.Display(in.ID())
+	})
 }
 
 // foundBefore includes the baseline, since a shard has seen only some of the cases. What it lists for those that are still to come

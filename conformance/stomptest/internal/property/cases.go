@@ -125,12 +125,13 @@ func Cases() []conformance.Case {
 		over("two-connections", "generated sessions over two connections do what the model allows", 2),
 		over("three-connections", "generated sessions over three connections do what the model allows", 3),
 		ageCase(), // before the samples, which leave out what it finds
-		preset{
-			id: "stomp/server/varied/sessions", title: "a sample of generated sessions does what the model allows", peers: 3, sample: true, anyVersion: true,
-		}.asCase(),
+		// The first sample that has a failure names it, and the shortest sessions name it best.
 		preset{
 			id: "stomp/server/varied/paths", title: "the shortest sessions that repeat a step, or in which others leave, do what the model allows",
 			peers: maxPeers, sample: true, plainFrames: true, anyVersion: true, plan: (*search).sampleOfPlans,
+		}.asCase(),
+		preset{
+			id: "stomp/server/varied/sessions", title: "a sample of generated sessions does what the model allows", peers: 3, sample: true, anyVersion: true,
 		}.asCase(),
 	}
 }

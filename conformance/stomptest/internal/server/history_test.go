@@ -217,6 +217,21 @@ func TestTheSampleReportsItsOnlyFinding(t *testing.T) {
 	})
 }
 
+func TestASampleLeavesAListedFindingToItsCase(t *testing.T) {
+	testtier.Slow(t)
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		run := func(only string, known *conformance.Baseline) *conformance.Result {
+			cfg := conformance.Config{Target: faulty(t, faultNamed("abort-commits")), Selection: conformance.Selection{Only: []string{only}}, Baseline: known}
+			return suitetest.Whole(t, Suite(), cfg, time.Hour)
+		}
+		known := new(conformance.Baseline).Update("faulty", run("varied/sessions", nil).Cases)
+		if res := run("varied/{paths,sessions}", known); len(known.Entries) != 1 || res.Footer.Exit != conformance.ExitHeld {
+			t.Errorf("exit %d against %v: %+v", res.Footer.Exit, known.Entries, res.Footer.Baseline)
+		}
+	})
+}
+
 func TestASampleCitesNoLawOfAnotherVersion(t *testing.T) {
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
