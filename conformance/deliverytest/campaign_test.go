@@ -287,7 +287,7 @@ func TestACampaignKillsTheReceiver(t *testing.T) {
 	t.Parallel()
 	atOnce(t, map[string]string{
 		"journal":            "",
-		"journal that skips": loses + " after the receiver is killed( twice|, and again during its recovery)",
+		"journal that skips": loses + ` after the receiver is killed( twice|, and again during its recovery)( at "received")?`,
 	}, func(t *testing.T, headline string) {
 		name := strings.ReplaceAll(filepath.Base(t.Name()), "_", " ")
 		cfg := configWith(program(name), deliverytest.Settings{Expect: []string{"at-least-once"}, Crash: []string{"receiver"}})
