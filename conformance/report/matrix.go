@@ -180,7 +180,11 @@ func (r *Row) judge(ti int, t *Target) {
 	for _, ci := range cell.Cases {
 		c := t.Cases[ci]
 		cell.Varies = cell.Varies || c.Varies != nil
-		switch says := c.says(r); {
+		says := c.says(r)
+		if says < saysLax && !r.binds(t, c) {
+			says = min(says, saysUnsupported) // how another version behaves says nothing about this law
+		}
+		switch {
 		case says > best:
 			best, known = says, c.Excuse != nil
 		case says == best:
@@ -204,6 +208,14 @@ func (r *Row) judge(ti int, t *Target) {
 	case saysUnsupported:
 		cell.Verdict = conformance.Unsupported
 	}
+}
+
+// binds reports whether the law can apply to a case. A case without a version has picked one of the target's.
+func (r *Row) binds(t *Target, c Case) bool {
+	if c.Version != "" {
+		return r.Law.AppliesTo(c.Version)
+	}
+	return len(t.Header.Versions) == 0 || slices.ContainsFunc(t.Header.Versions, r.Law.AppliesTo)
 }
 
 // says returns what a case says about one of its laws.
@@ -241,9 +253,6 @@ func (c Case) says(r *Row) int {
 	case conformance.Lax:
 		return saysLax
 	case conformance.Info:
-		if r.Known && c.Version != "" && !r.Law.AppliesTo(c.Version) {
-			return saysUnsupported // how another version behaves says nothing about this law
-		}
 		return saysInfo
 	}
 	if c.Verdict == conformance.Fail && len(c.Findings) == 0 {

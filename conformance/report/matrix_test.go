@@ -50,6 +50,31 @@ func TestVerdictOnLaw(t *testing.T) {
 	}
 }
 
+func TestALawIsJudgedOnlyInItsVersions(t *testing.T) {
+	const law = "DEMO-ACK-001" // not of 1.0
+	for _, tt := range []struct {
+		why           string
+		negotiated    []string
+		version       string
+		verdict, want conformance.Verdict
+	}{
+		{"a pass in its version", []string{"1.0", "1.2"}, "1.2", conformance.Pass, conformance.Pass},
+		{"a pass in another version", []string{"1.0", "1.2"}, "1.0", conformance.Pass, conformance.Unsupported},
+		{"a doubt in another version", []string{"1.0", "1.2"}, "1.0", conformance.Inconclusive, conformance.Unsupported},
+		{"a case that did not run", []string{"1.0", "1.2"}, "1.0", conformance.NotRun, conformance.NotRun},
+		{"a case that could pick its version", []string{"1.0", "1.2"}, "", conformance.Pass, conformance.Pass},
+		{"a case that could pick only another", []string{"1.0"}, "", conformance.Pass, conformance.Unsupported},
+		{"a target that names no version", nil, "", conformance.Pass, conformance.Pass},
+		{"a break, which a second connection may have shown", []string{"1.0", "1.2"}, "1.0", conformance.Fail, conformance.Fail},
+	} {
+		h, c := header("Alpha"), plainCase("a", tt.verdict, law)
+		h.Versions, c.Version = tt.negotiated, tt.version
+		if got := report.Join(catalogue(t), result(h, c)).Rows[0].Cells[0].Verdict; got != tt.want {
+			t.Errorf("%s: %s, want %s", tt.why, got, tt.want)
+		}
+	}
+}
+
 func TestPortableAndDifferent(t *testing.T) {
 	beta := allOf("Beta", conformance.Pass)
 	m := report.Join(catalogue(t), mixed("Alpha"), beta)
