@@ -88,6 +88,7 @@ const unknownCost = time.Hour
 func (c *Contract) callCost(play func(Contract, []Step) Outcome) (least time.Duration, fails bool) {
 	const enough = 40 * time.Millisecond
 	least = unknownCost
+	shortest := unknownCost
 	for n, long := 8, 0; n <= 4096 && long < 2; {
 		began := time.Now()
 		out := play(*c, c.Role.traffic(*c, n))
@@ -96,8 +97,9 @@ func (c *Contract) callCost(play func(Contract, []Step) Outcome) (least time.Dur
 			return least, out.Failure != nil
 		}
 		least = min(least, max(1, took/time.Duration(max(1, out.Calls))))
-		// The shortest sequence may be slow only because of its factory.
-		if took > enough && (n > 8 || took > 10*enough) {
+		shortest = min(shortest, took)
+		// Until a sequence takes twice as long as the shortest, most of its time may be that of the factory.
+		if took > max(enough, 2*shortest) || took > 10*enough {
 			long++
 		} else {
 			n *= 8
