@@ -1,13 +1,14 @@
 package suitetest
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/assay/assay/conformance"
 )
 
-// Calibrate runs a suite on its reference and returns the result. Every case must pass, be informational, or be unsupported. cfg.Target
-// is ignored.
+// Calibrate runs a suite on its reference and returns the result. Every case must pass, be informational, or be unsupported, as is one
+// that needs an option in [conformance.Capabilities.Pointless]. cfg.Target is ignored.
 //
 // Unless -short is set, a second run must give the same verdicts. again limits that run to some cases, by glob or law id; by default it
 // runs all.
@@ -21,7 +22,9 @@ func Calibrate(t *testing.T, suite *conformance.Suite, cfg conformance.Config, a
 		switch c.Verdict {
 		case conformance.Pass, conformance.Info, conformance.Unsupported:
 		default:
-			t.Errorf("%s is %s", c.ID, Told(c))
+			if !ruledOut(suite, c) {
+				t.Errorf("%s is %s", c.ID, Told(c))
+			}
 		}
 	}
 	if testing.Short() {
@@ -34,4 +37,10 @@ func Calibrate(t *testing.T, suite *conformance.Suite, cfg conformance.Config, a
 		}
 	}
 	return first
+}
+
+// ruledOut reports whether the probe has kept a case from running.
+func ruledOut(suite *conformance.Suite, c conformance.CaseResult) bool {
+	needsOption := func(in conformance.Instance) bool { return in.ID() == c.ID && len(in.Case.Needs.Options) > 0 }
+	return c.Verdict == conformance.NotRun && !c.Unfinished && slices.ContainsFunc(conformance.Instances(suite.Cases), needsOption)
 }

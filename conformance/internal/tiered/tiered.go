@@ -16,14 +16,24 @@ import (
 // those that match the glob slow. The gate runs them all, in make test-references.
 func Calibrate(t *testing.T, suite *conformance.Suite, slow string, cfg conformance.Config, again ...string) *conformance.Result {
 	t.Helper()
-	if testtier.Full() {
-		return suitetest.Calibrate(t, suite, cfg, again...)
+	if !testtier.Full() {
+		suite.Cases = slices.DeleteFunc(suite.Cases, func(c conformance.Case) bool { return c.Explores || doublestar.MatchUnvalidated(slow, c.ID) })
+		suite.Cases = testtier.Sample(suite.Cases, 3)
+		cfg.Parallel = 32 // most cases wait
+		again = []string{suite.Cases[0].ID}
 	}
-	suite.Cases = slices.DeleteFunc(suite.Cases, func(c conformance.Case) bool { return c.Explores || doublestar.MatchUnvalidated(slow, c.ID) })
-	suite.Cases = testtier.Sample(suite.Cases, 3)
-	cfg.Parallel = 32 // most cases wait
-	return suitetest.Calibrate(t, suite, cfg, suite.Cases[0].ID)
+	res := suitetest.Calibrate(t, suite, cfg, again...)
+	for _, c := range res.Cases {
+		if c.Verdict == conformance.NotRun && c.ID != withoutReference {
+			t.Errorf("%s is %s", c.ID, suitetest.Told(c))
+		}
+	}
+	return res
 }
+
+// withoutReference is the one case that no reference runs: the STOMP client has no limit on a whole frame. stomptest's own tests have
+// a client that does.
+const withoutReference = "stomp/client/limit/frame"
 
 // GoesRed is [suitetest.GoesRed] in the full tier. The quick tier judges every twentieth broken target.
 func GoesRed(t *testing.T, atOnce int, all []suitetest.Broken, every []conformance.Case) {
