@@ -169,6 +169,10 @@ func shorten(text string, shows func(string) bool) string {
 // Needs is [Part.Reduce] for a [vary.Dimension].
 func (p Part) Needs(text string, shows func(string) bool) (least string, needs []triage.Need) {
 	least, traits := p.Reduce(text, shows)
+	// A varied case numbers its further ids, so the one that fails may be 01.
+	if least == "0" && shows("01") && !shows("1") {
+		least, traits = "01", []Trait{p.numberTrait("01")}
+	}
 	for _, t := range traits {
 		needs = append(needs, t.Need)
 	}

@@ -24,3 +24,13 @@ func TestAClassIsNamedOnlyIfItsMembersFail(t *testing.T) {
 		}
 	}
 }
+
+func TestAZeroIsNotBlamedForTheIdsThatAreMadeOfIt(t *testing.T) {
+	for fault, want := range map[string]string{`^0\d+$`: "it is a number with a leading zero", `^0$`: `it is "0"`, `^\d+$`: "it looks like a number"} {
+		fails := regexp.MustCompile(fault).MatchString
+		_, needs := Part{Name: "it", Features: HeaderFeatures}.Needs("0", func(id string) bool { return fails(id) || fails(id+"1") })
+		if len(needs) != 1 || needs[0].When != want {
+			t.Errorf("%s needs %v, want %q", fault, needs, want)
+		}
+	}
+}
