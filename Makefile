@@ -98,8 +98,8 @@ FUZZ_TESTS := "^($$(go test ./fuzz -list . | grep -E '^(Test|Fuzz)' | { $(OWN_NA
 test-full: ## Run the long checks of one protocol, as in P=stomp, or of all, for hours; what has passed on this source is not run again
 	@.ci/full $(foreach p,$(or $(P),$(PROTOCOLS)),$(addprefix $(p):,test-long test-long+RACE=1 fuzz-smoke $(PARTS.$(p))))
 
-# The tests of STOMP's broker cases take most of an hour on two slow cores.
-LONG_TEST := ASSAY_FULL=1 GOGC=400 go test -count 1 -timeout 90m
+# The tests of STOMP's broker cases take most of an hour on two slow cores. Most others wait, and two at a time would leave a core idle.
+LONG_TEST := ASSAY_FULL=1 GOGC=400 go test -count 1 -timeout 90m $(if $(RACE),,-p 3 -parallel 4)
 
 .PHONY: test-long
 test-long: ## Run the full tier of every package's tests, with new seeds; takes P; RACE=1: under the race detector

@@ -13,14 +13,15 @@ const unescape = text => text.replace(/\\./g, pair => ESCAPES[pair]);
 
 // Takes the first frame of a buffer, if it is whole. `broken` names the limit that it is over.
 function parse(buffer) {
-  const frame = { headers: [] }, late = fault === 'checks-whole-frames';
+  if (fault === 'checks-whole-frames' && !buffer.includes(0)) return undefined;
+  const frame = { headers: [] };
   let at = 0;
   const check = (name, size) => {
     if (over(name, size)) frame.broken ??= name;
   };
   const unfinished = () => {
     check('frame', buffer.length);
-    return frame.broken && !late && fault !== 'skips' ? frame : undefined;
+    return frame.broken && fault !== 'skips' ? frame : undefined;
   };
   for (;;) {
     const end = buffer.indexOf('\n', at), raw = buffer.subarray(at, end < 0 ? buffer.length : end);
