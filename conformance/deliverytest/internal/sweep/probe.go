@@ -31,6 +31,7 @@ type state struct {
 	healthy      chan struct{} // closed when the case without faults has ended
 	once         sync.Once
 	longStalls   sync.Map // by stallKey
+	recoveries   longest
 
 	agendas sync.Map // by generator
 	// brokerUp has a place for each generator of timers. That of broker kills takes them all, since those run beside every round.

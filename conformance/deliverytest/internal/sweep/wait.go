@@ -2,6 +2,7 @@ package sweep
 
 import (
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/assay/assay/conformance/deliverytest/internal/play"
@@ -24,6 +25,24 @@ type stalls struct {
 	leastWait time.Duration  // of a run that gives up early, where a lease may have to run out
 	slowest   time.Duration  // recovery
 	recovered *play.Schedule // one that did
+}
+
+// longest keeps the longest of the durations that several cases add.
+type longest struct {
+	mu    sync.Mutex
+	value time.Duration
+}
+
+func (l *longest) add(d time.Duration) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.value = max(l.value, d)
+}
+
+func (l *longest) get() time.Duration {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.value
 }
 
 // A stallKey is a kind of stall in the cases of one link, or of one process.
@@ -88,7 +107,8 @@ func (r *waiter) waits(stall play.Stall, waited time.Duration) bool {
 	}
 	limit := r.longWait(stall)
 	if r.proven(stall) {
-		limit = max(short, r.Patience, r.Redelivery+r.timing.Reply)
+		// A target that loses some messages may deliver others late, as after a lease that another case has seen run out.
+		limit = max(short, r.Patience, r.Redelivery+r.timing.Reply, min(3*r.recoveries.get(), limit))
 	}
 	r.full[stall] = waited >= limit
 	return !r.full[stall]
@@ -115,6 +135,7 @@ func (r *waiter) ended(o *play.Outcome) {
 		return
 	}
 	r.slowest = max(r.slowest, o.Recovery)
+	r.recoveries.add(o.Recovery)
 	switch {
 	case o.Stall != play.NoStall && r.full[o.Stall]:
 		r.confirmed[o.Stall], r.patient[o] = true, true

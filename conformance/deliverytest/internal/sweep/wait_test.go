@@ -1,0 +1,45 @@
+package sweep
+
+import (
+	"context"
+	"testing"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/deliverytest/internal/play"
+	"github.com/assay/assay/conformance/suitetest"
+)
+
+// waitAfterALoss returns how long a case waits for a message, after one case has seen a recovery and another a loss.
+func waitAfterALoss(t *conformance.T, recovery time.Duration) (waited time.Duration) {
+	shared := &state{Setup: play.Setup{Patience: 30 * time.Second}}
+	inCaseOf := func(group string) *waiter {
+		w := &sweep{state: shared, t: t, group: group, stalls: stalls{waiters: map[play.Stall]int{}}}
+		return &waiter{sweep: w, full: map[play.Stall]bool{}}
+	}
+	inCaseOf("receiver-link").ended(&play.Outcome{Recovery: recovery})
+	shared.longStalls.Store(stallKey{"broker-crash", play.Missing}, true)
+	for r := inCaseOf("broker-crash"); r.waits(play.Missing, waited); {
+		waited += time.Second
+	}
+	return waited
+}
+
+func TestALossDoesNotShortenTheWaitForALeaseThatWasSeen(t *testing.T) {
+	got := map[time.Duration]time.Duration{}
+	wanted := map[time.Duration]time.Duration{time.Second: 30 * time.Second, 20 * time.Second: time.Minute, time.Minute: 90 * time.Second}
+	measure := conformance.Case{ID: "delivery/test/wait", Laws: []string{"DELIVERY-LOSS-002"}, Run: func(_ context.Context, t *conformance.T) {
+		for recovery := range wanted {
+			got[recovery] = waitAfterALoss(t, recovery)
+		}
+		t.Step()
+	}}
+	suite := &conformance.Suite{Name: "delivery", Protocol: "delivery", Schemes: []string{"tcp"}, Cases: []conformance.Case{measure}}
+	suite.Probe = func(context.Context, *conformance.T) conformance.Capabilities { return conformance.Capabilities{} }
+	suitetest.One(t, suite, conformance.Config{Target: suitetest.Target(t, "tcp://127.0.0.1:1")}, measure.ID)
+	for recovery, want := range wanted {
+		if got[recovery] != want {
+			t.Errorf("after a recovery in %v it waits %v, want %v", recovery, got[recovery], want)
+		}
+	}
+}
