@@ -88,7 +88,8 @@ func deliveryClients() []Client {
 		onlyCrashing(franz("franz-go-crash", "At least once: franz-go", atLeastOnce("ordered")), "broker"),
 		crashing(script("amqp-connection-manager", "amqp-connection-manager", "amqp.mjs", ownNode(inDelivery, "amqp-connection-manager"),
 			atLeastOnce("ordered", "answered"), rabbitAMQP()), "broker"),
-		competing(crashing(bullMQ("bullmq", "BullMQ", redis("with its append-only file", "--appendonly", "yes")), "broker"), 0),
+		// By default Redis answers before it writes, while a sync of the file is under way.
+		competing(crashing(bullMQ("bullmq", "BullMQ", redis("with its append-only file", "--appendonly", "yes", "--appendfsync", "always")), "broker"), 0),
 		competing(crashing(pgBoss, "broker"), 15*time.Second),
 		competing(python("celery", "Celery with acks_late", "celery_tasks.py", "celery", atLeastOnce()), 10*time.Second),
 		crashing(python("redis-inbox", "An inbox in SQLite, with redis-py", "inbox.py", "redis", exactlyOnce), "receiver"),
