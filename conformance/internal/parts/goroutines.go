@@ -106,7 +106,7 @@ func (g goroutine) creator() string {
 // strangers reports whether goroutines run outside all bubbles that neither Go nor Assay has started, nor a factory that has also
 // started one of own. Such a goroutine may keep a clock.
 func strangers(own []goroutine) bool {
-	known := []string{"testing.", "runtime.", "os/signal.", "internal/", "unique.", reflect.TypeFor[goroutine]().PkgPath() + "."}
+	known := []string{"testing.", "runtime.", "runtime/", "os/signal.", "internal/", "unique.", reflect.TypeFor[goroutine]().PkgPath() + "."}
 	return slices.ContainsFunc(allGoroutines(), func(g goroutine) bool {
 		creator := g.creator()
 		return g.bubble == "" && creator != "" &&
