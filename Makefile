@@ -38,8 +38,15 @@ JOBS ?= 6
 TEST_ONLY_FLAGS ?= -gcflags='github.com/nats-io/...=-N -l -dwarf=false'
 GO_TEST := GOGC=400 go test -p $(JOBS) -parallel 4 -vet=off $(TEST_ONLY_FLAGS)
 
-# With ./..., go test would also compile the lab's drivers and the libraries that only they import.
-WITH_TESTS := $$(go list -find -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' ./...)
+# go test compiles a package a second time, with its tests, and without inlining that takes half as long. These flags reach only the
+# packages that a command names, so each large package gets a command of its own, and what it imports still comes from the cache.
+LARGE_FLAGS ?= -gcflags='-l -dwarf=false'
+
+# Lists the packages that have tests and meet a condition. With ./..., go test would also compile the lab's drivers and their libraries.
+tested = go list -find -f '{{if and (or .TestGoFiles .XTestGoFiles) ($(1))}}{{.ImportPath}}{{end}}' $(2)
+
+# impl is never among the large ones: its tests count allocations, which depend on inlining.
+LARGE_PACKAGES := $(call tested,ge (len .GoFiles) 20,./cmd/... ./conformance/... ./model/...)
 
 # The files and the names of the tests that call testtier.Slow.
 SLOW_FILES = $(shell grep -rlF --include='*_test.go' --exclude-dir=.cache testtier.Slow .)
@@ -50,8 +57,13 @@ test: ## Run the quick tier of every package's tests, JOBS (6) packages at a tim
 ifdef SLOW
 	$(GO_TEST) -run '^($(SLOW_NAMES))$$' $(sort $(dir $(SLOW_FILES)))
 else
-	packages=$(WITH_TESTS); ASSAY_SKIP_SLOW=1 $(GO_TEST) $$packages
-	go -C $(EXAMPLE) test -vet=off .
+	@export ASSAY_SKIP_SLOW=1; status=0; \
+	large=$$($(LARGE_PACKAGES)); small=$$($(call tested,true,./...) | grep -vxF "$$large"); \
+	$(GO_TEST) $$small || status=1; \
+	go -C $(EXAMPLE) test -vet=off . & example=$$!; \
+	xargs -P $(JOBS) -n 1 env $(GO_TEST) $(LARGE_FLAGS) <<<"$$large" || status=1; \
+	wait $$example || status=1; \
+	exit $$status
 endif
 
 # The packages that start goroutines of their own.

@@ -102,7 +102,7 @@ func buildModelTests(t *testing.T, root, dir string, list []Mutant) (binary stri
 		t.Fatal(err)
 	}
 	binary = filepath.Join(temp, "model.test")
-	build := exec.CommandContext(t.Context(), "go", "test", "-c", "-vet=off", "-overlay", overlay, "-gcflags", "-dwarf=false", "-ldflags", "-s -w", "-o", binary, ".")
+	build := exec.CommandContext(t.Context(), "go", "test", "-c", "-vet=off", "-overlay", overlay, "-gcflags", "-l -dwarf=false", "-ldflags", "-s -w", "-o", binary, ".")
 	build.Dir = dir
 	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("the mutants do not build: %s", strings.TrimSpace(string(out)))
