@@ -1,6 +1,7 @@
 package suitetest
 
 import (
+	"context"
 	"slices"
 	"testing"
 
@@ -15,14 +16,14 @@ import (
 func Calibrate(t *testing.T, suite *conformance.Suite, cfg conformance.Config, again ...string) *conformance.Result {
 	t.Helper()
 	cfg.Target = Target(t, "ref")
-	first := run(t, suite, cfg)
+	first, pointless := runWithProbe(t, suite, cfg)
 	verdicts := map[string]conformance.Verdict{}
 	for _, c := range first.Cases {
 		verdicts[c.ID] = c.Verdict
 		switch c.Verdict {
 		case conformance.Pass, conformance.Info, conformance.Unsupported:
 		default:
-			if !ruledOut(suite, c) {
+			if !ruledOut(suite, c, pointless) {
 				t.Errorf("%s is %s", c.ID, Told(c))
 			}
 		}
@@ -39,8 +40,31 @@ func Calibrate(t *testing.T, suite *conformance.Suite, cfg conformance.Config, a
 	return first
 }
 
+// runWithProbe also returns the probe's [conformance.Capabilities.Pointless], which a result does not hold.
+func runWithProbe(t *testing.T, suite *conformance.Suite, cfg conformance.Config) (res *conformance.Result, pointless map[string]string) {
+	t.Helper()
+	observed := *suite
+	if suite.Probe != nil {
+		observed.Probe = func(ctx context.Context, t *conformance.T) conformance.Capabilities {
+			caps := suite.Probe(ctx, t)
+			pointless = caps.Pointless
+			return caps
+		}
+	}
+	res = run(t, &observed, cfg)
+	return res, pointless
+}
+
 // ruledOut reports whether the probe has kept a case from running.
-func ruledOut(suite *conformance.Suite, c conformance.CaseResult) bool {
-	needsOption := func(in conformance.Instance) bool { return in.ID() == c.ID && len(in.Case.Needs.Options) > 0 }
-	return c.Verdict == conformance.NotRun && !c.Unfinished && slices.ContainsFunc(conformance.Instances(suite.Cases), needsOption)
+func ruledOut(suite *conformance.Suite, c conformance.CaseResult, pointless map[string]string) bool {
+	if c.Verdict != conformance.NotRun || c.Unfinished {
+		return false
+	}
+	isPointless := func(option string) bool {
+		_, ok := pointless[option]
+		return ok
+	}
+	return slices.ContainsFunc(conformance.Instances(suite.Cases), func(in conformance.Instance) bool {
+		return in.ID() == c.ID && slices.ContainsFunc(in.Case.Needs.Options, isPointless)
+	})
 }
