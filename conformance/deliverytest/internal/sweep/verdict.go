@@ -120,6 +120,17 @@ func (all tally) share(of tally) string {
 	return fmt.Sprintf("in %d of %d schedules", len(of), len(all))
 }
 
+// shareOfBad is an upper bound if a run has given up on the anomaly's stall sooner than the target has recovered in any case.
+func (w *sweep) shareOfBad(a deliverymodel.Anomaly, bad, played tally) string {
+	mayRecover := func(o *play.Outcome) bool {
+		return o.Stall != play.NoStall && stallAnomalies[o.Stall] == a && o.Waited < w.recoveries.get()
+	}
+	if slices.ContainsFunc(bad, mayRecover) {
+		return fmt.Sprintf("in up to %d of %d schedules", len(bad), len(played))
+	}
+	return played.share(bad)
+}
+
 // report turns the outcomes of a case into its findings.
 func (w *sweep) report(outcomes []*play.Outcome) {
 	t := w.t
@@ -285,7 +296,7 @@ func (w *sweep) fail(a deliverymodel.Anomaly, bad, played tally) []play.Schedule
 		again += "; if the system gives a message up after a few attempts by design, raise that limit"
 	}
 	w.t.Broken(conformance.Break{
-		Law: law, Reason: reason, Expected: wording[a].expected, Seen: w.seen(a, least) + ", " + played.share(bad) + again,
+		Law: law, Reason: reason, Expected: wording[a].expected, Seen: w.seen(a, least) + ", " + w.shareOfBad(a, bad, played) + again,
 		Symptom: s, Recorded: true,
 	})
 	w.t.Exhibit(s.Headline, least.Exchange(least.Shows[a][0]))

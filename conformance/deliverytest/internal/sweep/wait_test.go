@@ -8,6 +8,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/deliverytest/internal/play"
 	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/model/deliverymodel"
 )
 
 // waitAfterALoss returns how long a case waits for a message, after one case has seen a recovery and another a loss.
@@ -40,6 +41,18 @@ func TestALossDoesNotShortenTheWaitForALeaseThatWasSeen(t *testing.T) {
 	for recovery, want := range wanted {
 		if got[recovery] != want {
 			t.Errorf("after a recovery in %v it waits %v, want %v", recovery, got[recovery], want)
+		}
+	}
+}
+
+func TestRunsThatGaveUpBeforeALeaseAreNotCountedAsCertainLosses(t *testing.T) {
+	waitedOut := &play.Outcome{Stall: play.Missing, Waited: 90 * time.Second}
+	gaveUp := &play.Outcome{Stall: play.Missing, Waited: 2 * time.Second}
+	for recovery, want := range map[time.Duration]string{time.Second: "in 2 of 3 schedules", 20 * time.Second: "in up to 2 of 3 schedules"} {
+		w := &sweep{state: &state{}}
+		w.recoveries.add(recovery)
+		if got := w.shareOfBad(deliverymodel.Lost, tally{waitedOut, gaveUp}, tally{waitedOut, gaveUp, {}}); got != want {
+			t.Errorf("after a recovery in %v: %q, want %q", recovery, got, want)
 		}
 	}
 }
