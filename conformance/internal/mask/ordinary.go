@@ -2,6 +2,7 @@ package mask
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 )
@@ -14,7 +15,7 @@ var plainPart = regexp.MustCompile(`^([A-Z]{0,4}[a-z]{2,15}([A-Z][a-z]{2,15})*([
 
 // worded reports whether a text is made of words, as a token is not.
 func worded(text string) bool {
-	for part := range strings.FieldsFuncSeq(text, func(r rune) bool { return strings.ContainsRune("-_.:/ ,", r) }) {
+	for _, part := range nameParts(text) {
 		if !plainPart.MatchString(part) {
 			return false
 		}
@@ -22,11 +23,34 @@ func worded(text string) bool {
 	return true
 }
 
+func nameParts(text string) []string {
+	return strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune("-_.:/ ,", r) })
+}
+
 var settingMarks = strings.NewReplacer(";", " ", "=", " ", "*/*", " ", "+", " ", " (", " ", ")", " ")
 
 // Ordinary reports whether a value is a number or a list of words, as settings are.
 func Ordinary(value string) bool {
 	return isNumber(value) && len(value) <= maxShort || worded(settingMarks.Replace(value))
+}
+
+// Setting is [Ordinary] for a value that the user has configured. Such a value is secret in case of doubt, whereas a server's is evidence.
+func Setting(value string) bool {
+	return Ordinary(value) && !groupedCode(settingMarks.Replace(value))
+}
+
+var (
+	// regularPart matches words in any one way of capitalising them, with a number behind them, and versions.
+	regularPart = regexp.MustCompile(`^([a-z]*([A-Z][a-z]{2,})*|[A-Z][a-z]|[A-Z]+|v\d[a-z]+)\d*$`)
+	// noVowels matches more letters without a vowel than abbreviations such as "br, zstd" have.
+	noVowels = regexp.MustCompile(`(?i)^[^a-z]*([b-df-hj-np-tv-xz][^a-z]*){9,}$`)
+)
+
+// groupedCode reports whether a text is random as a whole, although each part is short enough to be a word, as in aB3x-Zq9k.
+// One irregular part may be a name such as k8s or gRPC.
+func groupedCode(text string) bool {
+	irregular := slices.DeleteFunc(nameParts(text), regularPart.MatchString)
+	return len(irregular) > 1 || noVowels.MatchString(text)
 }
 
 func isNumber(text string) bool { return strings.Trim(text, "0123456789") == "" }
@@ -47,7 +71,7 @@ var identifying = regexp.MustCompile(`(?i)` + sensitive + `|login|user|session|s
 // Guessed returns the secret for a value of which it is unknown whether it is a credential. A short and ordinary one, such as the
 // python of "X-Lang: python", is masked only behind its name, since it is also a word of any stack trace.
 func Guessed(name, value string) string {
-	if len(value) <= maxShort && worded(value) && !identifying.MatchString(name) {
+	if len(value) <= maxShort && worded(value) && !groupedCode(value) && !identifying.MatchString(name) {
 		return inPlace + name + ": " + value
 	}
 	return value
