@@ -180,8 +180,9 @@ func (s scene) take(m move) (next scene, st step, ok bool) {
 			st.after, st.effects, ok = s.model.Receive(st.frame)
 		}
 		if m.Op == opCopyElsewhere || m.Op == opCopyEarlier {
-			// Only the ledger is independent of the object and of a clock that goes back.
-			ok = ok && st.has(substratemodel.WhatDuplicate)
+			// Only the ledger is independent of the object and of a clock that goes back. A later effect may be that of a frame
+			// which the copy has released.
+			ok = ok && len(st.effects) > 0 && st.effects[0].What == substratemodel.WhatDuplicate
 		}
 	}
 	if !ok {

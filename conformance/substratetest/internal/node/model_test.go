@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"io"
 	"slices"
 	"strings"
@@ -60,6 +61,21 @@ func TestModelReplayOfNonsenseIsInconclusive(t *testing.T) {
 		cfg.Steps = json.RawMessage(steps)
 		if got := suitetest.One(t, Suite(), cfg, "substrate/node/model/dedupe"); got.Verdict != conformance.Inconclusive {
 			t.Errorf("%s: %s", steps, got.Verdict)
+		}
+	}
+}
+
+// The write of the open fails, so its copy is new. The send that the open would release has a known id, and is the step's only duplicate.
+func TestModelSendsOnlyKnownOpsElsewhereOrEarlier(t *testing.T) {
+	const steps = `{"setup":{"script":["open","close","send","open","send"]},"moves":[{"op":"send","id":2,"seq":4,"prev":3},
+		{"op":"call"},{"op":"arrive"},{"op":"call"},{"op":"tell"},{"op":"call"},{"op":"arrive-fails"},{"op":%q,"id":4}]}`
+	for op, want := range map[string]conformance.Verdict{
+		"copy": conformance.Pass, "copy-elsewhere": conformance.Inconclusive, "copy-earlier": conformance.Inconclusive,
+	} {
+		cfg := configOf(bridge.ServeReference)
+		cfg.Steps = fmt.Appendf(nil, steps, op)
+		if got := suitetest.One(t, Suite(), cfg, "substrate/node/model/dedupe"); got.Verdict != want {
+			t.Errorf("%s: want %s, got %s", op, want, suitetest.Told(got))
 		}
 	}
 }
