@@ -31,12 +31,8 @@ var settingMarks = strings.NewReplacer(";", " ", "=", " ", "*/*", " ", "+", " ",
 
 // Ordinary reports whether a value is a number or a list of words, as settings are.
 func Ordinary(value string) bool {
-	return isNumber(value) && len(value) <= maxShort || worded(settingMarks.Replace(value))
-}
-
-// Setting is [Ordinary] for a value that the user has configured. Such a value is secret in case of doubt, whereas a server's is evidence.
-func Setting(value string) bool {
-	return Ordinary(value) && !groupedCode(settingMarks.Replace(value))
+	words := settingMarks.Replace(value)
+	return isNumber(value) && len(value) <= maxShort || worded(words) && !groupedCode(words)
 }
 
 var (

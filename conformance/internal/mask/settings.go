@@ -24,7 +24,7 @@ func InHeaders(headers map[string]string) (secrets []string) {
 		name = strings.ToLower(name)
 		switch {
 		case name == "host" || name == "origin":
-		case harmlessHeader.MatchString(name) && !sensitiveHeader.MatchString(name) && Setting(value):
+		case harmlessHeader.MatchString(name) && !sensitiveHeader.MatchString(name) && Ordinary(value):
 		case plainAddress.MatchString(value) && !sensitiveHeader.MatchString(name):
 		case name == "cookie":
 			for cookie := range strings.SplitSeq(value, ";") {
@@ -58,7 +58,7 @@ func Configured(headers map[string]string) (secrets []string) {
 		}
 		for _, secret := range found {
 			if parts := strings.Split(secret, sessionWord); len(parts) > 1 {
-				secrets = append(secrets, slices.DeleteFunc(parts, Setting)...)
+				secrets = append(secrets, slices.DeleteFunc(parts, Ordinary)...)
 			} else {
 				secrets = append(secrets, secret)
 			}

@@ -1,6 +1,7 @@
 package mask
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 )
@@ -29,6 +30,16 @@ func TestAConfiguredSettingIsNotMaskedWithoutItsName(t *testing.T) {
 		name, value, _ := strings.Cut(header, ": ")
 		if got := echoed(name, value); got != "got "+value {
 			t.Errorf("%s gives %q", header, got)
+		}
+	}
+}
+
+func TestAnIssuedCodeOfShortPartsIsMasked(t *testing.T) {
+	for _, code := range []string{"aB3x-Zq9k-7Lm2", "a3f9-7c2e-b41d", "Zq_KWX;DJZ_V"} {
+		for _, text := range []string{"CONNECTED\nresume:%s\n\n\x00", `data: {"key":"%s"}`} {
+			if got, want := Received(fmt.Sprintf(text, code)), fmt.Sprintf(text, stars(code)); got != want {
+				t.Errorf("got %q, want %q", got, want)
+			}
 		}
 	}
 }

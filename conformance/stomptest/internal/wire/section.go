@@ -109,7 +109,7 @@ func (p Section) Secrets() []string {
 		all = append(all, mask.Configured(p.Headers.Connect)...)
 	}
 	for _, h := range append(p.Headers.of("SEND"), p.Headers.of("SUBSCRIBE")...) {
-		if mask.Find(h.Name+"=x") != nil || !mask.Setting(h.Value) {
+		if mask.Find(h.Name+"=x") != nil || !mask.Ordinary(h.Value) {
 			all = append(all, mask.InHeaders(map[string]string{h.Name: h.Value})...)
 		}
 	}
