@@ -87,10 +87,15 @@ func TestBugsAreFoundAndShrunk(t *testing.T) {
 }
 
 func TestLegalVariantsAreQuiet(t *testing.T) {
+	// The large counts take most of the time. Under the race detector, TestPlain and the slow bugs play them.
+	skip := "volume"
+	if testtier.Exhaustive() {
+		skip = ""
+	}
 	for _, v := range testtier.Sample(slices.DeleteFunc(variants(), func(v variant) bool { return v.fault != legal }), 3) {
 		t.Run(v.tester.Role.Name+"/"+v.name, func(t *testing.T) {
 			x := patient(t, v.tester)
-			if f := firstFailure(t, x, testtier.Pick(5, drawnSequences), testtier.Pick("volume", "")); f != nil {
+			if f := firstFailure(t, x, testtier.Pick(5, drawnSequences), skip); f != nil {
 				t.Fatal(x.describe(t, f))
 			}
 			random := rand.New(rand.NewPCG(testtier.Seed(), 0))
