@@ -89,3 +89,20 @@ func TestSectionsAreThoseOfTheSuites(t *testing.T) {
 		t.Errorf("got %#v, want %#v", got, want)
 	}
 }
+
+func TestAPasscodeThatACommaHasSplitIsNotQuoted(t *testing.T) {
+	for _, passcode := range []string{"ab,horse", "ab,horse:battery", "12,horse: battery", "ab, horse'battery:x", "a,b:c,horse:d"} {
+		_, err := conformance.ParseProfile([]byte("{passcode: "+passcode+", login: me}"), suites.Sections()...)
+		if err == nil || strings.Contains(err.Error(), "horse") || !strings.Contains(err.Error(), "comma") {
+			t.Errorf("%s: %v", passcode, err)
+		}
+	}
+	for text, want := range map[string]string{
+		"{login: me, pascode: x}": `unknown field "pascode"; did you mean "passcode"?`,
+		`{login: "me", horse: x}`: `unknown field "horse"; the keys here are`,
+	} {
+		if _, err := conformance.ParseProfile([]byte(text), suites.Sections()...); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: %v, want %s", text, err, want)
+		}
+	}
+}

@@ -15,7 +15,11 @@ import (
 // explain returns the decoder's error in the words of the file, not those of Go.
 func (r *resolver) explain(err error, root reflect.Type) error {
 	if e, ok := errors.AsType[*yaml.UnknownFieldError](err); ok {
-		return fmt.Errorf("%w%s", withoutSource(err), suggest(e.Token.Value, r.unknown[e.Token], root))
+		hint, similar := suggest(e.Token.Value, r.unknown[e.Token], root)
+		if r.split[e.Token] && !similar {
+			return errorAt(e.Token, "unknown field, or the rest of a text that has a comma and needs quotes%s", hint)
+		}
+		return fmt.Errorf("%w%s", withoutSource(err), hint)
 	}
 	if e, ok := errors.AsType[*yaml.TypeError](err); ok {
 		return errorAt(e.Token, "%sexpected %s", r.keys[e.Token], describe(e.DstType))
@@ -49,10 +53,11 @@ func describe(t reflect.Type) string {
 	return "a whole number"
 }
 
-// suggest names the key that was probably meant: a similar one of the same mapping, or else one elsewhere in the file.
-func suggest(key string, in, root reflect.Type) string {
+// suggest names the key that was probably meant: a similar one of the same mapping, or else one elsewhere in the file. If none is
+// similar, it lists those of the mapping.
+func suggest(key string, in, root reflect.Type) (hint string, similar bool) {
 	if in == nil {
-		return ""
+		return "", false
 	}
 	var here []string
 	for name := range fields(in) {
@@ -63,14 +68,14 @@ func suggest(key string, in, root reflect.Type) string {
 	far, farDistance := nearest(key, elsewhere)
 	switch parent := far[:max(0, strings.LastIndex(far, "."))]; {
 	case near != "" && distance <= farDistance+1: // a slip of one letter is likelier than the wrong place
-		return fmt.Sprintf("; did you mean %q?", near)
+		return fmt.Sprintf("; did you mean %q?", near), true
 	case far != "" && parent == "":
-		return fmt.Sprintf("; did you mean %q, at the top level?", far)
+		return fmt.Sprintf("; did you mean %q, at the top level?", far), true
 	case far != "":
-		return fmt.Sprintf("; did you mean %q, under %q?", far[len(parent)+1:], parent)
+		return fmt.Sprintf("; did you mean %q, under %q?", far[len(parent)+1:], parent), true
 	}
 	slices.Sort(here)
-	return "; the keys here are " + strings.Join(here, ", ")
+	return "; the keys here are " + strings.Join(here, ", "), false
 }
 
 // paths returns all keys below a type, with dots between the levels.

@@ -18,6 +18,7 @@ type resolver struct {
 	env     func(string) string
 	keys    map[*token.Token]string       // by a value: its key, as the start of an error
 	unknown map[*token.Token]reflect.Type // by an unknown key: the struct that lacks it
+	split   map[*token.Token]bool         // by an unknown key: whether it may be the rest of the text before it
 }
 
 // resolve replaces each node that will be decoded into a string by that string, and a text where a list of them is due by that list.
@@ -54,12 +55,20 @@ func (r *resolver) resolve(at *ast.Node, into reflect.Type) (err error) {
 			entry := n.Values[i]
 			err = r.resolveEntry(entry, into)
 			// Between braces a comma ends a text, and the rest of it, which may be part of a secret, is read as a key.
-			if key := entry.Key.GetToken(); n.IsFlowStyle && i > 0 && r.unknown[key] != nil && entry.Value.Type() == ast.NullType {
-				return errorAt(key, "expected key: value, with a space after the colon; put a text that has a comma in quotes")
+			if key := entry.Key.GetToken(); n.IsFlowStyle && i > 0 && r.unknown[key] != nil {
+				if entry.Value.Type() == ast.NullType {
+					return errorAt(key, "expected key: value, with a space after the colon; put a text that has a comma in quotes")
+				}
+				r.split[key] = isUnquotedText(n.Values[i-1].Value)
 			}
 		}
 	}
 	return err
+}
+
+func isUnquotedText(n ast.Node) bool {
+	kind := n.GetToken().Type
+	return n.Type() == ast.StringType && kind != token.SingleQuoteType && kind != token.DoubleQuoteType
 }
 
 // letterCases are the values of the tag letters, for a word that may be typed in any case.

@@ -54,7 +54,7 @@ func Decode(data []byte, v any, env func(name string) string) error {
 	if err != nil || doc == nil {
 		return err
 	}
-	r := resolver{env: env, keys: map[*token.Token]string{}, unknown: map[*token.Token]reflect.Type{}}
+	r := resolver{env: env, keys: map[*token.Token]string{}, unknown: map[*token.Token]reflect.Type{}, split: map[*token.Token]bool{}}
 	if err := r.resolve(&doc, reflect.TypeOf(v)); err != nil {
 		return err
 	}
