@@ -57,8 +57,12 @@ func (p *parser) parts(l *line, f *Frame, isPattern bool) {
 			f.Headers = append(f.Headers, Header{Name: p.text(l, ":", false), Absent: true})
 		default:
 			text := p.text(l, ":", false)
-			switch {
-			case strings.HasPrefix(l.rest, ":"):
+			switch named := strings.HasPrefix(l.rest, ":"); {
+			case named && !quoted && hasLiteral(text, `{}[]<>"'`):
+				l.fail(`%s is no header; a body needs quotes, as in: '{"n":1}'`, shown(word))
+			case named && !quoted && strings.EqualFold(text.String(), "body"):
+				l.fail(`a body has no name: write "text" in place of body:"text". A header of that name is "body":text`)
+			case named:
 				l.rest = l.rest[1:]
 				f.Headers = append(f.Headers, p.header(l, text, isPattern))
 			case !quoted:
@@ -71,6 +75,10 @@ func (p *parser) parts(l *line, f *Frame, isPattern bool) {
 			l.fail(`a space is missing; inside quotes, write a quote as \", or put the text in '…'`)
 		}
 	}
+}
+
+func hasLiteral(text Text, chars string) bool {
+	return slices.ContainsFunc(text, func(p Part) bool { return strings.ContainsAny(p.Literal, chars) })
 }
 
 func atSpace(l *line) bool {

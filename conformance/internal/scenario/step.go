@@ -14,6 +14,7 @@ type connState int
 const (
 	unopened connState = iota
 	opened
+	disconnected
 	closed
 )
 
@@ -77,8 +78,8 @@ func (p *parser) action(l *line, st *Step) {
 	switch state := p.conns[st.Of]; {
 	case st.Do == Inspect:
 		p.requireCapture(l, st.Of)
-	case state == closed:
-		l.fail("the connection %s is closed; give a new one another name", st.Of)
+	case state == closed && st.Do != Send && st.Do != Open:
+		l.fail("the connection %s is closed; it opens again with the next frame that it sends", st.Of)
 	case st.Do == Open && state == opened:
 		l.fail("the connection %s is open already", st.Of)
 	case st.Do == Send || st.Do == Open:
@@ -91,7 +92,9 @@ func (p *parser) action(l *line, st *Step) {
 	}
 	switch st.Do {
 	case Send:
-		st.Frame = p.sent(l)
+		if st.Frame = p.sent(l); st.Frame.Command == "DISCONNECT" {
+			p.conns[st.Of] = disconnected
+		}
 	case Expect:
 		p.expectation(l, st)
 	case Inspect:

@@ -52,7 +52,6 @@ type observer struct {
 	restart      func() error
 	details      []string
 	timed        bool // something has stayed away
-	left         []*conn
 	destinations []string
 }
 
@@ -108,7 +107,7 @@ func (x *player) conclude() {
 func (x *player) rejection() (wire.Reply, bool) {
 	for _, p := range x.conns {
 		r, rejected := p.Rejection()
-		if rejected && !p.dismissed && (r.Error != nil || !slices.Contains(x.observer.left, p)) {
+		if rejected && !p.dismissed && (r.Error != nil || !p.left) {
 			return r, true
 		}
 	}
@@ -116,11 +115,9 @@ func (x *player) rejection() (wire.Reply, bool) {
 }
 
 // sends takes a frame before it is written.
-func (o *observer) sends(p *conn, f *wire.Frame) {
+func (o *observer) sends(f *wire.Frame) {
 	switch destination := f.Get("destination"); {
 	case o == nil:
-	case f.Command == "DISCONNECT":
-		o.left = append(o.left, p)
 	case f.Command == "SEND" && !strings.ContainsAny(destination, ",*>#"): // a list or a pattern may reach the queues of others
 		o.destinations = append(o.destinations, destination)
 	}
@@ -181,13 +178,13 @@ func (x *player) unsupported(why string) {
 // restart leaves the connections open, as a crash of the broker finds them.
 func (x *player) restart() {
 	for _, p := range x.conns {
-		if _, rejected := p.Rejection(); rejected && !p.dismissed && !slices.Contains(x.observer.left, p) {
+		if _, rejected := p.Rejection(); rejected && !p.dismissed && !p.left {
 			x.Stop()
 		}
 	}
 	err := x.observer.restart()
 	for _, p := range x.conns {
-		p.dismissed = true
+		p.dismissed, p.closed = true, true
 		p.Close()
 	}
 	x.ForgetMarkers()

@@ -37,6 +37,8 @@ type conn struct {
 	raw       string        // the last write, if it was raw and ordered
 	unordered bool          // the last write, which may then be invalid on purpose
 	dismissed bool          // by an ERROR or a close that the scenario expects
+	left      bool          // by DISCONNECT
+	closed    bool          // by a step
 	relayed   bool          // a finding says that raw was delivered
 	taken     []*wire.Frame // by expectations
 
@@ -67,6 +69,10 @@ func (x *player) play() {
 
 func (x *player) do(st *scenario.Step) {
 	p := x.conn(st.Of)
+	if p != nil && x.opensAgain(p, st) {
+		p.Close()
+		p = nil
+	}
 	switch st.Do {
 	case scenario.Send:
 		x.syncAllBut(p)
@@ -83,6 +89,7 @@ func (x *player) do(st *scenario.Step) {
 	case scenario.Close, scenario.Reset, scenario.Drop:
 		x.syncAllBut(nil)
 		map[scenario.Action]func(){scenario.Close: p.Close, scenario.Reset: p.Reset, scenario.Drop: p.Abandon}[st.Do]()
+		p.closed = true
 	case scenario.Wait:
 		x.syncAllBut(nil)
 		select {
@@ -99,10 +106,36 @@ func (x *player) do(st *scenario.Step) {
 	}
 }
 
-// conn returns nil for one that is not open yet.
+// opensAgain reports whether a step begins a new connection under the name of one that has ended. Behind a DISCONNECT, the old one still
+// gets the writes that test what a broker does with them: raw or unordered ones, and those whose refusal the next line looks for.
+func (x *player) opensAgain(p *conn, st *scenario.Step) bool {
+	switch {
+	case st.Do == scenario.Open:
+		return true
+	case st.Do != scenario.Send || !p.left && !p.closed:
+		return false
+	}
+	return p.closed || st.Frame.Command != "" && !st.Unordered && !x.awaitsRefusal(st.Of)
+}
+
+// awaitsRefusal reports whether the next step is about a connection's refusing or ignoring a frame.
+func (x *player) awaitsRefusal(name string) bool {
+	rest := x.scenario.Steps[x.at+1:]
+	if len(rest) == 0 || rest[0].Do != scenario.Expect || rest[0].Of != name {
+		return false
+	}
+	return slices.ContainsFunc(rest[0].Outcomes, func(o scenario.Outcome) bool {
+		ignored := rest[0].Quantity == scenario.No && o.Frame.Command == "RECEIPT"
+		return ignored || o.Event == scenario.Closes || o.Event == scenario.Refused || o.Frame.Command == "ERROR"
+	})
+}
+
+// conn returns the latest connection of that name; nil if there is none yet.
 func (x *player) conn(name string) *conn {
-	if i := slices.IndexFunc(x.conns, func(p *conn) bool { return p.Name == name }); i >= 0 {
-		return x.conns[i]
+	for _, p := range slices.Backward(x.conns) {
+		if p.Name == name {
+			return p
+		}
 	}
 	return nil
 }

@@ -31,7 +31,8 @@ func (x *player) send(p *conn, st *scenario.Step) {
 		return
 	}
 	f := x.frame(p, st.Frame)
-	x.observer.sends(p, f)
+	x.observer.sends(f)
+	p.left = p.left || command == "DISCONNECT"
 	if command == "SEND" {
 		x.sentAt = time.Now()
 	} else if opensSession(command) {

@@ -45,6 +45,9 @@ func TestEachExpectationHoldsAndFails(t *testing.T) {
 			two + `a < some MESSAGE "two"; a drop; wait 1m; c > SUBSCRIBE id:1 destination:{queue}; c < at least 2 MESSAGE`,
 			`a > raw "BOGUS\n\n\0"; a < refused; a < close; b > SEND; b < close; c > CONNECT accept-version:9; c < ERROR`,
 			`a > raw "BEGIN\ntransaction:t\nreceipt:r\n\n\0"; b > CONNECT; a < RECEIPT receipt-id:r; a < nothing`,
+			two + `a < MESSAGE "one"; a > DISCONNECT; a > SUBSCRIBE id:1 destination:{queue}; a < some MESSAGE "one"`,
+			two + `a > DISCONNECT; a > CONNECT; a close; a > SUBSCRIBE id:1 destination:{queue}; a < at least 2 MESSAGE`,
+			`a > DISCONNECT; a > SEND destination:{queue} "late"; a < close`,
 			`a >> raw "DISCONN"; a >> raw "ECT\nreceipt:r\n\n\0"; a < RECEIPT receipt-id:r`,
 		},
 		conformance.Fail: {
