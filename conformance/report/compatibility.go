@@ -246,7 +246,9 @@ func (s Spelling) differs() bool {
 func (r *FeatureRow) shown() []Spelling {
 	return slices.DeleteFunc(slices.Clone(r.Spellings), func(s Spelling) bool {
 		return !slices.ContainsFunc(s.Cells, func(c FeatureCell) bool {
-			return c.Spelling == "" || !slices.ContainsFunc(r.Spellings, func(other Spelling) bool { return other.Label == c.Spelling })
+			return c.Spelling == "" || !slices.ContainsFunc(r.Spellings, func(other Spelling) bool {
+				return other.Label == c.Spelling && slices.ContainsFunc(other.Cells, FeatureCell.answered)
+			})
 		})
 	})
 }

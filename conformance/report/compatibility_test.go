@@ -3,6 +3,7 @@ package report
 import (
 	"bytes"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -57,6 +58,21 @@ func TestNothingWorksOnAllThatIsUndecidedOrDefectiveOnOne(t *testing.T) {
 	for _, row := range Join(nil, a, b, featureRun("RabbitMQ/4.2.5", failing("a", true), failing("b", false))).Compatibility.Features {
 		if row.Standing == StandingAll || fmt.Sprint(row.Defects) != "[[] [b a]]" {
 			t.Errorf("%s: %s, %v", row.ID, row.Standing, row.Defects)
+		}
+	}
+}
+
+func TestACellSaysWhatTheProbeSaw(t *testing.T) {
+	listed, spelled, topics := answer("Queues", "{queue}", works), answer("Queues", "/queue/NAME", ""), answer("Durable", "x", "")
+	listed.Support.Spelling, spelled.Verdict = "/queue/NAME", conformance.Unsupported
+	topics.Verdict, topics.Absent, topics.Reason = conformance.Unsupported, "topics", "probe: topics: the listed topics stop working"
+	var page bytes.Buffer
+	if err := Terminal(&page, Options{Brief: true}, featureRun("Broker/1.0", listed, spelled, topics)); err != nil {
+		t.Fatal(err)
+	}
+	for _, want := range []string{`Queues +works`, `Durable +not tested: needs topics: the listed topics stop`} {
+		if !regexp.MustCompile(want).Match(page.Bytes()) {
+			t.Errorf("no %q in\n%s", want, &page)
 		}
 	}
 }

@@ -65,12 +65,6 @@ var beyondWords = map[result.Beyond]string{
 	result.BeyondChange: "silent change", result.BeyondRemoval: "no more", result.BeyondRefusal: "refuses", result.BeyondExit: "its process ends",
 }
 
-// lacking words the options that the probe of a broker can find absent.
-var lacking = map[string]string{
-	"redelivery": "the broker redelivers nothing", "prefetch": "the broker delivers one message at a time",
-	"loopback-delivery": "the broker delivers nothing to its sender",
-}
-
 const maxFeatureSteps = 40
 
 func cellOf(c Case, ofClient bool) FeatureCell {
@@ -84,7 +78,7 @@ func cellOf(c Case, ofClient bool) FeatureCell {
 	case c.Absent != "" && ofClient:
 		cell.Status, cell.Detail, cell.ofSettings = StatusUntested, "it lacks the option "+c.Absent, true
 	case c.Absent != "":
-		cell.Status, cell.Detail = StatusUntested, cmp.Or(lacking[c.Absent], "the broker has no "+c.Absent)
+		cell.Status, cell.Detail = StatusUntested, "needs "+strings.TrimPrefix(cell.Detail, "probe: ")
 	case c.Verdict == conformance.Unsupported:
 		cell.Status = StatusUntested
 		cell.ofSettings = slices.ContainsFunc(c.Notes, func(n conformance.Note) bool { return n.Key == result.NoteNotSetUp })

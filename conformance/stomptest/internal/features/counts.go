@@ -22,6 +22,13 @@ func (b *meter) inBatches(p *wire.Conn, frames []*wire.Frame) limit.Outcome {
 	return limit.Outcome{}
 }
 
+// plainBurst is the control of a count: as many frames, of which the broker has to keep none.
+func (b *meter) plainBurst(n int) limit.Outcome {
+	r := b.newRoute("")
+	b.write(r.producer, numbered(r.destination, n)...)
+	return b.collect(r, n, distinct())
+}
+
 // subscriptions first tries n to few destinations, since a broker takes long to create a thousand queues. If that fails, the limit may
 // be one of a destination.
 func (b *meter) subscriptions(n int) limit.Outcome {

@@ -118,12 +118,43 @@ func delaying(by time.Duration) edit {
 	})
 }
 
+// keepingBacklog is keeping for the queues that have no consumer.
+func keepingBacklog(n int) edit {
+	var consumed sync.Map
+	return func(l *link, f *wire.Frame) bool {
+		if f.Command == "SUBSCRIBE" {
+			consumed.Store(f.Get("destination"), true)
+		}
+		_, isConsumed := consumed.Load(f.Get("destination"))
+		return isConsumed || keeping(n)(l, f)
+	}
+}
+
 // keeping confirms every SEND to a queue, and keeps the first of them.
 func keeping(n int) edit {
 	return onSend(func(f *wire.Frame) bool { return len(f.Body) == 6 && f.Body[0] == '1' }, func(l *link, f *wire.Frame) bool {
 		number, _ := strconv.Atoi(string(f.Body))
 		return number-100_000 < n || l.swallow(f)
 	})
+}
+
+func redeliveringTwice(l *link, f *wire.Frame) bool {
+	if f.Command == "MESSAGE" && f.Get("redelivered") == "true" {
+		l.toClient(f)
+	}
+	return true
+}
+
+// stallingBursts stops reading a connection that sends 40 frames without waiting for an answer.
+func stallingBursts(l *link, f *wire.Frame) bool {
+	if f.Command == "SEND" {
+		l.notes["unanswered"] += "x"
+	}
+	stalled := len(l.notes["unanswered"]) > 40
+	if f.Command == "RECEIPT" && !stalled {
+		l.notes["unanswered"] = ""
+	}
+	return !stalled
 }
 
 func longer(n int) func(*wire.Frame) bool { return func(f *wire.Frame) bool { return len(f.Body) > n } }
@@ -155,13 +186,19 @@ var variants = map[string]variant{
 		var n atomic.Int32
 		return selecting(func(f *wire.Frame) bool { return isRed(f) || n.Add(1)%2 == 0 })
 	}},
-	"delays":                 {id: delay, want: "works", change: is(delaying(2 * time.Second))},
-	"delays for ever":        {id: delay, want: "other: does not deliver", change: is(delaying(30 * time.Minute))},
-	"delays for a tick":      {id: delay, want: "ignored: delivers at once", change: is(delaying(100 * time.Millisecond))},
-	"drops all that expire":  {id: expires, want: "other: drops messages before their time", change: is(onSend(having("expires"), (*link).swallow))},
-	"refuses a sender":       {id: expires, want: "refused", change: is(onSend(having("expires"), refusing))},
-	"promises beats in vain": {id: "feature/heart-beats/heart-beat", want: "ignored: sends none", change: is(func(*link, *wire.Frame) bool { return true })},
-	"ignores NACK":           {id: "feature/nack", want: "ignored", change: is(func(l *link, f *wire.Frame) bool { return f.Command != "NACK" || l.swallow(f) })},
+	"delays":                         {id: delay, want: "works", change: is(delaying(2 * time.Second))},
+	"delays for ever":                {id: delay, want: "other: does not deliver", change: is(delaying(30 * time.Minute))},
+	"delays for a tick":              {id: delay, want: "ignored: delivers at once", change: is(delaying(100 * time.Millisecond))},
+	"drops all that expire":          {id: expires, want: "other: drops messages before their time", change: is(onSend(having("expires"), (*link).swallow))},
+	"refuses a sender":               {id: expires, want: "refused", change: is(onSend(having("expires"), refusing))},
+	"promises beats in vain":         {id: "feature/heart-beats/heart-beat", want: "ignored: sends none", change: is(func(*link, *wire.Frame) bool { return true })},
+	"ignores NACK":                   {id: "feature/nack", want: "ignored", change: is(func(l *link, f *wire.Frame) bool { return f.Command != "NACK" || l.swallow(f) })},
+	"redelivers twice":               {id: "feature/acknowledgement/ack-client", want: "works: redelivers more than once", change: is(redeliveringTwice)},
+	"redelivers the rest twice":      {id: "feature/cumulative-ack/ack-client", want: "works", change: is(redeliveringTwice)},
+	"redelivers the others twice":    {id: "feature/individual-ack/ack-client-individual", want: "works", change: is(redeliveringTwice)},
+	"stalls bursts":                  {id: "limit/unacknowledged", want: "128 none", change: is(stallingBursts)},
+	"stalls bursts, with a prefetch": {id: "limit/unacknowledged", want: "100 waiting", change: is(stallingBursts), limits: broker.Limits{Unacked: 100}},
+	"drops all after 40":             {id: "limit/unacknowledged", want: "unsupported: the broker does not deliver that many", change: is(keeping(40))},
 	"ignores transactions": {id: "limit/transactions", want: "unsupported: transactions do not work", change: is(func(_ *link, f *wire.Frame) bool {
 		if f.Command == "SEND" {
 			f.Without("transaction")
@@ -177,7 +214,7 @@ var variants = map[string]variant{
 	"full queue":         {id: "limit/backlog", want: "200 error", limits: broker.Limits{QueueMessages: 200}},
 	"dead letters":       {id: "limit/deliveries-after-nack", want: "5 removal"},
 	"no limit":           {id: "limit/body", want: "65536 none"},
-	"keeps 100":          {id: "limit/backlog", want: "100 loss", change: is(keeping(100))},
+	"keeps 100":          {id: "limit/backlog", want: "100 loss", change: func() edit { return keepingBacklog(100) }},
 	"drops large bodies": {id: "limit/body", want: "3000 loss", change: is(onSend(longer(3000), (*link).swallow))},
 	"closes at large bodies": {id: "limit/body", want: "3000 close", change: is(onSend(longer(3000), func(l *link, _ *wire.Frame) bool {
 		return l.client.CloseWrite() != nil

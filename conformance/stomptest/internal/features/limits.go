@@ -31,6 +31,8 @@ type quantity struct {
 	// prepare checks what the trials take for granted, and returns the least number to try; nil: 1.
 	prepare func(*meter) int
 	trial   func(b *meter, n int) limit.Outcome
+	// bursts says that a trial writes n frames at once, which may fail whatever they are.
+	bursts bool
 }
 
 var quantities = []quantity{
@@ -44,23 +46,23 @@ var quantities = []quantity{
 	{id: usage.SubscriptionID.ID(), title: "Subscription id", unit: result.UnitBytes, from: 128, gentle: 128, ceiling: 16 * kiB, trial: (*meter).subscriptionID},
 	{
 		id: usage.Subscriptions.ID(), title: "Subscriptions of a connection", unit: "subscriptions", from: 32, gentle: 32, ceiling: 1500,
-		trial: (*meter).subscriptions,
+		trial: (*meter).subscriptions, bursts: true,
 	},
 	{
 		id: usage.Transactions.ID(), title: "Open transactions of a connection", unit: "transactions", from: 32, gentle: 32, ceiling: 1500,
-		needs: []string{wire.Transactions}, prepare: (*meter).transacts, trial: (*meter).transactions,
+		needs: []string{wire.Transactions}, prepare: (*meter).transacts, trial: (*meter).transactions, bursts: true,
 	},
 	{
 		id: usage.InTransaction.ID(), title: "Messages in a transaction", unit: result.UnitMessages, from: 512, gentle: 128, ceiling: 2048,
-		needs: []string{wire.Transactions}, prepare: (*meter).transacts, trial: (*meter).inTransaction,
+		needs: []string{wire.Transactions}, prepare: (*meter).transacts, trial: (*meter).inTransaction, bursts: true,
 	},
 	{
 		id: usage.Unacknowledged.ID(), title: "Unacknowledged messages of a subscription", unit: result.UnitMessages, from: 2048, gentle: 128, ceiling: 2048,
-		needs: []string{wire.Acks, wire.Redelivery}, light: true, trial: (*meter).unacknowledged,
+		needs: []string{wire.Acks, wire.Redelivery}, light: true, trial: (*meter).unacknowledged, bursts: true,
 	},
 	{
 		id: "backlog", title: "Backlog of a queue", unit: result.UnitMessages, from: 12_000, gentle: 256, ceiling: 12_000,
-		needs: []string{wire.Queues}, trial: (*meter).backlog,
+		needs: []string{wire.Queues}, trial: (*meter).backlog, bursts: true,
 	},
 	{
 		id: "deliveries-after-leaving", title: "Deliveries of a message whose consumers leave", unit: "deliveries", from: 32, gentle: 32, ceiling: 32,
@@ -96,22 +98,20 @@ func limitCases(o Options) (cases []conformance.Case) {
 }
 
 func (q quantity) measure(b *meter, o Options) {
-	r := limit.Range{Least: 1, From: q.from, Ceiling: q.ceiling, Until: time.Now().Add(searchTime * b.Profile().Timing().Reply)}
+	r := limit.Range{Least: 1, From: q.from, Ceiling: q.ceiling}
 	if o.Gentle {
 		r.Ceiling = q.gentle
 	}
 	if q.prepare != nil {
 		r.Least = q.prepare(b)
 	}
-	var took time.Duration // by the latest trial that has worked
-	found, last, err := limit.Find(r, func(n int, patient bool) limit.Outcome {
-		began := time.Now()
-		o := b.try(fmt.Sprintf("%s: %d %s", q.title, n, q.unit), patient, func() limit.Outcome { return q.trial(b, n) })
-		if o.Beyond == "" {
-			took = time.Since(began)
+	found, last, took, err := q.search(b, r)
+	if q.bursts && !q.controlHolds(b, found, err) {
+		b.paced = true
+		if found, last, took, err = q.search(b, r); !q.controlHolds(b, found, err) {
+			b.Unsupported("the broker does not deliver that many plain messages either, so the test cannot tell this limit")
 		}
-		return o
-	})
+	}
 	switch {
 	case err == nil && found.Beyond == result.BeyondWaiting && q.unit == result.UnitBytes && took > b.Timing().Reply/4:
 		b.Supports(result.Support{Status: result.SupportMeasured, Limit: &result.Limit{Works: found.Works}, Detail: "more takes the broker too long"})
@@ -126,6 +126,35 @@ func (q quantity) measure(b *meter, o Options) {
 		support.Detail = "larger probes need --allow-remote"
 	}
 	b.Supports(support)
+}
+
+// search also returns how long the latest trial took that has worked.
+func (q quantity) search(b *meter, r limit.Range) (found result.Limit, last limit.Outcome, took time.Duration, err error) {
+	r.Until = time.Now().Add(searchTime * b.Profile().Timing().Reply)
+	found, last, err = limit.Find(r, func(n int, patient bool) limit.Outcome {
+		began := time.Now()
+		o := b.try(fmt.Sprintf("%s: %d %s", q.title, n, q.unit), patient, func() limit.Outcome { return q.trial(b, n) })
+		if o.Beyond == "" {
+			took = time.Since(began)
+		}
+		return o
+	})
+	return found, last, took, err
+}
+
+// controlHolds reports whether the broker takes as many plain frames as have failed in the search. It keeps the search's exchange.
+func (q quantity) controlHolds(b *meter, found result.Limit, err error) (holds bool) {
+	if err != nil || found.Fails == 0 {
+		return true
+	}
+	res := b.Try(func(_ context.Context, t *conformance.T) {
+		control := &meter{T: wire.NewT(t), paced: b.paced}
+		holds = control.try("control", true, func() limit.Outcome { return control.plainBurst(found.Fails) }).Beyond == ""
+	})
+	if res.Verdict != conformance.Pass {
+		b.OutOfTime("the control is undecided: %s", res.Reason)
+	}
+	return holds
 }
 
 func describe(o limit.Outcome) string {

@@ -25,6 +25,8 @@ type meter struct {
 	markers int
 	// sameLimit says that subscriptions to different destinations have failed where those to one did.
 	sameLimit bool
+	// paced says that a control has failed on a burst, so that trials write only a few frames at a time.
+	paced bool
 }
 
 // A route is a producer, and a consumer that is subscribed to what it sends.
@@ -141,8 +143,20 @@ func (b *meter) await(p *wire.Conn, match wire.Match, within time.Duration) wire
 	}
 }
 
-// write sends frames in pieces, each of which gets the whole deadline.
+// write sends frames at once, or a few at a time if the meter is paced.
 func (b *meter) write(p *wire.Conn, frames ...*wire.Frame) {
+	const few = 4
+	for ; b.paced && len(frames) > few; frames = frames[few:] {
+		b.writeAtOnce(p, frames[:few])
+		if p.Barrier().Frame == nil {
+			return // the wait for the trial's outcome shows why
+		}
+	}
+	b.writeAtOnce(p, frames)
+}
+
+// writeAtOnce sends frames in pieces, each of which gets the whole deadline.
+func (b *meter) writeAtOnce(p *wire.Conn, frames []*wire.Frame) {
 	const piece = 256 * kiB
 	var data []byte
 	for i, f := range frames {

@@ -138,6 +138,9 @@ func (p probe) answer(s *wire.T, both outcomes) {
 	support := result.Support{Detail: with.Detail, Answer: with.Answer}
 	if label := p.spelling.Label; freshName.MatchString(label) {
 		support.Spelling = strings.NewReplacer("{queue}", s.Section().QueueName("NAME"), "{topic}", s.Section().TopicName("NAME")).Replace(label)
+		if !s.MakesUpNames() {
+			support.Spelling = "as listed in the profile"
+		}
 	}
 	alike := !p.Uncontrolled && with.same(without)
 	if !p.Uncontrolled {
