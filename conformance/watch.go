@@ -3,8 +3,10 @@ package conformance
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"net"
+	"os"
 	"slices"
 	"strings"
 	"sync"
@@ -44,6 +46,8 @@ type WatchOptions struct {
 	// AllProducers declares that every message which a watched client receives was sent through the watch. Only then can a monitor
 	// prove which SEND a message stems from.
 	AllProducers bool
+	// Record is a folder into which the traffic is written as scenarios (docs/recordings.md); empty: no values are kept. It is for STOMP.
+	Record string
 	// During is called once Assay listens at address, and the watch ends when it returns. An error makes a watch without a new
 	// failure inconclusive. If During is nil, the watch lasts until its context ends.
 	During func(ctx context.Context, address string) error
@@ -87,9 +91,14 @@ func Watch(ctx context.Context, w *Watcher, cfg Config, o WatchOptions) (*Result
 	defer closeResult()
 
 	log := relay.NewLog(r.laws, r.newMasker, o.Say)
-	x := &watching{run: r, address: listener.Addr(), log: log, monitor: w.NewMonitor(MonitorConfig{
+	x := &watching{run: r, address: listener.Addr(), log: log, folder: o.Record, monitor: w.NewMonitor(MonitorConfig{
 		Timing: r.timing, Bodies: o.Bodies, AllProducers: o.AllProducers, Found: log.Found, Secret: log.Secret, Unread: log.PartNotJudged,
+		Refused: log.Refused, Record: o.Record != "",
 	})}
+	if err := x.prepareFolder(); err != nil {
+		log.Close()
+		return nil, err
+	}
 	x.relay = relay.Start(listener, x.dial, x.monitor, log)
 	if o.During != nil {
 		err = o.During(ctx, listener.Addr().String())
@@ -111,9 +120,33 @@ type watching struct {
 	relay   *relay.Relay
 	monitor Monitor
 	log     *relay.Log
+	folder  string // of the recording
 
 	reviving sync.Mutex
 	deaths   int
+}
+
+// A recorder is a monitor that keeps the traffic.
+type recorder interface {
+	SaveRecording(dir string, mask func(string) string) ([]Note, error)
+}
+
+// prepareFolder finds out before any traffic passes whether it can be recorded.
+func (r *watching) prepareFolder() error {
+	if r.folder == "" {
+		return nil
+	}
+	if _, records := r.monitor.(recorder); !records {
+		return fmt.Errorf("a watch of %s cannot record", r.suite.Name)
+	}
+	if err := os.MkdirAll(r.folder, 0o755); err != nil {
+		return fmt.Errorf("the folder of the recording: %w", err)
+	}
+	trial, err := os.CreateTemp(r.folder, ".assay-")
+	if err != nil {
+		return fmt.Errorf("the folder of the recording: %w", err)
+	}
+	return errors.Join(trial.Close(), os.Remove(trial.Name()))
 }
 
 // dial connects to the target, and restarts one that Assay has started and that has died.
@@ -185,6 +218,13 @@ func (r *watching) conclude(ctx context.Context, commandErr error) (*Result, err
 	traffic := fmt.Sprintf("%s; %s from clients, %s from the server",
 		english.Plural(accepted, "connection", ""), humanize.Bytes(fromClients), humanize.Bytes(fromServer))
 	r.caps.Behaviour = append([]Note{{Key: "traffic", Value: traffic}}, r.log.Notes()...)
+	var unsaved error
+	if r.folder != "" {
+		var notes []Note
+		notes, unsaved = r.monitor.(recorder).SaveRecording(r.folder, r.masker.Text)
+		r.caps.Behaviour = append(r.caps.Behaviour, notes...)
+	}
+	r.caps.Caveat = r.log.Refusals()
 	r.connections, r.unread = accepted, r.log.Unread
 	if m, records := r.monitor.(interface{ Usage() *result.Usage }); records {
 		r.usage = evidence.MaskedUsage(m.Usage(), r.masker)
@@ -211,7 +251,8 @@ func (r *watching) conclude(ctx context.Context, commandErr error) (*Result, err
 	case commandErr != nil:
 		r.health.Stop(commandErr.Error())
 	}
-	return r.finish(ctx, "")
+	res, err := r.finish(ctx, "")
+	return res, errors.Join(err, unsaved)
 }
 
 func withCause(reason string, err error) string {

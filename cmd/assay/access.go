@@ -31,6 +31,7 @@ type access struct {
 	CA            string   `help:"PEM file of the authorities to trust." placeholder:"FILE"`
 	Cert          string   `help:"PEM file of a client certificate." placeholder:"FILE"`
 	Key           string   `help:"PEM file of its private key." placeholder:"FILE"`
+	RealNames     bool     `help:"Play STOMP recordings under the application's own names. That empties its queues and reaches its consumers: only for a test instance." json:",omitzero"`
 
 	// Delivery is copied from the commands that have those flags.
 	Delivery deliveryFlags `kong:"-" json:",omitzero"`
@@ -47,6 +48,7 @@ func (a access) profile(name string, suite *conformance.Suite) (conformance.Prof
 	}
 	stomp, web := conformance.SectionOf[stomptest.Section](p), conformance.SectionOf[eventbustest.Section](p)
 	stomp.Login, stomp.Passcode = cmp.Or(a.Login, stomp.Login), cmp.Or(a.Passcode, stomp.Passcode)
+	stomp.RealNames = a.RealNames
 	if a.ConnectHeader != nil {
 		stomp.Headers = cmp.Or(stomp.Headers, &stomptest.Headers{})
 		if err := setHeaders(&stomp.Headers.Connect, "--connect-header", a.ConnectHeader); err != nil {
@@ -108,7 +110,7 @@ func (a access) over(earlier access) access {
 		Data: cmp.Or(a.Data, earlier.Data), Origin: cmp.Or(a.Origin, earlier.Origin), Subprotocol: a.Subprotocol,
 		Login: cmp.Or(a.Login, earlier.Login), Passcode: cmp.Or(a.Passcode, earlier.Passcode),
 		CA: cmp.Or(a.CA, earlier.CA), Cert: cmp.Or(a.Cert, earlier.Cert), Key: cmp.Or(a.Key, earlier.Key),
-		Delivery: a.Delivery.over(earlier.Delivery),
+		RealNames: a.RealNames || earlier.RealNames, Delivery: a.Delivery.over(earlier.Delivery),
 	}
 }
 
@@ -195,5 +197,8 @@ func (a access) words() (words []string) {
 	add("--ca", a.CA)
 	add("--cert", a.Cert)
 	add("--key", a.Key)
+	if a.RealNames {
+		words = append(words, "--real-names")
+	}
 	return append(words, a.Delivery.words()...)
 }

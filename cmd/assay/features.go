@@ -5,7 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
+	"io"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -24,7 +24,8 @@ type featuresCommand struct {
 	Suite   string   `arg:"" enum:"stomp,stomp-client,sse-client" help:"stomp for brokers; stomp-client or sse-client for the limits of client libraries."`
 	Targets []string `arg:"" help:"Brokers: as in assay test, lab:NAME, or ref. Clients: -- COMMAND… for one; exec:'COMMAND', lab:NAME or ref for each of several."`
 
-	App       []string `help:"Result of assay watch on your application, or its folder. The report then opens with what would break; may be repeated." placeholder:"FILE" sep:"none"`
+	App       []string `help:"Recordings of your application, from assay watch --record: they are played on each broker, and the report opens with the differences. The result of a watch without recordings gives only an estimate. May be repeated." placeholder:"DIR" sep:"none"`
+	NoTable   bool     `help:"Play the recordings of --app, and try no features or limits."`
 	Profile   []string `help:"As in assay test; once for all brokers, or once for each." placeholder:"FILE" sep:"none"`
 	Title     []string `help:"Name of a broker's column; once for each." placeholder:"TEXT" sep:"none"`
 	Version   string   `help:"Try the features in this version of STOMP (default: the broker's highest)." placeholder:"V"`
@@ -52,7 +53,7 @@ func (featuresCommand) Help() string {
 	return `Examples:
   assay features stomp tcp://127.0.0.1:61613 --profile rabbitmq
   assay features stomp tcp://127.0.0.1:61613 tcp://127.0.0.1:61614 --profile activemq-classic --profile artemis
-  assay features stomp tcp://127.0.0.1:61614 --app assay-report/result.jsonl
+  assay features stomp tcp://127.0.0.1:61614 --profile artemis --app recordings
   assay features stomp-client -- python3 testee.py
 
 Exit status: 0 done, since a missing feature is no defect; 1 the application would break, something of the baseline is lost, or the target crashed; 2 something is undecided; 3 the baseline is stale; 64 usage.`
@@ -83,24 +84,19 @@ func (c *featuresCommand) Run(ctx context.Context, s streams) error {
 			return listFeatures(s, suite, cfg.Selection)
 		}
 	}
-	results, err := c.applications(brokers)
+	app, err := c.application(brokers)
 	if err != nil {
 		return exit.Usage(err)
 	}
 	if err := report.Clear(c.Out); err != nil {
 		return exit.Usage(err)
 	}
-	var last conformance.Config
+	results := app.watches
+	var known *conformance.Baseline
 	var failed error
-	for _, b := range brokers {
-		res, cfg, err := c.probe(ctx, s, b)
-		if res == nil && len(brokers) == 1 {
-			return err
-		}
-		if res != nil {
-			results = append(results, res)
-		}
-		if last, failed = cfg, errors.Join(failed, err); ctx.Err() != nil {
+	for _, together := range app.together(brokers) {
+		some, baseline, err := c.probeAll(ctx, s, app, together)
+		if results, known, failed = append(results, some...), baseline, errors.Join(failed, err); ctx.Err() != nil {
 			break
 		}
 	}
@@ -109,7 +105,7 @@ func (c *featuresCommand) Run(ctx context.Context, s streams) error {
 	}
 	status, err := c.print(s, results)
 	if err = errors.Join(failed, err); err == nil && c.WriteBaseline {
-		err = c.writeBaseline(s, last.Baseline, results[len(results)-1])
+		err = c.writeBaseline(s, known, results[len(results)-1])
 	}
 	return cmp.Or(err, exit.Code(status))
 }
@@ -128,6 +124,8 @@ func (c *featuresCommand) brokers() (all []runFlags, err error) {
 		return nil, fmt.Errorf("--start is given %d times for %d brokers with an address; give it once for each, with '' for one that runs", len(c.Start), len(addressed))
 	case len(c.Start) == 0 && c.StartTimeout != 0:
 		return nil, errors.New("--start-timeout needs --start")
+	case c.NoTable && c.Baseline != "":
+		return nil, errors.New("--baseline lists features and limits, which --no-table leaves out")
 	case c.WriteBaseline && n > 1:
 		return nil, errors.New("--write-baseline takes one broker")
 	}
@@ -207,36 +205,46 @@ func (c *featuresCommand) check(b runFlags, suite *conformance.Suite) (conforman
 	return cfg, cfg.Validate(suite)
 }
 
-// applications reads the results of --app.
-func (c *featuresCommand) applications(brokers []runFlags) (watches []*conformance.Result, err error) {
-	for _, file := range c.App {
-		if info, err := os.Stat(file); err == nil && info.IsDir() {
-			file = filepath.Join(file, resultFile)
+// A startedBroker is ready for its runs.
+type startedBroker struct {
+	name  string
+	suite *conformance.Suite
+	cfg   conformance.Config
+	stop  func()
+}
+
+// probeAll starts some brokers, plays the application on them, and then tries the features on one after the other.
+func (c *featuresCommand) probeAll(ctx context.Context, s streams, app application, brokers []runFlags) (results []*conformance.Result, known *conformance.Baseline, failed error) {
+	var started []*startedBroker
+	for _, flags := range brokers {
+		b, err := c.start(ctx, s, flags)
+		if failed = errors.Join(failed, err); err == nil {
+			defer b.stop()
+			started, known = append(started, b), b.cfg.Baseline
 		}
-		res, err := conformance.ReadResultFile(file)
-		switch {
-		case err != nil:
-			return nil, fmt.Errorf("--app: %w", err)
-		case !res.Header.Watched || res.Header.Suite != c.Suite:
-			return nil, fmt.Errorf("--app: %s is no result of assay watch %s", file, c.Suite)
-		case res.Header.Usage == nil:
-			return nil, fmt.Errorf("--app: %s does not say what its clients used: none sent a frame, or an earlier Assay wrote it; watch the application again", file)
-		case sameFolder(res.Dir, c.Out) || slices.ContainsFunc(brokers, func(b runFlags) bool { return sameFolder(res.Dir, b.Out) }):
-			return nil, fmt.Errorf("--app: this run would replace the reports in %s; give it another --out", res.Dir)
-		}
-		watches = append(watches, res)
 	}
-	return watches, nil
+	if app.recordings != nil && started != nil {
+		var err error
+		results, err = c.play(ctx, s, app, started)
+		failed = errors.Join(failed, err)
+	}
+	for _, b := range started {
+		if c.NoTable || ctx.Err() != nil {
+			break
+		}
+		bar := newProgress(s, "features of "+b.name)
+		b.cfg.Progress = bar.show
+		res, err := conformance.Run(ctx, b.suite, b.cfg)
+		bar.done()
+		if failed = errors.Join(failed, err); res != nil {
+			results = append(results, res)
+		}
+	}
+	return results, known, failed
 }
 
-func sameFolder(a, b string) bool {
-	first, errA := os.Stat(a)
-	second, errB := os.Stat(b)
-	return errA == nil && errB == nil && os.SameFile(first, second)
-}
-
-// probe starts one broker if that is asked for, and runs the suite on it.
-func (c *featuresCommand) probe(ctx context.Context, s streams, b runFlags) (*conformance.Result, conformance.Config, error) {
+// start starts one broker if that is asked for.
+func (c *featuresCommand) start(ctx context.Context, s streams, b runFlags) (*startedBroker, error) {
 	run := campaign{Out: b.Out, AllowRemote: c.AllowRemote, gentle: true}
 	var o stomptest.FeatureOptions
 	name, inLab := strings.CutPrefix(b.Target, "lab:")
@@ -251,24 +259,28 @@ func (c *featuresCommand) probe(ctx context.Context, s streams, b runFlags) (*co
 	}
 	suite, err := c.suite(o)
 	if err != nil {
-		return nil, conformance.Config{}, err
+		return nil, err
 	}
 	cfg, stop, err := run.prepare(ctx, s, &b, suite)
 	if err != nil {
-		return nil, cfg, err
+		return nil, err
 	}
-	defer stop()
-	bar := newProgress(s, "features of "+cmp.Or(b.Title, conformance.Redact(b.Target)))
-	defer bar.done()
-	cfg.Progress, cfg.Command = bar.show, strings.Replace(cfg.Command, "test", "features", 1)
+	cfg.Command = strings.Replace(cfg.Command, "test", "features", 1)
 	if cfg.Target.Reference() && !strings.Contains(cfg.Command, " ref") {
 		cfg.Command += " ref"
 	}
 	if c.Version != "" {
 		cfg.Profile.Versions, cfg.Command = []string{c.Version}, cfg.Command+" --version "+c.Version
 	}
-	res, err := conformance.Run(ctx, suite, cfg)
-	return res, cfg, err
+	return &startedBroker{cmp.Or(b.Title, conformance.Redact(b.Target)), suite, cfg, stop}, nil
+}
+
+// people returns the stream for what people read.
+func (c *featuresCommand) people(s streams) io.Writer {
+	if slices.Contains(c.Format, "json") {
+		return s.err
+	}
+	return s.out
 }
 
 // print shows the page, writes its files, and returns the exit status.
@@ -282,10 +294,11 @@ func (c *featuresCommand) print(s streams, results []*conformance.Result) (statu
 	if err != nil {
 		return 0, err
 	}
-	people := s.out
+	people := c.people(s)
 	if slices.Contains(formats, "json") {
-		people, err = s.err, report.JSON(s.out, o, results...)
+		err = report.JSON(s.out, o, results...)
 	}
+	o.Answered = !c.NoTable
 	if text := nothingJudged(results[len(results)-1]); text != "" && len(c.Targets) == 1 {
 		fmt.Fprintf(people, "%s; exit %d\n", text, conformance.ExitInconclusive)
 	} else {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -24,7 +25,8 @@ type watchCommand struct {
 	Command  []string `arg:"" optional:"" help:"After --: a command to run, such as your tests. Without one, the watch lasts until Ctrl-C."`
 
 	Listen        string   `help:"Where clients connect instead of the server, without TLS (default 127.0.0.1:0, a free port). The command finds it in ASSAY_ADDRESS." placeholder:"ADDR"`
-	Bodies        bool     `help:"Show the bodies and user headers of messages in findings. They are left out otherwise."`
+	Bodies        bool     `help:"Show the bodies and user headers of messages in findings, and keep the bodies in a recording. They are left out otherwise."`
+	Record        *string  `help:"For stomp: write the traffic into this folder as scenarios, for features --app and test --scenarios. They have destinations and header values, and no logins." placeholder:"DIR"`
 	AllProducers  bool     `help:"For stomp: declare that every message which a watched client receives was sent through the watch. A MESSAGE that differs from its SEND is then a fail, and so is one on the wrong subscription or after its ACK."`
 	Profile       string   `help:"Profile of the server, for its TLS settings, deadlines, secrets and name." placeholder:"FILE"`
 	Verbose       bool     `help:"List every finding instead of the defects."`
@@ -44,6 +46,7 @@ type watchCommand struct {
 func (watchCommand) Help() string {
 	return `Examples:
   assay watch stomp tcp://127.0.0.1:61613 --listen 127.0.0.1:61614 -- pytest tests/
+  assay watch stomp tcp://127.0.0.1:61613 --listen 127.0.0.1:61614 --record recordings -- pytest tests/
   assay watch sse http://127.0.0.1:8000 --listen 127.0.0.1:8001
 
 Exit status: 0 all that was exercised held; 1 a law is broken; 2 no frame or event was judged, or the command failed; 3 the baseline is stale or expired; 64 usage.`
@@ -73,7 +76,7 @@ func (c *watchCommand) Run(ctx context.Context, s streams) error {
 	}
 	defer stop()
 	res, fault := conformance.Watch(ctx, watcher, cfg, conformance.WatchOptions{
-		Listen: c.Listen, Bodies: c.Bodies, AllProducers: c.AllProducers,
+		Listen: c.Listen, Bodies: c.Bodies, AllProducers: c.AllProducers, Record: *cmp.Or(c.Record, new("")),
 		During: func(ctx context.Context, address string) error { return c.during(ctx, s, cfg, address) },
 		Say:    func(line string) { fmt.Fprintln(s.err, "assay:", report.Line(line)) },
 	})
@@ -86,6 +89,9 @@ func (c *watchCommand) check(cfg conformance.Config) error {
 	}
 	if c.AllProducers && c.Protocol != "stomp" {
 		return errors.New("--all-producers is for stomp: a watch of sse does not see what is published")
+	}
+	if c.Record != nil && (c.Protocol != "stomp" || *c.Record == "") {
+		return errors.New("--record is for stomp, and takes a folder")
 	}
 	if c.Listen != "" {
 		if _, _, err := net.SplitHostPort(c.Listen); err != nil {
@@ -111,6 +117,9 @@ func (c *watchCommand) again(flags *runFlags) string {
 	}
 	if c.AllProducers {
 		words = append(words, "--all-producers")
+	}
+	if c.Record != nil {
+		words = append(words, "--record", conformance.Quote(*c.Record))
 	}
 	if c.Profile != "" {
 		words = append(words, "--profile", conformance.Quote(c.Profile))

@@ -3,21 +3,21 @@ package report
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
 	"github.com/dustin/go-humanize/english"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/oneline"
 	"github.com/assay/assay/conformance/result"
 )
 
-// An Application is what the clients of a watch would meet on each broker.
+// An Application is what an application would meet on each broker.
 type Application struct {
 	Fits []Fit `json:"brokers"` // in the order of the columns
-	// Unknown is what the clients have used and no feature is about, such as "SEND x-tenant".
+	// Estimate says that no recording was played: the names of the application's headers were looked up in the table of features.
+	Estimate bool `json:"estimate,omitempty"`
+	// Unknown is, in an estimate, what the clients have used and no feature is about, such as "SEND x-tenant".
 	Unknown []string `json:"unknown"`
 	// Caveat says what the watch has missed.
 	Caveat string `json:"caveat,omitempty"`
@@ -25,25 +25,65 @@ type Application struct {
 
 // A Fit is an application on one broker.
 type Fit struct {
-	Broker string     `json:"broker"`
-	Works  int        `json:"works"` // features that it uses and limits that it keeps
+	Broker string `json:"broker"`
+	// Works counts the recordings that hold, or in an estimate the features that it uses and the limits that it keeps.
+	Works  int        `json:"works"`
 	Breaks []Reliance `json:"breaks"`
-	Open   []Reliance `json:"open"` // not tested, undecided, or a break only if the application waits
+	Open   []Reliance `json:"open"` // not tested, undecided, or a break only if the application relies on it
+	// Origin says that the recordings were made on a broker of this name and version.
+	Origin bool `json:"origin,omitempty"`
 
-	undecided bool
+	undecided, estimated bool
+	recordings, messages int
 }
 
 // A Reliance is something that an application needs.
 type Reliance struct {
-	Case    string   `json:"case"`
-	What    string   `json:"what"`
-	Outcome string   `json:"outcome"`
-	Instead []string `json:"instead,omitempty"` // the spellings that work on this broker
+	Case    string `json:"case"`
+	What    string `json:"what"`
+	Outcome string `json:"outcome"`
+	// Instead has the edit with which the recording has held on this broker, or in an estimate the spellings that work there.
+	Instead []string `json:"instead,omitempty"`
+	// Difference is set if a play of the recording in File has shown it. Table then has what the table of features says about that.
+	Difference *result.Difference `json:"difference,omitempty"`
+	File       string             `json:"file,omitempty"`
+	Table      []string           `json:"table,omitempty"`
 
 	advice string
 }
 
-func (r Reliance) String() string { return r.What + ": " + r.Outcome }
+func (r Reliance) String() string {
+	if r.Difference != nil {
+		return r.What
+	}
+	return r.What + ": " + r.Outcome
+}
+
+// evidence returns the steps that show a difference, and what happened at the last.
+func (r Reliance) evidence() []string {
+	if r.Difference == nil {
+		return nil
+	}
+	return append(slices.Clip(r.Difference.Steps), "seen: "+r.Difference.Seen)
+}
+
+// remarks returns the sentences below the evidence.
+func (r Reliance) remarks() (lines []string) {
+	if d := r.Difference; d != nil {
+		if lines = append(lines, fmt.Sprintf("At %s:%d.", r.File, d.Line)); d.Headers != nil {
+			lines[0] += fmt.Sprintf(" It depends on %s.", english.OxfordWordSeries(d.Headers, "and"))
+		}
+	}
+	lines = append(lines, r.tableLines()...)
+	return slices.DeleteFunc(append(lines, r.advice), func(line string) bool { return line == "" })
+}
+
+func (r Reliance) tableLines() (lines []string) {
+	for _, line := range r.Table {
+		lines = append(lines, "In the table: "+line+".")
+	}
+	return lines
+}
 
 func (a *Application) exit() int {
 	switch {
@@ -55,210 +95,176 @@ func (a *Application) exit() int {
 	return conformance.ExitHeld
 }
 
-// joinUsage returns the sum of several watches, cleaned, and what they have missed.
-func joinUsage(watches []*conformance.Result) (sum result.Usage, caveat string) {
-	const maxUses = 2000
-	sum.Largest = map[string]int{}
-	unread := 0
-	for _, r := range watches {
-		u := r.Header.Usage
-		for _, use := range u.Uses[:min(len(u.Uses), maxUses)] {
-			sum.Uses = append(sum.Uses, oneline.Clean(use, maxHeadline))
-		}
-		for _, group := range u.AnyOf[:min(len(u.AnyOf), maxListed)] {
-			sum.AnyOf = append(sum.AnyOf, cleanAll(group, maxHeadline))
-		}
-		for id, n := range u.Largest {
-			sum.Largest[id] = max(sum.Largest[id], n)
-		}
-		sum.Omitted, unread = sum.Omitted || u.Omitted, unread+max(0, r.Footer.Unread)
-	}
-	slices.Sort(sum.Uses)
-	slices.SortFunc(sum.AnyOf, slices.Compare)
-	sum.Uses, sum.AnyOf = slices.Compact(sum.Uses), slices.CompactFunc(sum.AnyOf, slices.Equal)
-	caveat = "This covers what the watched traffic has shown."
-	if unread > 0 {
-		caveat += fmt.Sprintf(" The watch could not read all of %s.", count(unread, "connection"))
-	}
-	if sum.Omitted {
-		caveat += " It has left out some header names."
-	}
-	return sum, caveat
+func playsRecordings(r *conformance.Result) bool {
+	return slices.ContainsFunc(r.Cases, func(c conformance.CaseResult) bool { return c.Feature != nil && c.Feature.Recording != "" })
 }
 
+// application returns nil if no recording was played and no watch is given.
 func (c *Compatibility) application(watches []*conformance.Result) *Application {
 	usage, caveat := joinUsage(watches)
-	a := &Application{Caveat: caveat}
-	known := map[string]bool{}
-	for _, row := range c.Features {
-		for _, s := range row.markUsed(usage.Uses) {
-			for _, use := range s.uses {
-				known[withoutCommand(use)] = true // the header that makes a durable subscription also ends it
-			}
+	if !slices.ContainsFunc(c.Brokers, func(b *Broker) bool { return b.played != nil }) {
+		if watches == nil {
+			return nil
+		}
+		a := c.estimate(usage)
+		a.Caveat = caveat
+		return a
+	}
+	a := &Application{Unknown: []string{}}
+	var leftOut []string
+	for at, b := range c.Brokers {
+		a.Fits = append(a.Fits, c.playedOn(at))
+		for _, played := range b.plays() {
+			usage.Uses, leftOut = append(usage.Uses, played.Uses...), append(leftOut, played.LeftOut...)
 		}
 	}
-	a.Unknown = slices.DeleteFunc(append([]string{}, usage.Uses...), func(use string) bool {
-		return known[withoutCommand(use)] && !strings.HasSuffix(use, " receipt") || c.tests(use)
-	})
-	for at, b := range c.Brokers {
-		fit := Fit{Broker: b.Label, Breaks: []Reliance{}, Open: []Reliance{}}
-		for _, group := range usage.AnyOf {
-			fit.addAnyOf(c.Features, group, at)
-		}
-		for _, row := range c.Features {
-			fit.addFeature(row, at)
-		}
-		for _, id := range slices.Sorted(maps.Keys(usage.Largest)) {
-			if i := slices.IndexFunc(c.Limits, func(row *FeatureRow) bool { return row.ID == id }); i >= 0 {
-				fit.addLimit(c.Limits[i], usage.Largest[id], at)
-			}
-		}
-		a.Fits = append(a.Fits, fit)
+	origin := slices.IndexFunc(a.Fits, func(f Fit) bool { return f.Origin })
+	for at, suspected := range c.estimate(usage).Fits {
+		a.Fits[at].addSuspicions(suspected, c, origin)
+	}
+	a.Caveat = "This covers the traffic that was recorded."
+	if leftOut = slices.Compact(slices.Sorted(slices.Values(leftOut))); leftOut != nil {
+		a.Caveat += " The recording has left out " + strings.Join(leftOut, "; ") + "."
 	}
 	return a
 }
 
-func withoutCommand(use string) string { return use[strings.IndexByte(use, ' ')+1:] }
-
-// tests reports whether a spelling that the application uses has that entry.
-func (c *Compatibility) tests(use string) bool {
-	return slices.ContainsFunc(c.Features, func(row *FeatureRow) bool {
-		return slices.ContainsFunc(row.Spellings, func(s Spelling) bool { return s.Used && slices.Contains(s.uses, use) })
-	})
-}
-
-func containsAll(list, part []string) bool {
-	return !slices.ContainsFunc(part, func(item string) bool { return !slices.Contains(list, item) })
-}
-
-// markUsed marks the spellings that the application uses, and returns them. One that is a part of another does not count by itself.
-func (r *FeatureRow) markUsed(uses []string) (used []Spelling) {
-	fits := func(s Spelling) bool { return len(s.uses) > 0 && containsAll(uses, s.uses) }
-	for i, s := range r.Spellings {
-		r.Spellings[i].Used = fits(s) && !slices.ContainsFunc(r.Spellings, func(other Spelling) bool {
-			return fits(other) && len(other.uses) > len(s.uses) && containsAll(other.uses, s.uses)
-		})
-		if r.Spellings[i].Used {
-			used = append(used, s)
+func (b *Broker) plays() (all []*result.Played) {
+	for _, one := range cmp.Or(b.played, &Target{}).Cases {
+		if one.Support != nil && one.Support.Played != nil {
+			all = append(all, one.Support.Played)
 		}
 	}
-	return used
+	return all
 }
 
-// addFeature takes a feature for working if the application uses several spellings at once, as portable code does, and one works.
-func (f *Fit) addFeature(row *FeatureRow, at int) {
-	var instead []string
-	covered := false
-	for _, s := range row.shown() {
-		if cell := s.Cells[at]; cell.Status == StatusWorks {
-			instead, covered = append(instead, cmp.Or(cell.Spelling, s.Label)), covered || s.Used
+func (c *Compatibility) playedOn(at int) Fit {
+	b := c.Brokers[at]
+	f := Fit{Broker: b.Label, Breaks: []Reliance{}, Open: []Reliance{}}
+	unplayed := func(id, file, why string) {
+		if !slices.ContainsFunc(f.Open, func(r Reliance) bool { return r.Outcome == why }) {
+			f.Open = append(f.Open, Reliance{Case: id, What: "Not played, of " + file, Outcome: why, File: file})
 		}
+		f.undecided = true
 	}
-	slices.Sort(instead)
-	for _, s := range row.Spellings {
-		cell := s.Cells[at]
-		r := Reliance{Case: s.Case, What: row.name(s, at), Outcome: cell.text(""), Instead: slices.Compact(instead)}
-		switch {
-		case !s.Used:
-		case cell.Status == StatusWorks:
+	cases := slices.DeleteFunc(slices.Clone(cmp.Or(b.played, &Target{}).Cases), func(one Case) bool { return one.Feature == nil })
+	slices.SortStableFunc(cases, func(a, b Case) int { return cmp.Compare(a.Feature.Place, b.Feature.Place) })
+	for _, one := range cases {
+		file := one.Feature.Recording
+		if f.recordings++; one.Verdict == conformance.Fail && len(one.Findings) > 0 {
+			f.Breaks = append(f.Breaks, Reliance{Case: one.ID, What: file, Outcome: one.Findings[0].Headline, File: file})
+			continue
+		}
+		if one.Support == nil || one.Support.Played == nil {
+			unplayed(one.ID, file, cmp.Or(b.played.Stopped, one.Reason))
+			continue
+		}
+		played := one.Support.Played
+		f.Origin, f.messages = f.Origin || played.Origin, f.messages+played.Messages
+		for _, why := range played.Unplayed {
+			unplayed(one.ID, file, why)
+		}
+		for _, d := range played.Differences {
+			f.addDifference(Reliance{Case: one.ID, What: d.Headline, Outcome: d.Seen, Difference: &d, File: file, Table: c.explaining(d, at)})
+		}
+		if len(played.Differences)+len(played.Unplayed) == 0 {
 			f.Works++
-		case !cell.answered():
-			r.Instead = nil
-			f.Open, f.undecided = append(f.Open, r), f.undecided || cell.Status == StatusUndecided
-		case covered && cell.Status == StatusIgnored && !slices.ContainsFunc(s.uses, isPartOfValue):
-			r.advice = "That is harmless if the same frames also have " + english.OxfordWordSeries(r.Instead, "or") + ", which the application uses."
-			f.Open = append(f.Open, r)
-		default:
-			r.advice = "No spelling that Assay knows works there."
-			if r.Instead != nil {
-				r.advice = "Write instead: " + strings.Join(r.Instead, "; or ")
-			}
-			f.Breaks = append(f.Breaks, r)
 		}
 	}
+	return f
 }
 
-// isPartOfValue reports whether an entry is about the destination or the selector, of which a frame has only one.
-func isPartOfValue(use string) bool {
-	header, _, _ := strings.Cut(withoutCommand(use), ":")
-	return header == "destination" || header == "selector"
-}
-
-func (f *Fit) addAnyOf(rows []*FeatureRow, group []string, at int) {
-	var titles []string
-	var worst Reliance
-	open := false
-	for _, row := range rows {
-		for _, s := range row.Spellings {
-			if len(s.uses) != 1 || !slices.Contains(group, s.uses[0]) {
-				continue
-			}
-			cell := s.Cells[at]
-			if cell.Status == StatusWorks {
-				f.Works++
-				return
-			}
-			if titles = append(titles, row.Title); !open {
-				worst, open = Reliance{Case: s.Case, Outcome: cell.text("")}, !cell.answered()
-			}
-		}
-	}
-	slices.Sort(titles)
-	worst.What = strings.Join(titles, " or ")
-	switch {
-	case len(titles) < len(group): // not selected
-	case open:
-		f.Open, f.undecided = append(f.Open, worst), true
-	default:
-		f.Breaks = append(f.Breaks, worst)
-	}
-}
-
-func (f *Fit) addLimit(row *FeatureRow, needed, at int) {
-	s := &row.Spellings[0]
-	cell := s.Cells[at]
-	r := Reliance{Case: s.Case, What: row.Title + ", " + amount(needed, row.Unit) + " in the application", Outcome: cell.text(row.Unit)}
-	if cell.Limit != nil && cell.Limit.Fails > 0 {
-		r.Outcome = "the limit is " + r.Outcome
-	}
-	switch l := cell.Limit; {
-	case l != nil && needed <= l.Works:
-		f.Works++
+func (f *Fit) addDifference(r Reliance) {
+	switch d := r.Difference; {
+	case d.Doubt != "":
+		r.advice = d.Doubt
+		f.Open, f.undecided = append(f.Open, r), true
 		return
-	case cell.Status == StatusUntested && needed == 1:
-		return // the feature itself has a row
-	case l == nil, l.Fails == 0 || needed < l.Fails:
-		f.Open, f.undecided = append(f.Open, r), f.undecided || cell.Status == StatusUndecided
-	case l.Beyond == result.BeyondWaiting && row.Unit != result.UnitBytes:
-		r.advice = "The application stands still if it waits for that many."
-		f.Open = append(f.Open, r)
+	case d.Instead != "":
+		r.Instead, r.advice = []string{d.Instead}, "Write instead: "+d.Instead+". The recording holds there with that edit."
 	default:
-		f.Breaks = append(f.Breaks, r)
+		r.advice = "Assay knows no edit with which the recording holds there."
 	}
-	s.Used = true
+	f.Breaks = append(f.Breaks, r)
+}
+
+// explaining returns the cells of a broker that are about the steps of a difference, and say that something does not work.
+func (c *Compatibility) explaining(d result.Difference, at int) (lines []string) {
+	for _, row := range c.Features {
+		for _, s := range row.used(d.Uses) {
+			if cell := s.Cells[at]; cell.answered() && (cell.Status != StatusWorks || cell.Partial) {
+				lines = append(lines, row.name(s, at)+": "+cell.text(""))
+			}
+		}
+	}
+	return lines
+}
+
+// addSuspicions adds as open questions what the table suspects and no play has shown. What does not work on the original broker either is
+// nothing that the application can rely on.
+func (f *Fit) addSuspicions(suspected Fit, c *Compatibility, origin int) {
+	for _, r := range slices.Concat(suspected.Breaks, suspected.Open) {
+		cells := c.cellsOf(r.Case)
+		at := slices.IndexFunc(c.Brokers, func(b *Broker) bool { return b.Label == f.Broker })
+		shown := slices.ContainsFunc(slices.Concat(f.Breaks, f.Open), func(known Reliance) bool { return slices.Contains(known.Table, r.String()) })
+		if f.Origin || shown || cells == nil || !cells[at].answered() || origin >= 0 && cells[origin].like(cells[at]) {
+			continue
+		}
+		r.Instead, r.advice = nil, "The application uses this, and the recording shows no difference from it."
+		f.Open = append(f.Open, r)
+	}
+}
+
+func (c *Compatibility) cellsOf(id string) []FeatureCell {
+	for _, row := range slices.Concat(c.Features, c.Limits) {
+		if i := slices.IndexFunc(row.Spellings, func(s Spelling) bool { return s.Case == id }); i >= 0 {
+			return row.Spellings[i].Cells
+		}
+	}
+	return nil
 }
 
 // headline sums a fit up.
 func (f Fit) headline() string {
+	var text string
 	switch {
+	case f.estimated && len(f.Breaks) > 0:
+		return fmt.Sprintf("On %s, %s may break", f.Broker, count(len(f.Breaks), "thing"))
 	case len(f.Breaks) > 0:
 		return fmt.Sprintf("On %s, %s", f.Broker, english.Plural(len(f.Breaks), "thing breaks", "things break"))
-	case f.Works == 0:
+	case f.estimated && f.Works == 0:
 		return fmt.Sprintf("On %s, nothing that it uses was tested", f.Broker)
-	case len(f.Open) > 0:
-		return fmt.Sprintf("On %s, nothing that was tested breaks; %s", f.Broker, english.Plural(len(f.Open), "question is open", "questions are open"))
+	case f.estimated:
+		text = "the estimate finds no difference"
+	case f.undecided || f.Works == 0:
+		text = fmt.Sprintf("the answer is incomplete: %d of %s held", f.Works, count(f.recordings, "recording"))
+	default:
+		text = fmt.Sprintf("nothing breaks in %s with %s", count(f.recordings, "recording"), count(f.messages, "message"))
 	}
-	return fmt.Sprintf("On %s, nothing breaks", f.Broker)
+	if len(f.Open) > 0 && !f.undecided {
+		text += "; " + english.Plural(len(f.Open), "question is open", "questions are open")
+	}
+	if f.Origin {
+		return fmt.Sprintf("On %s, where it was recorded, %s", f.Broker, text)
+	}
+	return fmt.Sprintf("On %s, %s", f.Broker, text)
 }
 
 func (f Fit) colour() conformance.Verdict {
 	switch {
 	case len(f.Breaks) > 0:
 		return conformance.Fail
-	case f.Works == 0 || len(f.Open) > 0:
+	case f.Works == 0 || len(f.Open) > 0 || f.estimated:
 		return conformance.Lax
 	}
 	return conformance.Pass
+}
+
+func (a *Application) heading() string {
+	if a.Estimate {
+		return "Your application: an estimate"
+	}
+	return "Your application"
 }
 
 func (a *Application) unknownText() string {

@@ -3,6 +3,7 @@ package report
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/assay/assay/conformance"
 )
@@ -14,7 +15,7 @@ type Compatibility struct {
 	// Features and Limits have those first on which the brokers differ.
 	Features []*FeatureRow `json:"features"`
 	Limits   []*FeatureRow `json:"limits"`
-	// Application is set if the result of a watch was given too.
+	// Application is set if recordings were played, or the result of a watch was given too.
 	Application *Application `json:"application,omitempty"`
 
 	comparison *Comparison
@@ -33,6 +34,7 @@ type Broker struct {
 	Crashes []Defect `json:"crashes,omitempty"`
 
 	run     *Target
+	played  *Target  // the run of an application's recordings; it is also run if there is no other
 	defects []Defect // of its test, if that was given
 }
 
@@ -43,6 +45,8 @@ type FeatureRow struct {
 	Unit      string     `json:"unit,omitempty"` // of a limit
 	Standing  Standing   `json:"standing"`
 	Spellings []Spelling `json:"spellings"`
+	// Verdicts has one for each broker, over all spellings.
+	Verdicts []FeatureVerdict `json:"verdicts"`
 	// Defects has the headlines of those that concern the feature, by broker. Those that a correct client meets come first.
 	Defects [][]string `json:"defects,omitempty"`
 
@@ -56,12 +60,13 @@ type Standing string
 // The standings, in the order of a page.
 const (
 	StandingDiffers Standing = "differs"
-	StandingOpen    Standing = "open" // it is undecided, not tested or defective on some, and the others agree
-	StandingNone    Standing = "none" // it works on no broker
-	StandingAll     Standing = "all"  // it works on all, or the limit is the same
+	StandingSpelt   Standing = "spelling" // it works on all, and no one spelling does
+	StandingOpen    Standing = "open"     // it is undecided, not tested or defective on some, and the others agree
+	StandingNone    Standing = "none"     // it works on no broker
+	StandingAll     Standing = "all"      // it works on all, or the limit is the same
 )
 
-var standings = []Standing{StandingDiffers, StandingOpen, StandingNone, StandingAll}
+var standings = []Standing{StandingDiffers, StandingSpelt, StandingOpen, StandingNone, StandingAll}
 
 // A Spelling is one way to ask for a feature, with a cell for each broker.
 type Spelling struct {
@@ -103,14 +108,10 @@ func (o Options) compatibility(about sorted, joinTests func(...*conformance.Resu
 	runs, tests := &Matrix{}, joinTests(about.laws...)
 	// One address may have served before and after a change of settings, so no two runs are joined.
 	for _, r := range about.features {
-		m := o.joinLaws(r)
-		t := m.Targets[0]
-		runs.Targets = append(runs.Targets, t)
-		c.Brokers = append(c.Brokers, &Broker{
-			Target: t.Header.Target, Software: t.Header.Software, Command: t.Header.Command, Stopped: t.Stopped, Remains: t.Remains,
-			Crashes: m.Defects(t), run: t,
-		})
-		c.Exit = worseExit(c.Exit, t.Exit)
+		c.addRun(o.joinLaws(r), playsRecordings(r))
+	}
+	for _, b := range c.Brokers {
+		runs.Targets = append(runs.Targets, b.run)
 	}
 	for i, label := range shortLabels(runs.Targets) {
 		b := c.Brokers[i]
@@ -123,11 +124,34 @@ func (o Options) compatibility(about sorted, joinTests func(...*conformance.Resu
 	for i, b := range c.Brokers {
 		b.Lost = c.lost(i)
 	}
-	if about.watches != nil {
-		c.Application = c.application(about.watches)
+	if c.Application = c.application(about.watches); c.Application != nil {
 		c.Exit = worseExit(c.Exit, c.Application.exit())
 	}
 	return c
+}
+
+// addRun gives a run a column. The plays of an application share that of the features of the same broker.
+func (c *Compatibility) addRun(m *Matrix, plays bool) {
+	t := m.Targets[0]
+	at := slices.IndexFunc(c.Brokers, func(b *Broker) bool {
+		return b.Target == t.Header.Target && b.run.Header.Name == t.Header.Name && (plays && b.played == nil || !plays && b.run == b.played)
+	})
+	if at < 0 {
+		at, c.Brokers = len(c.Brokers), append(c.Brokers, &Broker{Target: t.Header.Target})
+	}
+	b := c.Brokers[at]
+	if plays {
+		b.played = t
+	}
+	if !plays || b.run == nil {
+		b.Software, b.Command, b.Stopped, b.run = t.Header.Software, t.Header.Command, t.Stopped, t
+	}
+	for sentence := range strings.SplitAfterSeq(t.Remains, ". ") {
+		if sentence = strings.TrimSpace(sentence); !strings.Contains(b.Remains, sentence) {
+			b.Remains = strings.TrimSpace(b.Remains + " " + sentence)
+		}
+	}
+	b.Crashes, c.Exit = append(b.Crashes, m.Defects(t)...), worseExit(c.Exit, t.Exit)
 }
 
 // testOf returns the test of the same broker as a run about features; nil if that is not clear.
@@ -155,7 +179,7 @@ func (c *Compatibility) addRows() {
 	rows := map[[2]string]*FeatureRow{}
 	var all []*FeatureRow
 	for at, b := range c.Brokers {
-		cases := slices.DeleteFunc(slices.Clone(b.run.Cases), func(one Case) bool { return one.Feature == nil })
+		cases := slices.DeleteFunc(slices.Clone(b.run.Cases), func(one Case) bool { return one.Feature == nil || one.Feature.Recording != "" })
 		slices.SortStableFunc(cases, func(a, b Case) int { return cmp.Compare(a.Feature.Place, b.Feature.Place) })
 		for _, one := range cases {
 			if one.Verdict == conformance.NotRun && (b.Stopped == "" || len(b.run.Header.Selection) > 0) {
@@ -172,6 +196,7 @@ func (c *Compatibility) addRows() {
 	}
 	for _, row := range all {
 		row.addDefects(c.Brokers)
+		row.addVerdicts()
 		row.Standing = row.standing()
 	}
 	slices.SortStableFunc(all, func(a, b *FeatureRow) int {
@@ -215,25 +240,6 @@ func (r *FeatureRow) addDefects(brokers []*Broker) {
 	if found {
 		r.Defects = byBroker
 	}
-}
-
-func (r *FeatureRow) standing() Standing {
-	open, works := r.Defects != nil, false
-	for _, s := range r.Spellings {
-		if s.differs() {
-			return StandingDiffers
-		}
-		for _, cell := range s.Cells {
-			open, works = open || !cell.answered(), works || cell.Status == StatusWorks || cell.Status == StatusMeasured
-		}
-	}
-	switch {
-	case open:
-		return StandingOpen
-	case works:
-		return StandingAll
-	}
-	return StandingNone
 }
 
 // differs leaves out the cells that say nothing about their broker.

@@ -14,11 +14,11 @@ var compatibilityFuncs = template.FuncMap{"opening": (*Compatibility).opening, "
 
 type compatibilityView struct {
 	*Compatibility
-	Narrow          bool
-	Fits            []fitView
-	Unknown, Scope  string
-	Problems, Notes []string
-	Tables          []tableView
+	Narrow                  bool
+	Fits                    []fitView
+	Heading, Unknown, Scope string
+	Problems, Notes         []string
+	Tables                  []tableView
 }
 
 type fitView struct {
@@ -28,8 +28,9 @@ type fitView struct {
 }
 
 type relianceView struct {
-	What, Outcome, Advice string
-	Colour                conformance.Verdict
+	What, Outcome, Evidence string
+	Remarks                 []string
+	Colour                  conformance.Verdict
 }
 
 type tableView struct {
@@ -42,6 +43,8 @@ type tableView struct {
 type lineView struct {
 	Title, Label, Source string
 	Used                 bool
+	Spellings            int  // that open below it
+	Below                bool // it is one of those
 	Cells                []cellView
 }
 
@@ -59,7 +62,7 @@ func newCompatibilityView(c *Compatibility) compatibilityView {
 		columns, v.Problems = append(columns, b.Label), append(v.Problems, b.problems()...)
 	}
 	if a := c.Application; a != nil {
-		v.Unknown = strings.TrimSpace(a.unknownText() + " " + a.Caveat)
+		v.Heading, v.Unknown = a.heading(), strings.TrimSpace(a.unknownText()+" "+a.Caveat)
 		for _, fit := range a.Fits {
 			v.Fits = append(v.Fits, newFitView(fit))
 		}
@@ -87,7 +90,10 @@ func newCompatibilityView(c *Compatibility) compatibilityView {
 func newFitView(fit Fit) fitView {
 	v := fitView{Headline: fit.headline(), Colour: fit.colour()}
 	for i, r := range slices.Concat(fit.Breaks, fit.Open) {
-		item := relianceView{r.What, r.Outcome, r.advice, conformance.Lax}
+		item := relianceView{What: r.What, Evidence: strings.Join(r.evidence(), "\n"), Remarks: r.remarks(), Colour: conformance.Lax}
+		if r.Difference == nil {
+			item.Outcome = r.Outcome
+		}
 		if i < len(fit.Breaks) {
 			item.Colour = conformance.Fail
 		}
@@ -97,15 +103,20 @@ func newFitView(fit Fit) fitView {
 }
 
 func (c *Compatibility) lineViews(row *FeatureRow) (lines []lineView) {
-	for _, s := range row.shown() {
-		line := lineView{Label: s.label(), Source: s.Source, Used: s.Used}
+	for _, s := range append([]Spelling{row.verdictLine()}, row.otherLines()...) {
+		line := lineView{Label: s.label(), Source: s.Source, Used: s.Used, Below: lines != nil}
 		if lines == nil {
-			line.Title = row.Title
+			line.Title, line.Spellings = row.Title, len(row.otherLines())
 		}
 		for at, cell := range s.Cells {
 			v := cellView{
 				Head: cell.head(row.Unit), More: cell.more(), Colour: cell.colour(), Title: row.name(s, at) + " on " + c.Brokers[at].Label,
 				Text: cell.text(row.Unit), Facts: cell.facts(s), Exchange: strings.Join(exchangeLines(cell.Exchange), "\n"),
+			}
+			if cell.Status == StatusNone {
+				v.Facts = row.eachSpelling(at)
+			} else if cell.lacks() && s.Label != "" && len(row.Spellings) == 1 {
+				v.Facts = append(v.Facts, "Assay knows no other spelling.")
 			}
 			if c.narrow() {
 				v.Head = cell.brief(row.Unit)
@@ -132,6 +143,13 @@ func (c *Compatibility) lineViews(row *FeatureRow) (lines []lineView) {
 		line.Cells = append(line.Cells, v)
 	}
 	return append(lines, line)
+}
+
+func (r *FeatureRow) eachSpelling(at int) (lines []string) {
+	for _, s := range r.shown() {
+		lines = append(lines, s.label()+": "+s.Cells[at].text(r.Unit))
+	}
+	return lines
 }
 
 func differenceViews(c *Comparison, columns []string) (tables []tableView) {

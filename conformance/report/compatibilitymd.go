@@ -52,15 +52,18 @@ func (md *markdown) list(lines []string) {
 }
 
 func (md *markdown) application(a *Application) {
-	md.printf("## Your application\n\n")
+	md.printf("## %s\n\n", a.heading())
 	for _, fit := range a.Fits {
 		md.printf("**%s.**\n\n", mdEscape(fit.headline()))
 		for i, r := range slices.Concat(fit.Breaks, fit.Open) {
 			lead := "Open:"
 			if i < len(fit.Breaks) {
-				lead = "**Breaks:**"
+				lead = map[bool]string{false: "**Breaks:**", true: "**May break:**"}[fit.estimated]
 			}
-			md.printf("- %s %s\n", lead, mdEscape(strings.TrimSpace(r.String()+". "+r.advice)))
+			md.printf("- %s %s\n", lead, mdEscape(strings.Join(append([]string{r.String() + "."}, r.remarks()...), " ")))
+			if lines := r.evidence(); lines != nil {
+				md.printf("\n  %s\n  %s\n  %[1]s\n\n", mdFence(lines), strings.Join(lines, "\n  "))
+			}
 		}
 		md.printf("\n")
 	}
@@ -68,19 +71,10 @@ func (md *markdown) application(a *Application) {
 }
 
 func (md *markdown) featureTable(c *Compatibility, t featureTable) {
-	md.printf("## %s\n\n| |", t.Heading)
-	for _, b := range c.Brokers {
-		md.printf(" %s |", mdEscape(b.Label))
-	}
-	md.printf("\n|---|%s\n", strings.Repeat("---|", len(c.Brokers)))
+	md.printf("## %s\n\n", t.Heading)
+	md.featureHead(c)
 	for _, row := range t.Rows {
-		for _, s := range row.shown() {
-			md.printf("| %s |", mdRowHead(row, s))
-			for _, cell := range s.Cells {
-				md.printf(" %s |", mdFeatureCell(cell, row.Unit, c.narrow()))
-			}
-			md.printf("\n")
-		}
+		md.featureLine(c, row, row.verdictLine())
 		if row.Defects == nil {
 			continue
 		}
@@ -89,6 +83,33 @@ func (md *markdown) featureTable(c *Compatibility, t featureTable) {
 			md.printf(" %s |", mdEscape(defectsText(headlines, 1)))
 		}
 		md.printf("\n")
+	}
+	md.printf("\n")
+	if !slices.ContainsFunc(t.Rows, func(row *FeatureRow) bool { return row.otherLines() != nil }) {
+		return
+	}
+	md.printf("<details><summary>Each spelling</summary>\n\n")
+	md.featureHead(c)
+	for _, row := range t.Rows {
+		for _, s := range row.otherLines() {
+			md.featureLine(c, row, s)
+		}
+	}
+	md.printf("\n</details>\n\n")
+}
+
+func (md *markdown) featureHead(c *Compatibility) {
+	md.printf("| |")
+	for _, b := range c.Brokers {
+		md.printf(" %s |", mdEscape(b.Label))
+	}
+	md.printf("\n|---|%s\n", strings.Repeat("---|", len(c.Brokers)))
+}
+
+func (md *markdown) featureLine(c *Compatibility, row *FeatureRow, s Spelling) {
+	md.printf("| %s |", mdRowHead(row, s))
+	for _, cell := range s.Cells {
+		md.printf(" %s |", mdFeatureCell(cell, row.Unit, c.narrow()))
 	}
 	md.printf("\n")
 }
@@ -112,7 +133,7 @@ func mdFeatureCell(c FeatureCell, unit string, narrow bool) string {
 	if narrow && c.Limit == nil && c.Status != StatusWorks && c.Status != StatusOther {
 		text = c.brief(unit)
 	}
-	return strings.TrimSpace(looks[c.Status].symbol + " " + mdEscape(text))
+	return strings.TrimSpace(c.look().symbol + " " + mdEscape(text))
 }
 
 func (md *markdown) featureExchanges(c *Compatibility) {

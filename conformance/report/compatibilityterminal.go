@@ -1,7 +1,6 @@
 package report
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -12,9 +11,35 @@ import (
 )
 
 func (p *terminal) compatibility(c *Compatibility) {
-	if c.Application != nil {
+	answered := p.o.Answered && c.Application != nil && !c.Application.Estimate
+	if c.Application != nil && !answered {
 		p.application(c.Application)
 	}
+	if c.hasTable() {
+		p.featureTables(c)
+	}
+	if answered {
+		p.recapitulate(c.Application)
+	}
+	if c.comparison != nil {
+		p.b.WriteString(c.comparison.Text(!p.o.Brief))
+	}
+	alike := !slices.ContainsFunc(c.Brokers, func(b *Broker) bool { return b.Remains != c.Brokers[0].Remains })
+	for _, b := range c.Brokers {
+		p.endOfRun(b)
+		if b.Remains != "" && !alike {
+			p.hang("", "cleanup", b.Label+": "+b.Remains)
+		}
+	}
+	if remains := c.Brokers[0].Remains; remains != "" && alike {
+		p.hang("", "cleanup", remains)
+	}
+	if c.comparison == nil {
+		p.line(p.paint(exitHue(c.Exit)+";"+bold, c.exitText()))
+	}
+}
+
+func (p *terminal) featureTables(c *Compatibility) {
 	for _, b := range c.Brokers {
 		p.lost(b)
 	}
@@ -38,15 +63,6 @@ func (p *terminal) compatibility(c *Compatibility) {
 		p.exchanges(c)
 	}
 	p.line("")
-	if c.comparison != nil {
-		p.b.WriteString(c.comparison.Text(!p.o.Brief))
-	}
-	for _, b := range c.Brokers {
-		p.endOfRun(b, len(c.Brokers) == 1)
-	}
-	if c.comparison == nil {
-		p.line(p.paint(exitHue(c.Exit)+";"+bold, c.exitText()))
-	}
 }
 
 // wrapped writes a text within the width, each line after the first indented as far as lead is long.
@@ -60,24 +76,6 @@ func (p *terminal) wrapped(lead, colour, s string) {
 		p.line(lead + line)
 		lead = strings.Repeat(" ", indent)
 	}
-}
-
-func (p *terminal) application(a *Application) {
-	p.line(p.paint(bold, "Your application"))
-	for _, fit := range a.Fits {
-		p.line(p.paint(hue(fit.colour())+";"+bold, fit.headline()))
-		for i, r := range slices.Concat(fit.Breaks, fit.Open) {
-			lead := p.paint(yellow, "  open   ")
-			if i < len(fit.Breaks) {
-				lead = p.paint(red, "  BREAKS ")
-			}
-			p.wrapped(lead, "", r.String())
-			p.wrapped("         ", "", r.advice)
-		}
-	}
-	p.wrapped("", "", a.unknownText())
-	p.wrapped("", dim, a.Caveat)
-	p.line("")
 }
 
 func (p *terminal) lost(b *Broker) {
@@ -96,9 +94,10 @@ func (p *terminal) legend(c *Compatibility) {
 	for i, b := range c.Brokers {
 		columns = append(columns, fmt.Sprint(i+1, " ", b.Label))
 	}
-	for _, status := range []Status{StatusWorks, StatusIgnored, StatusRefused, StatusOther, StatusUntested, StatusUndecided, StatusCrashes} {
+	for _, status := range []Status{StatusWorks, StatusIgnored, StatusRefused, StatusOther, StatusNone, StatusUntested, StatusUndecided, StatusCrashes} {
 		symbols = append(symbols, looks[status].symbol+" "+looks[status].words)
 	}
+	symbols = slices.Insert(symbols, 1, partly.symbol+" "+partly.words)
 	if len(c.Features) == 0 {
 		symbols = nil
 	}
@@ -118,39 +117,42 @@ func (p *terminal) legend(c *Compatibility) {
 // titleWidth is that of the first column.
 const titleWidth = 38
 
-// ofOneBroker has a line for each status of a feature, with its spellings. One that works comes first.
+// ofOneBroker has a line for each feature, and on request one for each of its spellings.
 func (p *terminal) ofOneBroker(t featureTable) {
 	p.line(p.paint(bold, t.Heading))
+	widths := []int{titleWidth, p.o.width() - titleWidth - 3}
 	for _, row := range t.Rows {
-		var texts []string
-		cells, labels := map[string]FeatureCell{}, map[string][]string{}
-		spellings := row.shown()
-		slices.SortStableFunc(spellings, func(a, b Spelling) int {
-			return falseFirst(a.Cells[0].Status != StatusWorks, b.Cells[0].Status != StatusWorks)
-		})
-		for _, s := range spellings {
-			cell := s.Cells[0]
-			label := cmp.Or(cell.Spelling, s.label())
-			cell.Spelling = ""
-			key := cell.text(row.Unit)
-			if _, seen := cells[key]; !seen {
-				texts, cells[key] = append(texts, key), cell
-			}
-			labels[key] = append(labels[key], label)
-		}
-		var lines []paragraph
-		for _, key := range texts {
-			line := key
-			if cell := cells[key]; labels[key][0] != "" && (cell.answered() || len(texts) > 1) {
-				line += " [" + strings.Join(labels[key], "] [") + "]"
-			}
-			lines = append(lines, paragraph{line, hue(cells[key].colour())})
+		cell := row.verdictLine().Cells[0]
+		lines := []paragraph{{cell.text(row.Unit), hue(cell.colour())}}
+		if label := row.Spellings[0].label(); len(row.Spellings) == 1 && label != "" && cell.answered() {
+			lines[0].text += " [" + label + "]"
 		}
 		if row.Defects != nil {
 			lines = append(lines, paragraph{"defects: " + defectsText(row.Defects[0], 2), yellow})
 		}
-		p.columns([]int{titleWidth, p.o.width() - titleWidth - 3}, [][]paragraph{{{text: row.Title}}, lines})
+		p.columns(widths, [][]paragraph{{{text: row.Title}}, lines})
+		p.spellings(row, widths, false)
 	}
+}
+
+func (p *terminal) spellings(row *FeatureRow, widths []int, narrow bool) {
+	for _, s := range row.otherLines() {
+		if !p.o.Brief {
+			p.cells("· "+short(s.label(), widths[0]-2), s, row.Unit, widths, narrow)
+		}
+	}
+}
+
+func (p *terminal) cells(title string, s Spelling, unit string, widths []int, narrow bool) {
+	line := [][]paragraph{{{text: title}}}
+	for _, cell := range s.Cells {
+		shown := cell.text(unit)
+		if narrow {
+			shown = cell.look().symbol
+		}
+		line = append(line, []paragraph{{shown, hue(cell.colour())}})
+	}
+	p.columns(widths, line)
 }
 
 func (p *terminal) titles(t featureTable) {
@@ -187,24 +189,8 @@ func (p *terminal) sideBySide(c *Compatibility, t featureTable) {
 	widths := append([]int{first}, slices.Repeat([]int{each}, len(c.Brokers))...)
 	p.columns(widths, head)
 	for _, row := range t.Rows {
-		spellings := row.shown()
-		if len(spellings) > 1 {
-			p.line("  " + row.Title)
-		}
-		for _, s := range spellings {
-			line := [][]paragraph{{{text: row.Title}}}
-			if len(spellings) > 1 {
-				line[0] = []paragraph{{text: "· " + short(s.label(), first-2)}}
-			}
-			for _, cell := range s.Cells {
-				shown := cell.text(row.Unit)
-				if c.narrow() {
-					shown = looks[cell.Status].symbol
-				}
-				line = append(line, []paragraph{{shown, hue(cell.colour())}})
-			}
-			p.columns(widths, line)
-		}
+		p.cells(row.Title, row.verdictLine(), row.Unit, widths, c.narrow())
+		p.spellings(row, widths, c.narrow())
 		p.defectsOf(c, row)
 	}
 }
@@ -300,7 +286,7 @@ func (c FeatureCell) facts(s Spelling) (lines []string) {
 	return lines
 }
 
-func (p *terminal) endOfRun(b *Broker, only bool) {
+func (p *terminal) endOfRun(b *Broker) {
 	for _, d := range b.Crashes {
 		p.line(p.paint(hue(conformance.Fail)+";"+bold, "FAIL ") + p.paint(bold, b.Label+": "+d.Headline))
 		p.evidence(b.run, d)
@@ -309,9 +295,4 @@ func (p *terminal) endOfRun(b *Broker, only bool) {
 		p.wrapped("", violet, line)
 	}
 	p.output("  ", b.run.Output)
-	if b.Remains != "" && only {
-		p.hang("", "cleanup", b.Remains)
-	} else if b.Remains != "" {
-		p.hang("", "cleanup", b.Label+": "+b.Remains)
-	}
 }

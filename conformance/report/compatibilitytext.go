@@ -30,6 +30,9 @@ func (c *Compatibility) noun() string {
 
 func (c *Compatibility) title() string {
 	subject := "Features and limits"
+	if !c.hasTable() {
+		subject = "Recordings"
+	}
 	if c.ofClients() {
 		subject = "Limits"
 	}
@@ -40,11 +43,22 @@ func (c *Compatibility) title() string {
 	for _, b := range c.Brokers {
 		labels = append(labels, b.Label)
 	}
+	if !c.hasTable() {
+		return subject + " played on " + english.OxfordWordSeries(labels, "and")
+	}
 	return subject + " of " + english.OxfordWordSeries(labels, "and")
+}
+
+// hasTable is false if only an application's recordings were played.
+func (c *Compatibility) hasTable() bool {
+	return slices.ContainsFunc(c.Brokers, func(b *Broker) bool { return b.run != b.played })
 }
 
 // opening counts the rows.
 func (c *Compatibility) opening() string {
+	if !c.hasTable() {
+		return ""
+	}
 	with := func(rows []*FeatureRow, holds func(*FeatureRow) bool) int {
 		return len(rows) - len(slices.DeleteFunc(slices.Clone(rows), holds))
 	}
@@ -53,6 +67,9 @@ func (c *Compatibility) opening() string {
 	}
 	text := fmt.Sprintf("They differ in %d of %s and in %d of %s.", with(c.Features, having(StandingDiffers)), count(len(c.Features), "feature"),
 		with(c.Limits, having(StandingDiffers)), count(len(c.Limits), "limit"))
+	if n := with(c.Features, having(StandingSpelt)); n > 0 {
+		text += fmt.Sprintf(" %s another spelling.", english.Plural(n, "more feature needs", "more features need"))
+	}
 	if len(c.Brokers) == 1 {
 		text = fmt.Sprintf("It has %d of %s, in at least one spelling.", with(c.Features, func(r *FeatureRow) bool { return r.has(StatusWorks) }),
 			count(len(c.Features), "feature"))
@@ -95,9 +112,10 @@ func (c *Compatibility) tables() []featureTable {
 		}
 		all = []featureTable{
 			{"features", "Features that differ", of(StandingDiffers)},
+			{"spelling", "On all, in different spellings", of(StandingSpelt)},
 			all[1],
 			{"open", "Alike, with a defect or an open question", of(StandingOpen)},
-			{"none", "On none of them", of(StandingNone)},
+			{"none", "On none, in any known spelling", of(StandingNone)},
 			{"all", "On all of them", of(StandingAll)},
 		}
 	}
@@ -130,6 +148,8 @@ func (c *Compatibility) exitText() string {
 		reason = "a limit is no defect, nor is having none"
 	}
 	switch {
+	case c.Application != nil && c.Application.exit() == conformance.ExitBroken && c.Application.Estimate:
+		reason = "by the estimate, the application would break"
 	case c.Application != nil && c.Application.exit() == conformance.ExitBroken:
 		reason = "the application would break"
 	case c.Exit == conformance.ExitBroken && compared:
@@ -138,12 +158,16 @@ func (c *Compatibility) exitText() string {
 		reason = "a " + c.noun() + " has crashed"
 	case c.Exit == conformance.ExitInconclusive && some(func(b *Broker) bool { return b.Stopped != "" }):
 		reason = "a run ended early"
+	case c.Application != nil && c.Application.exit() == conformance.ExitInconclusive:
+		reason = "the answer about the application is incomplete"
 	case c.Exit != conformance.ExitHeld:
 		reason = exitMeaning(c.Exit)
 	case compared:
 		reason = "nothing that the baseline lists is lost"
+	case c.Application != nil && c.Application.Estimate:
+		reason = "the estimate finds no difference"
 	case c.Application != nil:
-		reason = "nothing that was tested breaks the application"
+		reason = "the recordings hold"
 	}
 	return fmt.Sprintf("exit %d: %s", c.Exit, reason)
 }
@@ -161,10 +185,13 @@ func (b *Broker) problems() (lines []string) {
 
 // scope says how to read the cells.
 func (c *Compatibility) scope() string {
+	if !c.hasTable() {
+		return ""
+	}
 	if c.ofClients() {
 		return "Each cell is what was seen with the settings that the testee gives its library. Memory is how much the whole process has grown, " +
 			"with the testee's own copies. \"About\" marks a number that depends on buffers."
 	}
 	return "Each cell is the effect that was seen, with this broker's settings. \"Silently ignored\" means that the same happens " +
-		"without the feature, and that the broker does not object."
+		"without the feature, and that the broker does not object. A broker may have a feature in a spelling that Assay does not know."
 }

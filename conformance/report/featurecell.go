@@ -15,6 +15,7 @@ import (
 // A FeatureCell is what one broker does about one spelling, or one limit.
 type FeatureCell struct {
 	Status   Status        `json:"status"`
+	Partial  bool          `json:"partial,omitempty"`  // it works, and not as most applications expect
 	Spelling string        `json:"spelling,omitempty"` // if it depends on the profile
 	Detail   string        `json:"detail,omitempty"`   // what has happened, or why it is not known
 	Answer   string        `json:"answer,omitempty"`   // in the broker's words
@@ -41,6 +42,8 @@ const (
 	StatusCrashes   = Status("crashes")
 	StatusUntested  = Status("untested")
 	StatusUndecided = Status("undecided")
+	// StatusNone is only that of a [FeatureVerdict].
+	StatusNone = Status("none")
 )
 
 // A look is how a status is shown. It borrows the colours of a verdict.
@@ -58,6 +61,16 @@ var looks = map[Status]look{
 	StatusCrashes:   {"crashes", "crashes", "!", conformance.Fail},
 	StatusUntested:  {"not tested", "not tested", "–", conformance.NotRun},
 	StatusUndecided: {"undecided", "undecided", "?", conformance.Inconclusive},
+	StatusNone:      {"no spelling known to Assay works", "none known", "∅", conformance.Fail},
+}
+
+var partly = look{"works in part", "in part", "◐", conformance.Lax}
+
+func (c FeatureCell) look() look {
+	if c.Partial && c.Status == StatusWorks {
+		return partly
+	}
+	return looks[c.Status]
 }
 
 var beyondWords = map[result.Beyond]string{
@@ -82,9 +95,9 @@ func cellOf(c Case, ofClient bool) FeatureCell {
 	case c.Verdict == conformance.Unsupported:
 		cell.Status = StatusUntested
 		cell.ofSettings = slices.ContainsFunc(c.Notes, func(n conformance.Note) bool { return n.Key == result.NoteNotSetUp })
-	case s != nil && c.Verdict.Decided() && looks[Status(s.Status)] != (look{}) && (s.Limit != nil) == (s.Status == result.SupportMeasured):
+	case s != nil && c.Verdict.Decided() && looks[Status(s.Status)] != (look{}) && Status(s.Status) != StatusNone && (s.Limit != nil) == (s.Status == result.SupportMeasured):
 		cell.Status, cell.Spelling, cell.Detail, cell.Answer, cell.Control, cell.Limit = Status(s.Status), s.Spelling, s.Detail, s.Answer, s.Control, s.Limit
-		cell.Answer, cell.Growth = newAbbreviator(nil).text(cell.Answer), s.Growth
+		cell.Answer, cell.Growth, cell.Partial = newAbbreviator(nil).text(cell.Answer), s.Growth, s.Partial
 	}
 	return cell
 }
@@ -137,7 +150,7 @@ func (c FeatureCell) like(other FeatureCell) bool {
 func (c FeatureCell) head(unit string) string {
 	switch l := c.Limit; {
 	case l == nil:
-		return looks[c.Status].words
+		return c.look().words
 	case l.Fails == 0 && l.Rough:
 		return "none up to " + roughly(l.Works, unit)
 	case l.Fails == 0:
@@ -157,7 +170,7 @@ func (c FeatureCell) head(unit string) string {
 func (c FeatureCell) brief(unit string) string {
 	switch l := c.Limit; {
 	case l == nil:
-		return looks[c.Status].word
+		return c.look().word
 	case l.Rough && l.Fails == 0:
 		return "≥ " + roughly(l.Works, unit)
 	case l.Rough:
@@ -197,7 +210,7 @@ func (c FeatureCell) text(unit string) string {
 func (c FeatureCell) colour() conformance.Verdict {
 	switch l := c.Limit; {
 	case l == nil:
-		return looks[c.Status].colour
+		return c.look().colour
 	case l.Fails == 0 && c.Growth != nil:
 		return conformance.NotRun // for a client, having no bound is nothing good
 	case l.Fails == 0:

@@ -17,6 +17,8 @@ type Options struct {
 	Part bool
 	// Comparison adds the differences of two brokers to the page of their features.
 	Comparison *Comparison
+	// Answered says that [ApplicationText] has been printed already, so that terminal text adds only what the table says of the application.
+	Answered bool
 	// Width is the width of terminal text in characters; 0: 100. Less than 40 is taken as 40.
 	Width int
 }

@@ -90,7 +90,7 @@ func tidyFeature(given *result.Feature) *result.Feature {
 		return nil
 	}
 	f := *given
-	for _, text := range []*string{&f.ID, &f.Title, &f.Spelling, &f.Source, &f.Unit} {
+	for _, text := range []*string{&f.ID, &f.Title, &f.Spelling, &f.Source, &f.Unit, &f.Recording} {
 		*text = oneline.Clean(*text, maxHeadline)
 	}
 	if !strings.HasPrefix(f.Source, "https://") && !strings.HasPrefix(f.Source, "http://") || strings.ContainsAny(f.Source, " <>()|\"`\\") {
@@ -108,6 +108,7 @@ func tidySupport(given *result.Support) *result.Support {
 	for _, text := range []*string{&s.Spelling, &s.Detail, &s.Answer, &s.Control} {
 		*text = oneline.Clean(*text, maxHeadline)
 	}
+	s.Played = s.Played.WithTexts(func(text string) string { return oneline.Clean(text, 2*maxHeadline) })
 	return &s
 }
 

@@ -20,6 +20,8 @@ type Feature struct {
 	Laws []string `json:"laws,omitempty"`
 	// Unit is what a limit counts, in the plural; empty for a feature. The ID of a limit is its key in [Usage.Largest].
 	Unit string `json:"unit,omitempty"`
+	// Recording is the file of an application's conversation, if the case plays one. It then asks about no feature.
+	Recording string `json:"recording,omitempty"`
 	// Place orders the cases of a run, which are recorded as they finish.
 	Place int `json:"place"`
 }
@@ -33,6 +35,10 @@ const (
 // A Support is what a target does about a [Feature].
 type Support struct {
 	Status SupportStatus `json:"status"`
+	// Partial says that the feature works, and not as most applications expect. Detail says how.
+	Partial bool `json:"partial,omitempty"`
+	// Played is the answer about a [Feature.Recording].
+	Played *Played `json:"played,omitempty"`
 	// Spelling replaces that of the feature, if it depends on the target's profile.
 	Spelling string `json:"spelling,omitempty"`
 	// Detail says what has happened, in the same words whenever the same has.

@@ -43,6 +43,10 @@ type MonitorConfig struct {
 	Found func(Sighting)
 	// Secret takes a credential that was seen in the traffic, so that it is masked wherever it is repeated.
 	Secret func(string)
+	// Refused takes a refusal by the server that breaks no law, such as an ERROR of STOMP, for the report to list.
+	Refused func(conn, what string)
+	// Record asks the monitor to keep the traffic, for a protocol that has recordings.
+	Record bool
 }
 
 // A Monitor judges the timed bytes of any number of connections. It does no I/O, and calls of its methods and of those of its connections

@@ -47,6 +47,7 @@ func Masked(c result.CaseResult, m *mask.Masker) result.CaseResult {
 	if c.Support != nil {
 		s := *c.Support
 		s.Spelling, s.Detail, s.Answer, s.Control = m.Text(s.Spelling), x.Text(s.Detail), x.Text(s.Answer), x.Text(s.Control)
+		s.Played = s.Played.WithTexts(x.Text)
 		c.Support = &s
 	}
 	c.Repros = maskedRepros(m, c.Repros)

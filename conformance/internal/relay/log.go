@@ -24,6 +24,7 @@ const (
 	maxSightings    = 500
 	maxWatchSecrets = 1000
 	maxWatchReasons = 20
+	maxRefusals     = 50
 	maxAgent        = 160
 )
 
@@ -37,6 +38,8 @@ type Log struct {
 	unjudged  map[string]int  // connections or parts of them, by the reason
 	Unread    int             // connections with such a part
 	partly    map[string]bool // those of them that are still open
+	refusals  []refusal
+	unlisted  int // refusals beyond maxRefusals
 
 	lines   chan string
 	printed sync.WaitGroup
@@ -77,7 +80,7 @@ func NewLog(laws *spec.Catalogue, newMasker func(more ...string) *mask.Masker, s
 	// The channel holds every line that can be made, so that a stalled terminal never stalls the traffic.
 	l := &Log{
 		laws: laws, newMasker: newMasker, byKey: map[sightingKey]*Counted{}, unjudged: map[string]int{}, partly: map[string]bool{},
-		lines: make(chan string, maxSightings+maxWatchReasons),
+		lines: make(chan string, maxSightings+maxWatchReasons+maxRefusals),
 	}
 	l.printed.Go(func() {
 		for line := range l.lines {
@@ -187,11 +190,47 @@ func (l *Log) countUnread(conn, reason, format string) {
 	l.unjudged[reason]++
 }
 
-// Notes say what was not judged.
+type refusal struct {
+	what  string
+	times int
+}
+
+// Refused takes a refusal by the server, and says each different one once.
+func (l *Log) Refused(conn, what string) {
+	switch i := slices.IndexFunc(l.refusals, func(r refusal) bool { return r.what == what }); {
+	case i >= 0:
+		l.refusals[i].times++
+	case len(l.refusals) == maxRefusals:
+		l.unlisted++
+	default:
+		l.refusals = append(l.refusals, refusal{what, 1})
+		l.lines <- l.Masker().Text(fmt.Sprintf("the server sent %s (to the client at %s)", what, conn))
+	}
+}
+
+// Refusals returns a sentence that counts them; empty if there are none.
+func (l *Log) Refusals() string {
+	n := l.unlisted
+	for _, r := range l.refusals {
+		n += r.times
+	}
+	if n == 0 {
+		return ""
+	}
+	return "The server refused a client " + english.Plural(n, "time", "")
+}
+
+// Notes say what was not judged, and what the server has refused.
 func (l *Log) Notes() (notes []result.Note) {
 	masker := l.Masker()
 	for _, reason := range slices.Sorted(maps.Keys(l.unjudged)) {
 		notes = append(notes, result.Note{Key: "not judged", Value: masker.Text(fmt.Sprintf("%s (%s)", reason, english.Plural(l.unjudged[reason], "time", "")))})
+	}
+	for _, r := range l.refusals {
+		notes = append(notes, result.Note{Key: "refused", Value: masker.Text(fmt.Sprintf("%s (%s)", r.what, english.Plural(r.times, "time", "")))})
+	}
+	if l.unlisted > 0 {
+		notes = append(notes, result.Note{Key: "refused", Value: fmt.Sprint(l.unlisted, " more, in other words")})
 	}
 	return notes
 }

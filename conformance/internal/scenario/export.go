@@ -145,24 +145,19 @@ func (w *writer) frame(command, head, body string, connects bool) string {
 	return strings.Join(words, " ")
 }
 
-var bare = regexp.MustCompile(`^"([\w{}./,-]+)"$`)
+func (w *writer) value(raw string) string { return w.text(raw).word() }
 
-func (w *writer) value(raw string) string { return bare.ReplaceAllString(w.quote(raw), "$1") }
+func (w *writer) quote(raw string) string { return w.text(raw).quoted() }
 
-var quotedSpecial = regexp.MustCompile(`\\\\|\\x00|\{(\w+\})?`)
-
-func (w *writer) quote(raw string) string {
-	return quotedSpecial.ReplaceAllStringFunc(strconv.Quote(raw), func(found string) string {
-		switch name := w.names[strings.Trim(found, "{}")]; {
-		case found == `\x00`:
-			return `\0`
-		case found == `\\`:
-			return found
-		case name != "":
-			return "{" + name + "}"
+// text gives the tokens of a program their names in a scenario.
+func (w *writer) text(raw string) (text Text) {
+	from := 0
+	for _, at := range token.FindAllStringIndex(raw, -1) {
+		if name := w.names[raw[at[0]+1:at[1]-1]]; name != "" {
+			text, from = append(text, Part{Literal: raw[from:at[0]]}, Part{Name: name}), at[1]
 		}
-		return `\` + found
-	})
+	}
+	return append(text, Part{Literal: raw[from:]})
 }
 
 var (

@@ -13,7 +13,7 @@ var (
 	commands       = slices.Concat(clientCommands, serverCommands)
 
 	// freshNames may end with digits. lineNames stand for whole header lines.
-	freshNames = []string{"queue", "topic", "place", "unique", "tx", "name"}
+	freshNames = []string{"queue", "topic", "place", "unique", "tx", "name", Fresh}
 	fixedNames = []string{"host", "version"}
 	lineNames  = []string{"login", "profile"}
 )
@@ -103,10 +103,19 @@ func (p *parser) quoted(l *line, keyword string) Text {
 	return p.text(l, "", false)
 }
 
+type repeated struct {
+	text  string
+	times int
+}
+
 // text reads a text, repeats it, and checks its names.
 func (p *parser) text(l *line, stops string, isRaw bool) Text {
 	text, times := l.text(stops)
 	size := len(text.String())
+	run := repeated{text.String(), times}
+	if known, ok := p.runs[run]; ok && len(text) == 1 {
+		return Literal(known) // a large body takes its memory once, however often it is sent and expected
+	}
 	switch {
 	case times != 1 && len(text) > 1:
 		l.fail("a text with a name in it cannot be repeated")
@@ -114,13 +123,14 @@ func (p *parser) text(l *line, stops string, isRaw bool) Text {
 		l.fail("the texts of a file have at most %d MiB in all", maxBytes>>20)
 	case times != 1:
 		text[0].Literal = strings.Repeat(text[0].Literal, times)
+		p.runs[run] = text[0].Literal
 	}
 	p.bytes += size * times
 	for _, part := range text {
 		capture, _, ofCapture := strings.Cut(part.Name, ".")
 		switch {
 		case part.Name == "", slices.Contains(fixedNames, part.Name), isRaw && slices.Contains(lineNames, part.Name):
-		case strings.HasPrefix(part.Name, nowPlus):
+		case namesTime(part.Name) && !p.captures[capture]:
 			if _, valid := Offset(part.Name); !valid {
 				l.fail("{%s} is no time from now; write it like {now+500ms}", part.Name)
 			}

@@ -114,7 +114,7 @@ func closest(word string, known []string) (best string) {
 }
 
 var (
-	nameInText = regexp.MustCompile(`^\{([a-zA-Z][\w-]*(?:\.[\w.-]+)?|now\+[\w.]*)\}`)
+	nameInText = regexp.MustCompile(`^\{(now[+-][\w.]*|[a-zA-Z][\w-]*(?:\.[\w.-]+)?)\}`)
 	repetition = regexp.MustCompile(`^\*(\d+)`)
 )
 

@@ -13,7 +13,7 @@ import (
 
 // Parse reads the scenarios of one file. An error names the file, the line and what may have been meant.
 func Parse(file string, data []byte, known Vocabulary) ([]*Scenario, error) {
-	p := &parser{Vocabulary: known, file: file, shared: map[string][]line{}}
+	p := &parser{Vocabulary: known, file: file, shared: map[string][]line{}, runs: map[repeated]string{}}
 	lines := linesOf(data)
 	for len(lines) > 0 && p.err == nil {
 		end := 1 + slices.IndexFunc(lines[1:], beginsSection)
@@ -68,6 +68,7 @@ type parser struct {
 	Vocabulary
 	file   string
 	shared map[string][]line // by the name behind steps
+	runs   map[repeated]string
 	bytes  int
 	read   int // lines, those of each use included
 	all    []*Scenario
@@ -156,7 +157,7 @@ func (p *parser) statements(lines []line, mayUse bool) {
 }
 
 var keywords = strings.Fields("scenario steps use versions needs transports laws alone as-written rule lax info choice means headline given wait require control " +
-	"spelling source uses without-control separate finally restart")
+	"spelling source uses without-control separate finally restart recorded left-out")
 
 // setting reads a line that is no step, and reports whether it was one.
 func (p *parser) setting(l *line) bool {
@@ -178,6 +179,12 @@ func (p *parser) setting(l *line) bool {
 		}
 	case "alone":
 		p.Alone = true
+	case "recorded":
+		p.recorded(l)
+	case "left-out":
+		if p.requireRecording(l, keyword) {
+			p.Recording.LeftOut = append(p.Recording.LeftOut, l.label("text"))
+		}
 	case "as-written":
 		p.AsWritten = true
 	case string(Binding), string(Lax), string(Info), string(Choice):
@@ -197,6 +204,23 @@ func (p *parser) setting(l *line) bool {
 		return false
 	}
 	return true
+}
+
+func (p *parser) recorded(l *line) {
+	if p.Features || p.Steps != nil {
+		l.fail("recorded stands before the steps of a recording, which assay features takes as --app")
+	}
+	p.Recording = &Recording{}
+	if l.peek() != "" {
+		p.Recording.Software = l.label("name of the broker")
+	}
+}
+
+func (p *parser) requireRecording(l *line, what string) bool {
+	if p.Recording == nil {
+		l.fail("%s is for a recording, which begins with the line: recorded", what)
+	}
+	return p.Recording != nil
 }
 
 var lawShape = regexp.MustCompile(`^[A-Za-z]+-[A-Za-z]+-\d+$`)

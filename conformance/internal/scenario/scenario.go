@@ -1,5 +1,4 @@
-// Package scenario reads STOMP tests that are written as text (docs/scenarios-reference.md), and writes the evidence of a finding as one.
-// It plays nothing.
+// Package scenario reads, writes and shrinks STOMP tests that are written as text (docs/scenarios-reference.md). It plays nothing.
 package scenario
 
 import (
@@ -31,8 +30,20 @@ type Scenario struct {
 	Alone, AsWritten                  bool
 	Waiting                           time.Duration // the sum of its fixed durations
 	Steps                             []Step
-	Feature                           // zero unless the vocabulary has Features
+	Feature                                      // zero unless the vocabulary has Features
+	Recording                         *Recording // nil unless the steps are an application's traffic
 }
+
+// A Recording says where the steps of a scenario come from (docs/recordings.md).
+type Recording struct {
+	// Software is what the broker called itself while it was watched; it may be empty.
+	Software string
+	// LeftOut says what the steps lack of the traffic.
+	LeftOut []string
+}
+
+// Fresh is the name that makes a destination or a subscription of a recording unique to one play.
+const Fresh = "fresh"
 
 // An Action is what a step does.
 type Action int
@@ -61,6 +72,8 @@ type Step struct {
 	// Of names the connection, the frame of Inspect, or the check of Require and Control.
 	Of       string
 	Argument string // of that check
+	// Or names competing consumers, any of which may get the message in place of Of.
+	Or []string
 
 	Frame     Frame // without a Command, Body is written raw
 	Unordered bool  // nothing waits until the broker has dealt with it
@@ -136,6 +149,8 @@ const (
 	// In a feature, End says that it does not work. These say that it does, and that the broker has turned it down.
 	Works    Ending = "works"
 	Declined Ending = "refused"
+	// Partly says that it works, and not as most applications expect.
+	Partly Ending = "partly"
 )
 
 // A Level says what follows if an expectation does not hold.
@@ -191,14 +206,26 @@ func (t Text) String() string { return t.Expand(func(name string) string { retur
 // KindOf returns a name without the digits that tell several of a kind apart.
 func KindOf(name string) string { return strings.TrimRight(name, "0123456789") }
 
-const nowPlus = "now+"
+func namesTime(name string) bool {
+	return strings.HasPrefix(name, "now+") || strings.HasPrefix(name, "now-")
+}
 
 // Offset returns the time that a name such as now+2s adds to the present.
 func Offset(name string) (d time.Duration, valid bool) {
-	text, isTime := strings.CutPrefix(name, nowPlus)
-	d, err := time.ParseDuration(text)
-	return d, isTime && err == nil
+	d, err := time.ParseDuration(strings.TrimPrefix(name, "now"))
+	return d, namesTime(name) && err == nil
 }
+
+// FromNow returns the text whose [Offset] is d.
+func FromNow(d time.Duration) Text {
+	if d < 0 {
+		return Text{{Name: "now" + d.String()}}
+	}
+	return Text{{Name: "now+" + d.String()}}
+}
+
+// Literal returns a text without names.
+func Literal(text string) Text { return Text{{Literal: text}} }
 
 // A Vocabulary has the names that are defined outside a file.
 type Vocabulary struct {

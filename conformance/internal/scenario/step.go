@@ -35,6 +35,9 @@ func (p *parser) step(l *line) {
 	l.rest = unspaced.ReplaceAllString(l.rest, "$1 $2 $3")
 	source := l.rest
 	st.Of = l.word()
+	if names := strings.Split(st.Of, ","); len(names) > 1 && p.requireRecording(l, "a list of connections") {
+		st.Of, st.Or = names[0], names[1:]
+	}
 	_, isOperator := actions[l.peek()]
 	switch {
 	case st.Of == "wait" && !strings.ContainsAny(l.peek(), "<>"):
@@ -76,6 +79,12 @@ func (p *parser) action(l *line, st *Step) {
 	operator := l.oneOf("action", operators...)
 	st.Do, st.Unordered = actions[operator], operator == ">>"
 	switch state := p.conns[st.Of]; {
+	case st.Or != nil:
+		for _, name := range st.Conns() {
+			if p.conns[name] == unopened {
+				l.unknown(name, "connection that has sent anything", slices.Sorted(maps.Keys(p.conns)))
+			}
+		}
 	case st.Do == Inspect:
 		p.requireCapture(l, st.Of)
 	case state == closed && st.Do != Send && st.Do != Open:
@@ -100,6 +109,17 @@ func (p *parser) action(l *line, st *Step) {
 	case Inspect:
 		p.outcomes(l, st)
 	}
+	if st.Or != nil && st.Frame.Settles == "" && !st.AwaitsMessage() {
+		l.fail("several connections can only expect a MESSAGE, and settle it with ACK or NACK")
+	}
+}
+
+// Conns returns the connections that the step names.
+func (st Step) Conns() []string { return append([]string{st.Of}, st.Or...) }
+
+// AwaitsMessage reports whether the step takes one MESSAGE, and nothing else will do.
+func (st Step) AwaitsMessage() bool {
+	return st.Do == Expect && st.Quantity <= Some && len(st.Outcomes) == 1 && st.Outcomes[0].Frame.Command == "MESSAGE"
 }
 
 func (p *parser) requireCapture(l *line, name string) {
@@ -175,7 +195,7 @@ func (p *parser) outcomes(l *line, st *Step) {
 		if l.takes("->") {
 			endings := []string{string(End), string(Unsupported), string(Blocked)}
 			if p.Features {
-				endings = append(endings, string(Works), string(Declined))
+				endings = append(endings, string(Works), string(Partly), string(Declined))
 			}
 			if o.Then = Ending(l.oneOf("ending", endings...)); o.Then == Unsupported || o.Then == Blocked {
 				o.Why = l.label("reason")

@@ -12,6 +12,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/deliverytest"
 	"github.com/assay/assay/conformance/lab"
+	"github.com/assay/assay/conformance/stomptest"
 )
 
 // Start starts the lab's NAME or NAME:TRANSPORT and points cfg at it, with the lab's profile unless cfg has read one.
@@ -46,7 +47,14 @@ func Start(ctx context.Context, stderr io.Writer, name string, o lab.Options, su
 	}
 	cfg.Listen = running.Targets[at].Upstream
 	if cfg.Profile.File == "" {
+		realNames := conformance.SectionOf[stomptest.Section](cfg.Profile).RealNames
 		cfg.Profile = labProfile(running, running.Targets[at])
+		for i, section := range cfg.Profile.Sections {
+			if stomp, is := section.(stomptest.Section); is {
+				stomp.RealNames = realNames
+				cfg.Profile.Sections[i] = stomp
+			}
+		}
 	}
 	cfg.Output, cfg.Exits = running.Output, running.Exits
 	cfg.Revive = func(ctx context.Context) error {

@@ -110,11 +110,24 @@ func (r *Reader) frame(f *Frame) int {
 		return 0
 	}
 	f.Head = string(head)
+	r.parseHead(f, r.Buf[bodyAt-2] == '\r')
+	return r.body(f, bodyAt)
+}
+
+// ParseHead returns the command and the headers of a received frame's Head.
+func ParseHead(head, version string) *Frame {
+	f := &Frame{Head: head}
+	(&Reader{Version: version}).parseHead(f, false)
+	return f
+}
+
+// parseHead reads f.Head. blankHasCR says that the blank line behind it ends with CR LF.
+func (r *Reader) parseHead(f *Frame, blankHasCR bool) {
 	command, lines, more := strings.Cut(f.Head, "\n")
 	// Before 1.2 a CR is data (STOMP-FRAME-007). A target whose command line ends with one means it as part of the
 	// line end, though, and is read as it means.
 	crlf := r.Version == "1.2"
-	if !crlf && (strings.HasSuffix(command, "\r") || r.Buf[bodyAt-2] == '\r') {
+	if !crlf && (strings.HasSuffix(command, "\r") || blankHasCR) {
 		crlf = strings.HasSuffix(command, "\r")
 		f.fault("STOMP-FRAME-007", "lines end with CR LF in a "+r.Version+" session")
 	}
@@ -137,7 +150,6 @@ func (r *Reader) frame(f *Frame) int {
 			r.header(f, line)
 		}
 	}
-	return r.body(f, bodyAt)
 }
 
 // Head returns the octets before the blank line and the offset behind it; -1 when incomplete.

@@ -11,6 +11,7 @@ import (
 	"github.com/assay/assay/conformance/internal/longlock"
 	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/stomptest/internal/scripted"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 // seen is what one play has shown.
@@ -42,7 +43,7 @@ func (p probe) play(t *conformance.T, restart func() error) (s seen) {
 	res := t.Try(func(ctx context.Context, trial *conformance.T) {
 		// A trial may be played again, and then needs new names.
 		play := scripted.Play{Scenario: p.Scenario, Steps: p.steps(), Names: map[string]string{}, Restart: restart}
-		defer rememberCleanup(ctx, p, play.Names, &s.Observation)
+		defer p.rememberCleanup(wire.NewT(trial).Known, play.Names, &s.Observation)
 		scripted.Observe(play, &s.Observation)(ctx, trial)
 	})
 	if res.OutOfTime {

@@ -135,7 +135,7 @@ func (p probe) answer(s *wire.T, both outcomes) {
 	if with.Closed || without.Closed {
 		casecontext.From(s.Context()).SawClose()
 	}
-	support := result.Support{Detail: with.Detail, Answer: with.Answer}
+	support := result.Support{Detail: with.Detail, Answer: with.Answer, Partial: with.Partial}
 	if label := p.spelling.Label; freshName.MatchString(label) {
 		support.Spelling = strings.NewReplacer("{queue}", s.Section().QueueName("NAME"), "{topic}", s.Section().TopicName("NAME")).Replace(label)
 		if !s.MakesUpNames() {

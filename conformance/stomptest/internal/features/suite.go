@@ -42,21 +42,9 @@ var law = spec.Law{
 
 // Suite returns a case for each spelling of each feature, and for each limit.
 func Suite(o Options) (*conformance.Suite, error) {
-	all := slices.Clone(ownFeatures())
-	if o.Scenarios != "" {
-		added, err := scenario.Load(o.Scenarios, vocabulary())
-		if err != nil {
-			return nil, err
-		}
-		for i, sc := range added {
-			if slices.ContainsFunc(added[:i], func(other *scenario.Scenario) bool { return other.Name == sc.Name }) {
-				return nil, fmt.Errorf("%s:%d: two features have this name", sc.File, sc.Line)
-			}
-		}
-		for _, sc := range added {
-			sc.Name = "own/" + sc.Name
-		}
-		all = append(all, added...)
+	all, err := Load(o.Scenarios)
+	if err != nil {
+		return nil, err
 	}
 	var probes []probe
 	var secrets []string
@@ -79,8 +67,28 @@ func Suite(o Options) (*conformance.Suite, error) {
 	slices.SortStableFunc(cases, func(a, b conformance.Case) int { return cmp.Compare(a.Lasts, b.Lasts) })
 	suite := server.Suite().WithCases(cases...)
 	suite.Laws, suite.Secrets = append(slices.Clip(suite.Laws), law), secrets
-	suite.Probe, suite.Cleanup, suite.Generators, suite.SelfTest = wire.ProbeBriefly, cleanUp, nil, nil
+	suite.Probe, suite.Generators, suite.SelfTest = wire.ProbeBriefly, nil, nil
 	return suite, nil
+}
+
+// Load returns Assay's own features, and those of a file or a folder unless path is empty.
+func Load(path string) ([]*scenario.Scenario, error) {
+	if path == "" {
+		return ownFeatures(), nil
+	}
+	added, err := scenario.Load(path, vocabulary())
+	if err != nil {
+		return nil, err
+	}
+	for i, sc := range added {
+		if slices.ContainsFunc(added[:i], func(other *scenario.Scenario) bool { return other.Name == sc.Name }) {
+			return nil, fmt.Errorf("%s:%d: two features have this name", sc.File, sc.Line)
+		}
+	}
+	for _, sc := range added {
+		sc.Name = "own/" + sc.Name
+	}
+	return slices.Concat(ownFeatures(), added), nil
 }
 
 func vocabulary() scenario.Vocabulary {

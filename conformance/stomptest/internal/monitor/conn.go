@@ -34,6 +34,7 @@ type Conn struct {
 	agent  string // the User-Agent of a WebSocket's client
 	serial uint64
 	sides  [2]sideState
+	tap    Tap   // may be nil
 	err    error // why it is no longer judged
 	session
 }
@@ -136,6 +137,10 @@ func (c *Conn) judge(f frame) {
 			c.fromServer(f)
 		}
 		c.noteUsage(f)
+		c.noteError(f)
+		if c.tap != nil && f.parsed() {
+			c.tap.Frame(f.side, f.Frame)
+		}
 	}
 	s.last = f
 }
@@ -165,6 +170,9 @@ func (c *Conn) trimPadding(f frame) {
 
 func (c *Conn) giveUp(err error) {
 	c.err = err
+	if c.tap != nil {
+		c.tap.Ended(server, conformance.Broken, time.Now(), false)
+	}
 	c.garble(client)
 	c.sides[client].reader, c.sides[server].reader = codec.Reader{}, codec.Reader{}
 }
@@ -191,6 +199,9 @@ func (c *Conn) Ended(side conformance.Side, how conformance.Ending, at time.Time
 		return
 	}
 	s.ending = how
+	if c.tap != nil {
+		c.tap.Ended(side, how, at, true)
+	}
 	c.abandonTransactions()
 	if side == server && c.sides[client].ending == conformance.Open {
 		c.serverClosed(how, at)

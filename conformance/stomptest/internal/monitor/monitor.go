@@ -29,8 +29,17 @@ type Config struct {
 	// Extensions are the names of headers that this server interprets, and so need not pass on.
 	Extensions []string
 	Found      func(Finding)
-	Secret     func(string)  // may be nil
-	Usage      *usage.Record // may be nil
+	Secret     func(string)            // may be nil
+	Usage      *usage.Record           // may be nil
+	Refused    func(conn, what string) // takes each ERROR; may be nil
+	Tap        func() Tap              // is called for each connection; may be nil
+}
+
+// A Tap takes the well-formed frames of one connection, and must not keep them.
+type Tap interface {
+	Frame(side conformance.Side, f *codec.Frame)
+	// Ended may be called more than once. whole is false if the connection goes on unread.
+	Ended(by conformance.Side, how conformance.Ending, at time.Time, whole bool)
 }
 
 // A Finding is a broken law.
@@ -75,6 +84,9 @@ func (m *Monitor) Open(name string) *Conn {
 	m.serial++
 	c := &Conn{m: m, Name: name, serial: m.serial, session: newSession()}
 	c.sides[client].reader.Version, c.sides[server].reader.Version = "1.2", "1.2"
+	if m.cfg.Tap != nil {
+		c.tap = m.cfg.Tap()
+	}
 	m.conns[c] = true
 	return c
 }

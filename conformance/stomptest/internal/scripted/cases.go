@@ -82,7 +82,9 @@ func (lib Library) caseOf(prefix string, forms []*scenario.Scenario, ofUser bool
 		c.Laws = append(c.Laws, UserLaw.ID)
 	}
 	run := wire.Run
-	if ofUser && slices.ContainsFunc(forms, func(sc *scenario.Scenario) bool { return slices.ContainsFunc(sc.Steps, goesBeyondSTOMP) }) {
+	if ofUser && slices.ContainsFunc(forms, func(sc *scenario.Scenario) bool {
+		return sc.Recording != nil || slices.ContainsFunc(sc.Steps, goesBeyondSTOMP)
+	}) {
 		run = wire.RunShared
 	}
 	c.Run = run(func(s *wire.T) {
@@ -136,7 +138,7 @@ func Secrets(sc *scenario.Scenario) (secrets []string) {
 		}
 		connects := rawConnect.MatchString(text)
 		for _, line := range headerLine.FindAllStringSubmatch(text, -1) {
-			if name := line[1]; connects && !slices.Contains(notSecret, name) || mask.Find(name+"=x") != nil {
+			if name := line[1]; connects && !slices.Contains(notSecret, name) || mask.Find(name+"=x") != nil && name != "x-dead-letter-routing-key" {
 				secrets = append(secrets, mask.Configured(map[string]string{name: line[2]})...)
 			}
 		}

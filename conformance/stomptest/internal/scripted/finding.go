@@ -65,7 +65,7 @@ func (x *player) report(p *conn, b conformance.Break) {
 	if x.observer != nil {
 		x.observeMismatch(b)
 	}
-	if x.ofUser {
+	if x.replay.note(b); x.ofUser {
 		x.asUsers(&b)
 	}
 	switch {
@@ -95,7 +95,7 @@ func (x *player) asUsers(b *conformance.Break) {
 	}
 	b.Symptom = conformance.Symptom{
 		Subject: wire.OfUser, Consequence: conformance.Misbehaves, Cause: x.scenario.Name + " " + b.ID,
-		Headline: cmp.Or(x.symptom(wire.Reply{}).Headline, "Fails the scenario: "+x.title),
+		Headline: cmp.Or(x.symptom(wire.Reply{}).Headline, x.replay.headline(), "Fails the scenario: "+x.title),
 	}
 	if len(st.Outcomes) == 1 && st.Outcomes[0].Event == scenario.Closes && b.Timed {
 		b.Symptom.Kind = conformance.SymptomStaysOpen // for the deadlines of its confirmation

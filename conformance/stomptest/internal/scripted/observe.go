@@ -21,6 +21,9 @@ type Play struct {
 	Names map[string]string
 	// Restart is called at that step, and returns when the broker serves again.
 	Restart func() error
+	// Undoes says that the steps clean up. They then use the broker's highest version, whichever the run asks for: in 1.0, ActiveMQ
+	// Classic removes a durable subscription only if that has the name of its client.
+	Undoes bool
 }
 
 // A Course is the way in which a play has ended.
@@ -42,6 +45,8 @@ type Observation struct {
 	Line   int    // of the step at which it deviated
 	Detail string // from the scenario, or in fixed words
 	Answer string // in the broker's words
+	// Partial says that the feature works, and not as most applications expect.
+	Partial bool
 	// Closed says that the broker has closed a connection, which a crash would do too.
 	Closed bool
 }
@@ -63,7 +68,7 @@ func Observe(p Play, seen *Observation) func(context.Context, *conformance.T) {
 		played.Steps = p.Steps
 		x := &player{
 			T: s, scenario: &played, ofUser: true, names: p.Names, captures: map[string]*capture{},
-			observer: &observer{Observation: seen, restart: p.Restart},
+			undoes: p.Undoes, observer: &observer{Observation: seen, restart: p.Restart},
 		}
 		if p.Restart != nil {
 			casecontext.From(s.Context()).Unrepeatable()
@@ -141,8 +146,8 @@ func (x *player) observe(outcome *scenario.Outcome) {
 		if outcome.Then == scenario.Declined {
 			o.Course = Refused
 		}
-	case scenario.Works:
-		o.Course = Held
+	case scenario.Works, scenario.Partly:
+		o.Course, o.Partial = Held, outcome.Then == scenario.Partly
 	}
 	if outcome.Name != "" {
 		o.details = append(o.details, outcome.Name)

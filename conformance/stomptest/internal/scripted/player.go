@@ -18,6 +18,8 @@ type player struct {
 	scenario *scenario.Scenario
 	title    string
 	ofUser   bool
+	undoes   bool      // see [Play.Undoes]
+	replay   *replay   // set if the scenario is a recording
 	observer *observer // set if the scenario describes a feature
 
 	at         int // the index of the present step
@@ -54,6 +56,10 @@ type capture struct {
 func (x *player) step() *scenario.Step { return &x.scenario.Steps[x.at] }
 
 func (x *player) play() {
+	if x.scenario.Recording != nil {
+		x.playRecording()
+		return
+	}
 	if x.scenario.AsWritten || x.ofUser && x.observer == nil {
 		x.AsWritten()
 	}
@@ -151,7 +157,12 @@ func (x *player) open(name string) *conn {
 	return p
 }
 
-func (x *player) version() string { return cmp.Or(x.Version(), x.Best()) }
+func (x *player) version() string {
+	if x.undoes && x.Known.Versions != nil {
+		return slices.Max(x.Known.Versions)
+	}
+	return cmp.Or(x.Version(), x.Best())
+}
 
 func (x *player) duration(d scenario.Duration) time.Duration {
 	t := x.Timing()
@@ -175,7 +186,8 @@ func (x *player) value(name string) string {
 	}
 	if x.names[name] == "" {
 		x.names[name] = map[string]func() string{
-			"queue": x.Queue, "topic": x.Topic, "place": x.Place, "name": x.Name, "host": x.Host, "version": x.version,
+			"queue": x.Queue, "topic": x.Topic, "place": x.Place, "name": x.Name, scenario.Fresh: x.Fresh,
+			"host": x.Host, "version": x.version,
 			"tx":     func() string { return x.Unique("tx") },
 			"unique": func() string { return x.Unique("r") },
 		}[scenario.KindOf(name)]()

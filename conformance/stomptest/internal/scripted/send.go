@@ -20,7 +20,7 @@ func (x *player) send(p *conn, st *scenario.Step) {
 	case opensSession(command):
 		p = x.open(st.Of)
 	default:
-		p = x.add(x.Connect(st.Of))
+		p = x.add(x.ConnectAs(st.Of, x.version()))
 	}
 	p.answer, p.raw, p.relayed, p.unordered = nil, "", false, st.Unordered
 	if command == "" || command == "SEND" {
@@ -114,7 +114,7 @@ func (x *player) frame(p *conn, written scenario.Frame) *wire.Frame {
 }
 
 func (x *player) connect(p *conn, f *wire.Frame, mayBeRefused bool) {
-	if v := f.Get("accept-version"); !mayBeRefused && slices.Contains(wire.AllVersions, v) && !slices.Contains(x.Capabilities().Versions, v) {
+	if v := f.Get("accept-version"); !mayBeRefused && !x.undoes && slices.Contains(wire.AllVersions, v) && !slices.Contains(x.Capabilities().Versions, v) {
 		x.unsupported("the target does not negotiate version " + v)
 	}
 	p.Send(f)

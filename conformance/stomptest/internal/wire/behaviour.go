@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/longlock"
 	"github.com/assay/assay/conformance/internal/syncmap"
 )
 
@@ -59,6 +60,10 @@ type Behaviour struct {
 
 	mu      sync.Mutex
 	undrawn map[string]bool // destinations that may still hold messages
+	undo    []Undo
+
+	// RealNames is held by the one play that uses an application's own destinations.
+	RealNames longlock.Mutex
 }
 
 func newBehaviour() *Behaviour {

@@ -2,12 +2,9 @@ package wire
 
 import (
 	"cmp"
-	"context"
-	"fmt"
 	"slices"
 	"strings"
 
-	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/vary"
 	"github.com/assay/assay/conformance/stomptest/internal/grammar"
 )
@@ -123,52 +120,4 @@ func (s *T) Lines(command, destination string) string {
 	}
 	frame := string(f.Encode(cmp.Or(s.Version(), s.Best())))
 	return frame[len(command)+1 : len(frame)-2]
-}
-
-// Cleanup takes the messages that the run left in destinations, and says what may remain.
-func Cleanup(_ context.Context, t *conformance.T) string {
-	s := NewT(t)
-	if s.Known.noneLeft {
-		return ""
-	}
-	if s.Known.listed != nil {
-		return s.drainListed()
-	}
-	if !s.Known.retains {
-		return ""
-	}
-	left, taken := s.Known.leftovers(), s.Known.taken
-	var conns []*Conn
-	unreached := s.Known.unreached
-	for batches := slices.Collect(slices.Chunk(left, drainAtOnce)); len(batches) > 0; batches = batches[1:] {
-		some, p := batches[0], s.trySession("cleanup")
-		if p == nil {
-			unreached += len(slices.Concat(batches...))
-			break
-		}
-		for i, destination := range some {
-			p.Send(NewFrame("SUBSCRIBE", "id", fmt.Sprint(i), "destination", destination, "ack", "auto"))
-		}
-		if o := p.Behind(""); o.Frame == nil && !o.Timed && len(some) > 1 {
-			// One name that the target refuses, or its limit on subscriptions, must not keep the others full.
-			batches = slices.AppendSeq(batches, slices.Chunk(some, 1))
-		} else if o.Frame == nil {
-			unreached += len(some)
-		}
-		conns = append(conns, p)
-	}
-	for before := -1; taken > before && len(conns) > 0; {
-		before = taken
-		conns[0].Ends(s.Timing().Quiet)
-		for _, p := range conns {
-			taken += len(p.Drain(Is("MESSAGE")))
-		}
-	}
-	s.Known.taken, s.Known.unreached = taken, unreached
-	text := fmt.Sprintf("Took %d leftover messages.", taken)
-	if unreached > 0 {
-		text += fmt.Sprintf(" %d destinations could not be emptied.", unreached)
-	}
-	return text + fmt.Sprintf(" STOMP cannot delete destinations, so %s and dead letters may remain. Remove them with the broker's tools, "+
-		"or let them expire through headers.send and headers.subscribe in the profile.", s.Section().QueueName(s.Known.prefix()+"*"))
 }

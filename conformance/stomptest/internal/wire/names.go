@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"hash/fnv"
 	"maps"
 	"regexp"
 	"slices"
@@ -34,6 +35,14 @@ func (s *T) Unique(prefix string) string {
 		return strings.ReplaceAll(s.T.Unique(prefix), "-", "x")
 	}
 	return s.T.Unique(prefix)
+}
+
+// Fresh returns a short word that no other case or run uses, to be added to a name of the user's. It has only letters and digits, so
+// that it changes no name's syntax.
+func (s *T) Fresh() string {
+	h := fnv.New64a()
+	_, _ = h.Write([]byte(s.T.Unique("")))
+	return strings.TrimSuffix(Prefix, "-") + strconv.FormatUint(h.Sum64()>>20, 36)
 }
 
 // ShortID returns a name for a transaction where each byte counts, as in a dialogue that is cut at each. No other connection of the run

@@ -21,6 +21,21 @@ func ProbeBriefly(_ context.Context, t *conformance.T) conformance.Capabilities 
 	return NewT(t).probe()
 }
 
+// ProbeSessions is Probe for cases that bring their own destinations. It takes milliseconds on a target that gives receipts.
+func ProbeSessions(_ context.Context, t *conformance.T) conformance.Capabilities {
+	s := NewT(t)
+	if s.Section().Destinations != nil {
+		return s.probe()
+	}
+	caps := conformance.Capabilities{Absent: s.Known.absent, Settings: map[string]string{}, State: s.Known}
+	s.Known.paced = s.Section().Paced
+	s.ProbeVersions(&caps)
+	if s.probeReceipts(receiptCommands...); len(s.Known.unreceipted)+len(s.Known.refused) == 0 && s.Has(Receipts) {
+		return caps
+	}
+	return NewT(t).probe()
+}
+
 // A sessionExperiment is a part of the probe that needs two sessions.
 type sessionExperiment func(sender, receiver *Conn)
 

@@ -61,6 +61,11 @@ func isMarker(id string) Match {
 	return func(f *Frame) bool { return f.Command == "MESSAGE" && string(bytes.TrimSpace(f.Body)) == id }
 }
 
+// IsOwn reports whether a MESSAGE is one that the suite has sent only to keep the order.
+func IsOwn(f *Frame) bool {
+	return generatedKind(f.Get("destination")) != "" && synchronises(&Frame{Command: "SEND", Body: f.Body})
+}
+
 // synchronises reports whether f is the SEND that Behind adds.
 func synchronises(f *Frame) bool {
 	return f.Command == "SEND" && (string(f.Body) == "sync" || bytes.HasPrefix(f.Body, []byte("sync-")) || bytes.HasPrefix(f.Body, []byte("syncx")))

@@ -1,0 +1,71 @@
+package scenario
+
+import (
+	"slices"
+
+	"github.com/assay/assay/conformance/internal/shrink"
+	"github.com/assay/assay/conformance/internal/triage"
+)
+
+// A Shrinker removes from a scenario what a failure does not need. Its steps have to differ in their Line.
+type Shrinker struct {
+	*triage.Shrinker[*Scenario]
+	// Tidy removes from a smaller scenario what has lost its purpose.
+	Tidy func(*Scenario) *Scenario
+}
+
+// Drop keeps the scenario without some steps if the failure stays, and reports whether it has.
+func (s Shrinker) Drop(steps func(Step) bool) bool { return s.Keep(s.Tidy(s.Least.Without(steps))) }
+
+// DropGroups drops as many groups of steps as it can. groupOf names the group of a step, and returns "" for one that has to stay.
+func (s Shrinker) DropGroups(groupOf func(Step) string) {
+	var groups []string
+	byLine := map[int]string{}
+	for _, st := range s.Least.Steps {
+		group := groupOf(st)
+		if byLine[st.Line] = group; group != "" && !slices.Contains(groups, group) {
+			groups = append(groups, group)
+		}
+	}
+	shrink.List(groups, func(some []string) bool {
+		return s.Drop(func(st Step) bool { return slices.Contains(some, byLine[st.Line]) })
+	})
+}
+
+// Changed returns the least scenario after an edit of its steps; nil if that changes nothing.
+func (s Shrinker) Changed(change func(*Step)) *Scenario {
+	if sc := s.Tidy(s.Least.Edited(change)); s.Key(sc) != s.Key(s.Least) {
+		return sc
+	}
+	return nil
+}
+
+// Simplify keeps an edit if the failure stays, and reports whether the scenario is now without what the edit removes.
+func (s Shrinker) Simplify(change func(*Step)) bool {
+	sc := s.Changed(change)
+	return sc == nil || s.Keep(sc)
+}
+
+// DropHeaders drops the optional headers of sent frames, all of one name at a time. It returns the names that the failure needs.
+func (s Shrinker) DropHeaders(optional func(*Step, Header) bool) (needed []string) {
+	var names []string
+	for i, st := range s.Least.Steps {
+		for _, h := range st.Frame.Headers {
+			if name := h.Name.String(); optional(&s.Least.Steps[i], h) && !slices.Contains(names, name) {
+				names = append(names, name)
+			}
+		}
+	}
+	return shrink.List(names, func(some []string) bool { return s.Simplify(DroppingHeaders(optional, some...)) })
+}
+
+// DroppingHeaders returns the edit that removes the optional headers with those names from what is sent, and from what is expected.
+func DroppingHeaders(optional func(*Step, Header) bool, names ...string) func(*Step) {
+	return func(st *Step) {
+		for _, f := range st.Frames() {
+			f.Headers = slices.DeleteFunc(slices.Clone(f.Headers), func(h Header) bool {
+				return slices.Contains(names, h.Name.String()) && optional(st, h)
+			})
+		}
+	}
+}

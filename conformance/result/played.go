@@ -1,0 +1,70 @@
+package result
+
+// Played is what came of playing a recording of an application on a broker.
+type Played struct {
+	// Origin says that the broker calls itself as the one did on which the recording was made.
+	Origin bool `json:"origin,omitempty"`
+	// Messages counts those that were expected, and have come as they did for the application.
+	Messages    int          `json:"messages"`
+	Differences []Difference `json:"differences,omitempty"`
+	// Unplayed says which parts were not played or not decided, and why.
+	Unplayed []string `json:"unplayed,omitempty"`
+	// LeftOut is what the recording says that it lacks of the traffic.
+	LeftOut []string `json:"left_out,omitempty"`
+	// Uses are the entries of a [Usage] for the recording's frames.
+	Uses []string `json:"uses,omitempty"`
+}
+
+// A Difference is something that an application would notice on another broker.
+type Difference struct {
+	Kind     DifferenceKind `json:"kind"`
+	Headline string         `json:"headline"`
+	Line     int            `json:"line"` // of the step that does not hold
+	// Steps are the fewest lines of the recording that were seen to show it. The last one does not hold.
+	Steps []string `json:"steps"`
+	Seen  string   `json:"seen"`
+	// Headers are those among the steps that tell a broker what to do, and Uses the entries of a [Usage] for the steps.
+	Headers []string `json:"headers,omitempty"`
+	Uses    []string `json:"uses,omitempty"`
+	// Instead is an edit with which the recording has held on this broker; empty if none is known.
+	Instead string `json:"instead,omitempty"`
+	// Doubt says why the difference may not be the broker's doing. It is then an open question.
+	Doubt string `json:"doubt,omitempty"`
+}
+
+// A DifferenceKind classifies a [Difference].
+type DifferenceKind string
+
+// The kinds.
+const (
+	DifferenceRefused    DifferenceKind = "refused"
+	DifferenceAccepted   DifferenceKind = "accepted" // what was refused for the application
+	DifferenceMissing    DifferenceKind = "missing"
+	DifferenceExtra      DifferenceKind = "extra"
+	DifferenceChanged    DifferenceKind = "changed"
+	DifferenceOrder      DifferenceKind = "order"
+	DifferenceEarly      DifferenceKind = "early"
+	DifferenceUnanswered DifferenceKind = "unanswered"
+	DifferenceOther      DifferenceKind = "other" // at a line that somebody has added
+)
+
+// WithTexts returns a copy in which change has seen each text.
+func (p *Played) WithTexts(change func(string) string) *Played {
+	if p == nil {
+		return nil
+	}
+	all := func(texts []string) (changed []string) {
+		for _, text := range texts {
+			changed = append(changed, change(text))
+		}
+		return changed
+	}
+	out := &Played{Origin: p.Origin, Messages: p.Messages, Unplayed: all(p.Unplayed), LeftOut: all(p.LeftOut), Uses: all(p.Uses)}
+	for _, d := range p.Differences {
+		out.Differences = append(out.Differences, Difference{
+			Kind: d.Kind, Headline: change(d.Headline), Line: d.Line, Steps: all(d.Steps), Seen: change(d.Seen), Headers: all(d.Headers), Uses: all(d.Uses),
+			Instead: change(d.Instead), Doubt: change(d.Doubt),
+		})
+	}
+	return out
+}

@@ -1,0 +1,286 @@
+package application
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/assay/assay/conformance/internal/scenario"
+	"github.com/assay/assay/conformance/result"
+	"github.com/assay/assay/conformance/stomptest/internal/scripted"
+)
+
+// An edit is a change to the application that may remove a difference. It counts only once the recording has held with it.
+type edit struct {
+	words string
+	// lines has the edited frames of the steps that it changes.
+	lines map[int]scenario.Frame
+	// added has the steps that it puts before some lines.
+	added map[int]scenario.Step
+}
+
+func (e *edit) applied(sc *scenario.Scenario) *scenario.Scenario {
+	edited := *sc
+	edited.Steps = nil
+	for _, st := range sc.Steps {
+		if added, has := e.added[st.Line]; has {
+			edited.Steps = append(edited.Steps, added)
+		}
+		if f, changed := e.lines[st.Line]; changed {
+			st.Frame = f
+		}
+		edited.Steps = append(edited.Steps, st)
+	}
+	return &edited
+}
+
+// newEdit returns nil if change changes nothing. It words the edit by the headers that come and go.
+func newEdit(sc *scenario.Scenario, change func(*scenario.Step)) *edit {
+	e, edited := &edit{lines: map[int]scenario.Frame{}}, sc.Edited(func(st *scenario.Step) {
+		if st.Do == scenario.Send {
+			change(st)
+		}
+	})
+	var added, removed changes
+	was, is := sc.WithRealNames().Steps, edited.WithRealNames().Steps
+	for i, st := range edited.Steps {
+		if st.Do != scenario.Send || st.String() == sc.Steps[i].String() {
+			continue
+		}
+		e.lines[st.Line] = st.Frame
+		for _, h := range is[i].Frame.Headers {
+			if was[i].Frame.Get(h.Name.String()) != h.Value.String() {
+				added.note(h.String(), h.Name.String(), st.Frame.Command)
+			}
+		}
+		for _, h := range was[i].Frame.Headers {
+			if name := h.Name.String(); !h.Absent && is[i].Frame.Value(name) == nil {
+				removed.note(name, name, st.Frame.Command)
+			}
+		}
+	}
+	var names []string
+	for _, c := range removed {
+		names = append(names, c.name)
+	}
+	switch e.words = added.String(); {
+	case len(e.lines) == 0:
+		return nil
+	case added == nil && removed != nil:
+		e.words = strings.Join(removed[0].commands, " and ") + " without " + strings.Join(names, " and ")
+	case removed != nil:
+		e.words += ", in place of " + strings.Join(names, " and ")
+	}
+	return e
+}
+
+// changes are headers with the commands whose frames gain or lose them. Each name has one example.
+type changes []change
+
+type change struct {
+	example, name string
+	commands      []string
+}
+
+func (c *changes) note(example, name, command string) {
+	i := slices.IndexFunc(*c, func(known change) bool {
+		return known.name == name && (name != "destination" || known.example == example)
+	})
+	if i < 0 {
+		i, *c = len(*c), append(*c, change{example: example, name: name})
+	}
+	if command == "STOMP" {
+		command = "CONNECT"
+	}
+	if !slices.Contains((*c)[i].commands, command) {
+		(*c)[i].commands = append((*c)[i].commands, command)
+	}
+}
+
+func (c changes) String() string {
+	var parts []string
+	for i, one := range c {
+		if i+1 < len(c) && slices.Equal(one.commands, c[i+1].commands) {
+			parts = append(parts, one.example+" and")
+		} else {
+			parts = append(parts, one.example+" in "+strings.Join(one.commands, " and ")+",")
+		}
+	}
+	return strings.TrimSuffix(strings.Join(parts, " "), ",")
+}
+
+// advise returns the first edit with which the steps hold; nil if there is none.
+func (e *examiner) advise(sc *scenario.Scenario, d *scripted.Difference) *edit {
+	const most, atOnce = 24, 6
+	// Where leaving a header out is enough, a spelling that the broker ignores would hold as well.
+	edits := slices.Concat(removals(sc, d), e.respellings(sc), []*edit{subscribingToReplies(sc)}, e.renamings(sc))
+	var distinct []*edit
+	for _, one := range edits {
+		if one != nil && len(distinct) < most && !slices.ContainsFunc(distinct, func(other *edit) bool { return other.words == one.words }) {
+			distinct = append(distinct, one)
+		}
+	}
+	for some := range slices.Chunk(distinct, atOnce) {
+		held := make([]bool, len(some))
+		var playing sync.WaitGroup
+		for i, one := range some {
+			playing.Go(func() { held[i] = scripted.Replay(e.T.T, one.applied(sc), 2*e.hasty()).Held() })
+		}
+		playing.Wait()
+		if i := slices.Index(held, true); i >= 0 {
+			return some[i]
+		}
+	}
+	return nil
+}
+
+// removals leave out one header each. That is advice only where the header itself is in the broker's way.
+func removals(sc *scenario.Scenario, d *scripted.Difference) (edits []*edit) {
+	if d.Kind != result.DifferenceRefused && d.Kind != result.DifferenceMissing {
+		return nil
+	}
+	for _, st := range sc.Steps {
+		for _, h := range st.Frame.Headers {
+			if name := h.Name.String(); isOptional(&st, h) && isOption(&st, h) && name != "selector" {
+				edits = append(edits, newEdit(sc, func(st *scenario.Step) { st.Frame.Remove(name) }))
+			}
+		}
+	}
+	return edits
+}
+
+// subscribingToReplies subscribes to each temporary queue that a client only names in reply-to; nil if there is none.
+func subscribingToReplies(sc *scenario.Scenario) *edit {
+	e, subscribed := &edit{added: map[int]scenario.Step{}}, map[string]bool{}
+	for _, st := range sc.Steps {
+		if st.Sends("SUBSCRIBE") {
+			subscribed[st.Of+" "+st.Frame.Get("destination")] = true
+		}
+		if address := st.Frame.Get("reply-to"); strings.HasPrefix(address, "/temp-") && !subscribed[st.Of+" "+address] {
+			subscribe := scenario.Frame{Command: "SUBSCRIBE"}
+			subscribe.Set("id", st.Frame.Value("reply-to"))
+			subscribe.Set("destination", st.Frame.Value("reply-to"))
+			// A negative line is no other step's.
+			e.added[st.Line], subscribed[st.Of+" "+address] = scenario.Step{Line: -st.Line, Do: scenario.Send, Of: st.Of, Frame: subscribe}, true
+			e.words = "a SUBSCRIBE to " + strings.ReplaceAll(address, fresh, "") + " before the first SEND that names it in reply-to"
+		}
+	}
+	if len(e.added) == 0 {
+		return nil
+	}
+	return e
+}
+
+// respellings replace each spelling that the steps use by the others of its feature.
+func (e *examiner) respellings(sc *scenario.Scenario) (edits []*edit) {
+	for _, feature := range e.features {
+		for _, from := range feature.Spellings {
+			for _, to := range feature.Spellings {
+				if !feature.Separate && from.Name != to.Name && !spellsDestination(from) && !spellsDestination(to) {
+					edits = append(edits, respelling(sc, from, to))
+				}
+			}
+		}
+	}
+	return edits
+}
+
+func spellsDestination(s scenario.Spelling) bool {
+	return slices.ContainsFunc(s.Slots[0], func(f scenario.Frame) bool { return f.Value("destination") != nil || f.Value("ack") != nil })
+}
+
+func headersOf(s scenario.Spelling, command string) []scenario.Header {
+	return s.Headers(scenario.Frame{Command: command, Slot: 1})
+}
+
+// uses reports whether a frame has all that a spelling puts into its command.
+func uses(f scenario.Frame, s scenario.Spelling) bool {
+	headers := headersOf(s, f.Command)
+	return headers != nil && !slices.ContainsFunc(headers, func(h scenario.Header) bool { return f.Value(h.Name.String()) == nil })
+}
+
+func respelling(sc *scenario.Scenario, from, to scenario.Spelling) *edit {
+	names := map[string]scenario.Text{} // of the subscription, by connection
+	destinations := map[string]bool{}
+	for _, st := range sc.Steps {
+		if uses(st.Frame, from) && !st.Sends("CONNECT", "STOMP", "UNSUBSCRIBE") {
+			names[st.Of], destinations[st.Frame.Get("destination")] = nameIn(st.Frame, from), true
+		}
+	}
+	return newEdit(sc, func(st *scenario.Step) {
+		f, old := &st.Frame, st.Frame
+		isUsed := uses(old, from) && !st.Sends("CONNECT", "STOMP")
+		if isUsed {
+			f.Headers = slices.DeleteFunc(slices.Clone(f.Headers), func(h scenario.Header) bool {
+				return slices.ContainsFunc(headersOf(from, f.Command), func(o scenario.Header) bool { return o.Name.String() == h.Name.String() })
+			})
+		}
+		for _, h := range headersOf(to, f.Command) {
+			name := h.Name.String()
+			// What a spelling has in both SEND and SUBSCRIBE declares the queue, and has to be in every frame about it.
+			declares := destinations[f.Get("destination")] && slices.ContainsFunc(headersOf(to, "SEND"), sameAs(h)) && slices.ContainsFunc(headersOf(to, "SUBSCRIBE"), sameAs(h))
+			if isUsed || declares || st.Sends("CONNECT", "STOMP") && names[st.Of] != nil && f.Value(name) == nil {
+				f.Set(name, carriedOver(h, old, headersOf(from, f.Command), names[st.Of]))
+			}
+		}
+	})
+}
+
+func sameAs(h scenario.Header) func(scenario.Header) bool {
+	return func(other scenario.Header) bool { return other.String() == h.String() }
+}
+
+func isName(t scenario.Text) bool {
+	return strings.HasPrefix(t.String(), "{unique") || t.String() == "{name}"
+}
+
+// nameIn returns what a frame calls its subscription in a spelling, or else makes a name of its id.
+func nameIn(f scenario.Frame, s scenario.Spelling) scenario.Text {
+	for _, h := range headersOf(s, f.Command) {
+		if isName(h.Value) {
+			return f.Value(h.Name.String())
+		}
+	}
+	return scenario.Text{{Literal: cmp.Or(f.Get("id"), "name")}, {Name: scenario.Fresh}}
+}
+
+// carriedOver returns the application's value for a header of the new spelling. The examples in the two spellings show how their values
+// correspond.
+func carriedOver(h scenario.Header, old scenario.Frame, oldExamples []scenario.Header, name scenario.Text) scenario.Text {
+	example := h.Value.String()
+	for _, o := range oldExamples {
+		value, oldExample := old.Value(o.Name.String()), o.Value.String()
+		was, wasTime := duration(o.Value)
+		is, isTime := duration(h.Value)
+		own, _ := duration(value)
+		switch {
+		case value == nil:
+		case example == oldExample, isName(h.Value) && isName(o.Value) && !slices.Contains([]string{"CONNECT", "STOMP"}, old.Command):
+			return value
+		case strings.HasSuffix(example, oldExample) && o.Name.String() == h.Name.String():
+			return slices.Concat(scenario.Literal(strings.TrimSuffix(example, oldExample)), value)
+		case strings.HasSuffix(oldExample, example) && o.Name.String() == h.Name.String():
+			return scenario.Literal(strings.TrimPrefix(value.String(), strings.TrimSuffix(oldExample, example)))
+		case was == is && isTime && !wasTime:
+			return scenario.FromNow(own)
+		case was == is && wasTime && !isTime:
+			return scenario.Literal(strconv.FormatInt(own.Milliseconds(), 10))
+		}
+	}
+	if isName(h.Value) && name != nil {
+		return name
+	}
+	return h.Value
+}
+
+// duration reads a number as milliseconds. isTime says that the text is a time from now instead.
+func duration(t scenario.Text) (d time.Duration, isTime bool) {
+	if d, isTime = scenario.Offset(strings.Trim(t.String(), "{}")); isTime {
+		return d, true
+	}
+	n, _ := strconv.Atoi(t.String()) // 0 for any other text
+	return time.Duration(n) * time.Millisecond, false
+}

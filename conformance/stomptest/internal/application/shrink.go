@@ -1,0 +1,196 @@
+package application
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/assay/assay/conformance/internal/scenario"
+	"github.com/assay/assay/conformance/internal/triage"
+	"github.com/assay/assay/conformance/result"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
+	"github.com/assay/assay/conformance/stomptest/internal/scripted"
+)
+
+// An explanation is a difference with the fewest steps that show it.
+type explanation struct {
+	found  result.Difference
+	keys   []string           // of its threads
+	edited *scenario.Scenario // the recording with the edit that removes it; nil if none is known
+}
+
+func keysOf(sc *scenario.Scenario, d *scripted.Difference) []string {
+	return slices.Concat(sc.Threads().Keys(d.Line), d.Keys)
+}
+
+var varying = regexp.MustCompile(`\d+`)
+
+// alike reports whether two plays of a recording, or of parts of it, have shown one difference.
+func alike(sc *scenario.Scenario, a, b *scripted.Difference) bool {
+	if b == nil || a.Kind != b.Kind {
+		return false
+	}
+	if a.Kind == result.DifferenceRefused {
+		return a.Line == b.Line && varying.ReplaceAllString(a.Seen, "") == varying.ReplaceAllString(b.Seen, "") || a.Line != b.Line && a.Seen == b.Seen
+	}
+	return a.Line == b.Line || sc.Threads().In(scenario.Step{Line: b.Line}, keysOf(sc, a)...)
+}
+
+func (e *examiner) explain(sc *scenario.Scenario, d *scripted.Difference, advises bool) *explanation {
+	x := &explanation{keys: keysOf(sc, d)}
+	threads := sc.Threads()
+	own := sc.Without(func(st scenario.Step) bool { return threads.Keys(st.Line) != nil && !threads.In(st, x.keys...) }).Tidied()
+	var advising sync.WaitGroup
+	var instead *edit
+	if advises {
+		advising.Go(func() { instead = e.advise(own, d) })
+	}
+	least, shown := e.shrink(sc, own, d)
+	advising.Wait()
+	x.found = result.Difference{
+		Kind: shown.Kind, Headline: shown.Headline, Line: shown.Line, Seen: shown.Seen, Steps: stepsUpTo(least, shown.Line), Headers: optionsOf(least),
+		Uses: usesOf(least),
+	}
+	if instead != nil {
+		x.found.Instead, x.edited = instead.words, instead.applied(sc)
+	}
+	return x
+}
+
+// shrink returns the fewest steps and headers that show a difference, and the difference as they show it. own is the part of the
+// recording that has to do with it.
+//
+// A smaller scenario still has to be true of the application's broker. If that is the control, a play there decides. Otherwise only
+// what cannot have decided the outcome there is dropped.
+func (e *examiner) shrink(sc, own *scenario.Scenario, d *scripted.Difference) (*scenario.Scenario, *scripted.Difference) {
+	shown := d
+	s := scenario.Shrinker{Tidy: (*scenario.Scenario).Tidied, Shrinker: &triage.Shrinker[*scenario.Scenario]{
+		Least: sc, Key: (*scenario.Scenario).Format, Deadline: time.Now().Add(e.patient()),
+	}}
+	s.Play = func(less *scenario.Scenario) triage.Outcome {
+		var control sync.WaitGroup
+		holds := e.control == nil
+		if !holds {
+			control.Go(func() { holds = scripted.Replay(e.control, less, e.hasty()).Held() })
+		}
+		seen := scripted.Replay(e.T.T, less, e.hasty()).Difference
+		if control.Wait(); !holds || !alike(sc, d, seen) {
+			return triage.Passes
+		}
+		shown = seen
+		return triage.Fails
+	}
+	// A refusal is a difference whatever else the scenario expects.
+	isFree := e.control != nil || d.Kind == result.DifferenceRefused
+	if len(own.Steps) < len(sc.Steps) {
+		s.Keep(own)
+	}
+	// Whether a message stays away on the original broker may depend on all others.
+	if isFree || d.Kind != result.DifferenceExtra {
+		dropMessages(s, d)
+	}
+	s.DropHeaders(func(st *scenario.Step, h scenario.Header) bool {
+		return isOptional(st, h) && (isFree || !isOption(st, h)) && !isSelected(s.Least, h)
+	})
+	if isFree {
+		s.DropGroups(subscriptionOrWait)
+	}
+	return s.Least, shown
+}
+
+func bodyOf(st scenario.Step) (body string, is bool) {
+	if st.Sends("SEND") || st.AwaitsMessage() {
+		return st.Frames()[0].Body.String(), true
+	}
+	return "", false
+}
+
+// dropMessages first tries the message at fault alone, and then with the one before it, since most differences need no more.
+func dropMessages(s scenario.Shrinker, d *scripted.Difference) {
+	var bodies []string
+	atFault := -1
+	for _, st := range s.Least.Steps {
+		body, is := bodyOf(st)
+		if is && !slices.Contains(bodies, body) {
+			bodies = append(bodies, body)
+		}
+		if is && (d.Body != nil && body == *d.Body || d.Body == nil && st.Line == d.Line) {
+			atFault = slices.Index(bodies, body)
+		}
+	}
+	for _, kept := range [][]string{bodies[max(0, atFault) : atFault+1], bodies[max(0, atFault-1) : atFault+1]} {
+		if len(kept) == len(bodies) || s.Drop(func(st scenario.Step) bool { body, is := bodyOf(st); return is && !slices.Contains(kept, body) }) {
+			return
+		}
+	}
+	s.DropGroups(func(st scenario.Step) string {
+		if body, is := bodyOf(st); is {
+			return scenario.BodyKey(body)
+		}
+		return ""
+	})
+}
+
+func subscriptionOrWait(st scenario.Step) string {
+	switch {
+	case st.Sends("SUBSCRIBE", "UNSUBSCRIBE"):
+		return st.Of + " " + st.Frame.Get("id")
+	case st.Do == scenario.Wait:
+		return "wait"
+	}
+	return ""
+}
+
+var required = []string{"destination", "id", "subscription", "message-id", "transaction", "accept-version"}
+
+func isOptional(st *scenario.Step, h scenario.Header) bool {
+	name := h.Name.String()
+	return !slices.Contains(required, name) && (name != "ack" || h.Value.String() == "auto") && (name != "reply-to" || !strings.HasPrefix(h.Value.String(), "/temp-"))
+}
+
+// isOption reports whether a header may tell the broker what to do with a message.
+func isOption(st *scenario.Step, h scenario.Header) bool {
+	name := h.Name.String()
+	if slices.Contains([]string{"receipt", "content-type", "content-length", "heart-beat", "type", "ack", "reply-to"}, name) {
+		return name == "reply-to" && strings.HasPrefix(h.Value.String(), "/temp-")
+	}
+	return st.Do == scenario.Send && !st.Sends("SEND") || monitor.IsServerHeader(name) || strings.HasPrefix(name, "x-")
+}
+
+func isSelected(sc *scenario.Scenario, h scenario.Header) bool {
+	plain := strings.NewReplacer("-", "", "_", "")
+	return slices.ContainsFunc(sc.Steps, func(st scenario.Step) bool {
+		return h.Name.String() != "selector" && strings.Contains(plain.Replace(strings.ToLower(st.Frame.Get("selector"))), plain.Replace(strings.ToLower(h.Name.String())))
+	})
+}
+
+func optionsOf(sc *scenario.Scenario) (headers []string) {
+	for _, st := range sc.WithRealNames().Steps {
+		for _, h := range st.Frame.Headers {
+			if !h.Absent && isOptional(&st, h) && isOption(&st, h) && !slices.Contains(headers, h.String()) {
+				headers = append(headers, h.String())
+			}
+		}
+	}
+	return headers
+}
+
+// stepsUpTo writes the steps up to a line, without those that every scenario has.
+func stepsUpTo(sc *scenario.Scenario, line int) (steps []string) {
+	matters := map[string]bool{} // how a connection ends
+	for _, st := range sc.WithRealNames().Steps {
+		matters[st.Of] = matters[st.Of] || st.Sends("SUBSCRIBE", "BEGIN")
+		isRoutine := st.Sends("CONNECT", "STOMP") && st.Frame.Get("client-id") == "" || (st.Ends() || st.Sends("DISCONNECT")) && !matters[st.Of] ||
+			st.Do == scenario.Expect && (st.Outcomes[0].Event == scenario.Accepted || st.Outcomes[0].Frame.Command == "RECEIPT")
+		if st.Line == line || st.Line < line && !isRoutine {
+			steps = append(steps, st.String())
+		}
+	}
+	const most = 24
+	if n := len(steps) - most; n > 0 {
+		steps = slices.Replace(steps, most/2, most/2+n, "# and so on")
+	}
+	return steps
+}

@@ -1,0 +1,79 @@
+package recording
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/dustin/go-humanize/english"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/input"
+	"github.com/assay/assay/conformance/internal/scenario"
+)
+
+// Save adds a file to dir for each conversation that the folder does not have yet. It changes no file, since people edit them.
+func (r *Recorder) Save(dir string, mask func(string) string) (notes []conformance.Note, err error) {
+	all, leftOut := r.Finish(mask)
+	known := shapesIn(dir)
+	var added []string
+	for _, sc := range all {
+		if known[Shape(sc)] {
+			continue
+		}
+		name, err := create(dir, sc)
+		if err != nil {
+			return nil, fmt.Errorf("the recording is not complete: %w", err)
+		}
+		added = append(added, name)
+	}
+	const listed = 8
+	text := fmt.Sprintf("%s in %s", english.Plural(len(added), "conversation", ""), dir)
+	if len(added) > 0 && len(added) <= listed {
+		text += ": " + strings.Join(added, ", ")
+	}
+	if n := len(all) - len(added); n > 0 {
+		text += fmt.Sprintf("; the folder had %d already", n)
+	}
+	notes = append(notes, conformance.Note{Key: "recorded", Value: text})
+	for _, line := range leftOut {
+		notes = append(notes, conformance.Note{Key: "left out", Value: line})
+	}
+	return notes, nil
+}
+
+// shapesIn passes over a file that it cannot read, which then only keeps its name. Playing the folder reports it.
+func shapesIn(dir string) map[string]bool {
+	known := map[string]bool{}
+	entries, _ := os.ReadDir(dir)
+	for _, entry := range entries {
+		if filepath.Ext(entry.Name()) != scenario.Extension {
+			continue
+		}
+		data, _ := input.ReadFile(filepath.Join(dir, entry.Name()), scenario.MaxFileSize)
+		scenarios, _ := scenario.Parse(entry.Name(), data, scenario.Vocabulary{})
+		for _, sc := range scenarios {
+			known[Shape(sc)] = true
+		}
+	}
+	return known
+}
+
+func create(dir string, sc *scenario.Scenario) (name string, err error) {
+	name = sc.Name + scenario.Extension
+	for n := 2; ; n++ {
+		file, err := os.OpenFile(filepath.Join(dir, name), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
+		if errors.Is(err, fs.ErrExist) {
+			name = fmt.Sprint(sc.Name, "-", n, scenario.Extension)
+			continue
+		}
+		if err != nil {
+			return "", err
+		}
+		_, err = file.WriteString(sc.Format())
+		return name, errors.Join(err, file.Close())
+	}
+}

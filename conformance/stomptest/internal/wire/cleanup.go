@@ -1,0 +1,102 @@
+package wire
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/assay/assay/conformance"
+)
+
+// An Undo removes what a case has left on the target. It returns the names of what may remain.
+type Undo func(s *T) (remains []string)
+
+// AtCleanup has undo called at the end of the run, where an interrupt cannot cut it short.
+func (b *Behaviour) AtCleanup(undo Undo) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.undo = append(b.undo, undo)
+}
+
+// undoAll returns what may remain, and whether there was anything to undo.
+func (s *T) undoAll() (remains []string, undone bool) {
+	const atOnce = 8
+	s.Known.mu.Lock()
+	all := s.Known.undo
+	s.Known.undo = nil
+	s.Known.mu.Unlock()
+	left, slots := make([][]string, len(all)), make(chan struct{}, atOnce)
+	var running sync.WaitGroup
+	for i, undo := range all {
+		running.Go(func() {
+			slots <- struct{}{}
+			defer func() { <-slots }()
+			left[i] = undo(s)
+		})
+	}
+	running.Wait()
+	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(left...)))), all != nil
+}
+
+// Cleanup removes what the run has left on the target, and says what may remain.
+func Cleanup(_ context.Context, t *conformance.T) string {
+	s := NewT(t)
+	remains, undone := s.undoAll()
+	text := s.takeLeftovers()
+	if undone && text == "" && !s.Section().RealNames {
+		text = fmt.Sprintf("STOMP cannot delete destinations, so empty ones with %s in their names and dead letters may remain.", strings.TrimSuffix(Prefix, "-"))
+	}
+	if remains != nil {
+		text = "The removal failed, so these may remain: " + strings.Join(remains, ", ") + ". " + text
+	}
+	return strings.TrimSpace(text)
+}
+
+// takeLeftovers takes the messages that are left in destinations, and says what may remain.
+func (s *T) takeLeftovers() string {
+	if s.Known.noneLeft {
+		return ""
+	}
+	if s.Known.listed != nil {
+		return s.drainListed()
+	}
+	if !s.Known.retains {
+		return ""
+	}
+	left, taken := s.Known.leftovers(), s.Known.taken
+	var conns []*Conn
+	unreached := s.Known.unreached
+	for batches := slices.Collect(slices.Chunk(left, drainAtOnce)); len(batches) > 0; batches = batches[1:] {
+		some, p := batches[0], s.trySession("cleanup")
+		if p == nil {
+			unreached += len(slices.Concat(batches...))
+			break
+		}
+		for i, destination := range some {
+			p.Send(NewFrame("SUBSCRIBE", "id", fmt.Sprint(i), "destination", destination, "ack", "auto"))
+		}
+		if o := p.Behind(""); o.Frame == nil && !o.Timed && len(some) > 1 {
+			// One name that the target refuses, or its limit on subscriptions, must not keep the others full.
+			batches = slices.AppendSeq(batches, slices.Chunk(some, 1))
+		} else if o.Frame == nil {
+			unreached += len(some)
+		}
+		conns = append(conns, p)
+	}
+	for before := -1; taken > before && len(conns) > 0; {
+		before = taken
+		conns[0].Ends(s.Timing().Quiet)
+		for _, p := range conns {
+			taken += len(p.Drain(Is("MESSAGE")))
+		}
+	}
+	s.Known.taken, s.Known.unreached = taken, unreached
+	text := fmt.Sprintf("Took %d leftover messages.", taken)
+	if unreached > 0 {
+		text += fmt.Sprintf(" %d destinations could not be emptied.", unreached)
+	}
+	return text + fmt.Sprintf(" STOMP cannot delete destinations, so those with %s in their names and dead letters may remain. Remove them with the broker's tools, "+
+		"or let them expire through headers.send and headers.subscribe in the profile.", s.Known.prefix())
+}
