@@ -84,21 +84,29 @@ func (sc *Scenario) withoutUnanswerable() *Scenario {
 	has := map[string]bool{}
 	for _, st := range sc.Steps {
 		if st.Do == Send {
-			has["receipt "+st.Of+" "+st.Frame.Get("receipt")] = true
 			has["frame "+st.Of+" "+st.Frame.Get("transaction")] = has["frame "+st.Of+" "+st.Frame.Get("transaction")] || st.Sends("SEND", "ACK", "NACK")
 		}
 		if st.Sends("SEND") {
 			has[BodyKey(st.Frame.Body.String())] = true
 		}
 	}
+	asked := map[string]int{} // receipts that no step has expected yet
 	return sc.Without(func(st Step) bool {
+		if st.Do == Send {
+			asked[st.Of+" "+st.Frame.Get("receipt")]++
+		}
 		switch {
 		case st.Sends("BEGIN", "COMMIT", "ABORT"):
 			return !has["frame "+st.Of+" "+st.Frame.Get("transaction")]
 		case st.AwaitsMessage():
 			return st.Outcomes[0].Frame.Body != nil && !has[BodyKey(st.Outcomes[0].Frame.Body.String())]
+		case st.Do != Expect || st.Outcomes[0].Frame.Command != "RECEIPT":
+			return false
 		}
-		return st.Do == Expect && st.Outcomes[0].Frame.Command == "RECEIPT" && !has["receipt "+st.Of+" "+st.Outcomes[0].Frame.Get("receipt-id")]
+		receipt := st.Of + " " + st.Outcomes[0].Frame.Get("receipt-id")
+		unasked := asked[receipt] == 0
+		asked[receipt] = max(0, asked[receipt]-1)
+		return unasked
 	})
 }
 

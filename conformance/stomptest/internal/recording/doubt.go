@@ -191,10 +191,12 @@ func (v *view) doubt(m *message) (why omission, doubtful bool) {
 		return tooSlow, true
 	case v.isUnfinished(m):
 		return unexplained, true
+	case v.returnsByChance(m):
+		return raced, true
 	}
 	for _, s := range v.subscriptions {
 		switch {
-		case !v.reaches(m, s) || m.fromOutside():
+		case !v.reaches(m, s):
 		case m.deliveryOn(s) != nil:
 			if v.overtookSend(s, m) {
 				return raced, true
@@ -255,6 +257,22 @@ func (v *view) isUnfinished(m *message) bool {
 	last := m.deliveries[len(m.deliveries)-1]
 	s := last.subscription
 	return s.mode != "" && last.settlement == nil && (s.conn.cutOff && s.conn.refused == nil || s.settles && v.rivals(s) != nil)
+}
+
+// returnsByChance reports whether a message has come again although it was acknowledged, as when an ACK is lost with its connection, or
+// has come again where a competing consumer could have taken it without an ACK.
+func (v *view) returnsByChance(m *message) bool {
+	for i, d := range m.deliveries {
+		if !d.again {
+			continue
+		}
+		earlier := m.deliveries[i-1]
+		if earlier.settlement.takesEffect() && earlier.subscription.destination == d.subscription.destination ||
+			slices.ContainsFunc(v.rivals(m.first.subscription), func(s *subscription) bool { return s.mode == "" }) {
+			return true
+		}
+	}
+	return false
 }
 
 // leftTooSoon reports whether a message may have been on its way to a subscription when that ended.

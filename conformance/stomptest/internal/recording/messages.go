@@ -61,7 +61,7 @@ func (r *Recorder) add(m *message) {
 func (r *Recorder) index(m *message) {
 	c := r.byBody[m.body.hash]
 	if m.sameBody = nil; c.last != nil {
-		c.last.sameBody = m
+		c.last.sameBody, c.last.common, m.common = m, true, true
 	}
 	r.byBody[m.body.hash] = chain{cmp.Or(c.undelivered, m), cmp.Or(c.first, m), m}
 }
@@ -79,21 +79,24 @@ func (t *tap) send(f *codec.Frame) {
 		m.backlog = d.backlog
 	}
 	if len(r.requests) > 0 {
-		m.request = r.answer(f)
+		m.request = t.answer(f)
 	}
 	r.add(m)
 }
 
 // answer returns the request to which a SEND is the reply; nil if it is none.
-func (r *Recorder) answer(f *codec.Frame) *delivery {
-	address := f.Get("destination")
+func (t *tap) answer(f *codec.Frame) *delivery {
+	r, address := t.r, f.Get("destination")
 	open := r.requests[address]
 	if open == nil {
 		return nil
 	}
-	at := 0
+	at := -1
 	if id := f.Get("correlation-id"); id != "" {
-		at = max(0, slices.IndexFunc(open, func(d *delivery) bool { return strings.Contains(d.head, id) }))
+		at = slices.IndexFunc(open, func(d *delivery) bool { return strings.Contains(d.head, id) })
+	}
+	if at < 0 {
+		at = max(0, slices.IndexFunc(open, func(d *delivery) bool { return d.conn == t.connection }))
 	}
 	request := open[at]
 	// The last one stays, since a request may get several replies.
@@ -113,8 +116,8 @@ func (r *Recorder) ask(d *delivery, replyTo string) {
 func (t *tap) deliver(f *codec.Frame) {
 	r, s := t.r, t.subscriptionOf(f)
 	hash := maphash.Bytes(r.shapes.seed, f.Body)
-	if s == nil || s.surplus || t.disconnect != nil && s.mode != "" {
-		t.passBy(s, f, hash)
+	if s == nil || s.surplus || t.disconnect != nil {
+		t.passBy(s, hash)
 		return
 	}
 	m := r.match(s, f, hash)
@@ -151,9 +154,9 @@ func (t *tap) deliver(f *codec.Frame) {
 	}
 }
 
-// passBy takes a MESSAGE that no step is written for. Its message is left out, unless a broker can hand it to others as well.
-func (t *tap) passBy(s *subscription, f *codec.Frame, hash uint64) {
-	if s != nil && !s.surplus {
+// passBy takes a MESSAGE that no step is written for, as one that has crossed a DISCONNECT. If that consumes it, it is left out.
+func (t *tap) passBy(s *subscription, hash uint64) {
+	if s != nil && !s.surplus && s.mode != "" {
 		return // it is not acknowledged any more, and so stays on the broker
 	}
 	if m := t.r.byBody[hash].nextUndelivered(); m != nil && !m.destination.isTopic() {
@@ -196,8 +199,15 @@ func (m *message) returnsTo(s *subscription) bool {
 	return slices.ContainsFunc(m.deliveries, func(d *delivery) bool {
 		earlier := d.subscription
 		gaveUp := earlier.mode != "" && !d.settlement.takesEffect() && (d.settlement != nil || earlier.end().happened())
-		return earlier == s || gaveUp && !(m.destination.isTopic() && earlier.destination == s.destination && s.number < d.number)
+		isCopy := m.destination.isTopic() && earlier.destination == s.destination && earlier != s && s.number < d.number
+		return earlier == s || gaveUp && !isCopy
 	})
+}
+
+// isConsumed reports whether the last delivery needed no ACK, or has got one.
+func (m *message) isConsumed() bool {
+	last := m.deliveries[len(m.deliveries)-1]
+	return last.subscription.mode == "" || last.settlement.takesEffect()
 }
 
 func (c chain) nextUndelivered() *message {
@@ -232,7 +242,7 @@ func (r *Recorder) match(s *subscription, f *codec.Frame, hash uint64) (best *me
 		}
 		for _, m := range starts {
 			for n := 0; m != nil && n < stretch; m, n = m.sameBody, n+1 {
-				if score := m.likelihood(s, f, redelivered); score > most || score == most && score > 0 && m.send.number < best.send.number {
+				if score := m.likelihood(s, f, redelivered); score > most || score == most && score > 0 && m.isLikelier(best, s) {
 					best, most = m, score
 				}
 			}
@@ -242,6 +252,15 @@ func (r *Recorder) match(s *subscription, f *codec.Frame, hash uint64) (best *me
 		}
 	}
 	return best
+}
+
+// isLikelier decides between two messages that fit alike. A queue delivers the oldest, and a topic at most the newest of those that were
+// sent before the subscription.
+func (m *message) isLikelier(other *message, s *subscription) bool {
+	if m.destination.isTopic() && m.send.number < s.number {
+		return m.send.number > other.send.number
+	}
+	return m.send.number < other.send.number
 }
 
 // The parts of a likelihood, the weightiest last.
@@ -259,9 +278,11 @@ const (
 func (m *message) likelihood(s *subscription, f *codec.Frame, redelivered bool) int {
 	score := possible
 	switch delivered := len(m.deliveries) > 0; {
-	case m.transaction != nil && !m.transaction.commits:
+	case m.transaction != nil && !m.transaction.commits, m.partial && !delivered:
 		return 0
-	case !delivered && !redelivered, delivered && redelivered && m.returnsTo(s):
+	case m.fromOutside() && m.destination.isTopic() && m.send.number < s.number && !redelivered:
+		return 0
+	case !delivered && !redelivered, delivered && redelivered && m.returnsTo(s) && !m.isConsumed():
 		score |= sameState
 	case delivered && !m.mayComeAgain(s, f):
 		return 0
@@ -278,10 +299,23 @@ func (m *message) likelihood(s *subscription, f *codec.Frame, redelivered bool) 
 		score |= sameHeaders
 	}
 	// One body may be sent to several destinations, or by several producers of which only one is watched.
-	if score&(sameDestination|sameHeaders) == 0 {
+	if score&sameDestination == 0 && (score&sameHeaders == 0 || !m.mayBeRoutedTo(s, f)) {
 		return 0
 	}
 	return score
+}
+
+// mayBeRoutedTo reports whether a subscription to another destination can have got this very message: the MESSAGE names where it was
+// sent, or nobody else has had its body and its own destination has not kept it.
+func (m *message) mayBeRoutedTo(s *subscription, f *codec.Frame) bool {
+	_, name, _ := ownPart(m.destination.name)
+	if m.request != nil || strings.Contains(name, ",") || strings.Contains(f.Head, name) || strings.Contains(s.destination.name, name) {
+		return true
+	}
+	if len(m.deliveries) > 0 {
+		return !m.common && m.returnsTo(s)
+	}
+	return !m.common && len(m.destination.live) == 0
 }
 
 // mayComeAgain reports whether a message that was delivered can be the one of a MESSAGE without a flag.

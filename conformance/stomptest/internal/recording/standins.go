@@ -16,7 +16,7 @@ const outsideName = "outside"
 var (
 	// addedByBroker matches the headers of a MESSAGE that its producer has not sent.
 	addedByBroker = regexp.MustCompile(`(?i)^(destination|message-id|subscription|ack|redelivered|timestamp|content-length|destination-type|user-id|receipt|transaction|` +
-		`original-destination|x-death|x-delivery-count|x-stream-offset|browser)$|^(__amq|_amq_(?:orig|routing|validated|sched|actual|large)|JMSX(?:Delivery|User)|x-(?:first|last)-death)`)
+		`original-destination|x-death|(?:x-)?delivery-count|x-stream-offset|browser)$|^(__amq|_amq_(?:orig|routing|validated|sched|actual|large)|JMSX(?:Delivery|User)|x-(?:first|last)-death)`)
 	// declaresQueue matches the headers that RabbitMQ wants to be the same in every frame about a queue.
 	declaresQueue = regexp.MustCompile(`^(x-.*|durable|auto-delete|exclusive)$`)
 	outlasts      = regexp.MustCompile(`(?i)durable|persistent|(queue|subscription|subscriber)[-_.]?name`)

@@ -257,6 +257,8 @@ func (w *writer) deliveries(s *subscription) {
 			places[i] = min(places[i], max(places[i+1], placeOf(d.moment)))
 		}
 	}
+	// Where messages may come in another order, an ACK would cover others than it did. So there each has an ACK of its own.
+	mayReorder := competes || slices.ContainsFunc(got, func(d *delivery) bool { return !w.isInOrder(d) })
 	for i, d := range got {
 		on := w.candidates(d, places[i])
 		st := expecting(w.labels[s.conn], scenario.Next, scenario.Outcome{Frame: w.pattern(d, on)})
@@ -269,9 +271,8 @@ func (w *writer) deliveries(s *subscription) {
 			st.Capture = w.capture(d)
 		}
 		w.add(places[i], d.at, st)
-		// Competing consumers may get other runs of messages, so there each has an ACK of its own.
 		coveredLater := slices.ContainsFunc(got[i+1:], func(later *delivery) bool { return later.settlement == d.settlement })
-		if d.settlement != nil && (competes || !coveredLater) {
+		if d.settlement != nil && (mayReorder || !coveredLater) {
 			w.settle(d, st, coveredLater)
 		}
 	}
@@ -299,12 +300,17 @@ func (w *writer) expected(s *subscription, competes bool) (got []*delivery) {
 			continue
 		}
 		returns := d != d.message.deliveries[len(d.message.deliveries)-1]
-		if d.answered || !s.settles && !returns || isFirst && !competes && d.number < s.end().number && (returns || s.end().at.Sub(d.at) > raceWindow) {
+		if w.tellsAddress(d) || !s.settles && !returns || isFirst && !competes && d.number < s.end().number && (returns || s.end().at.Sub(d.at) > raceWindow) {
 			got = append(got, d)
 		}
 		isFirst = false
 	}
 	return got
+}
+
+// tellsAddress reports whether a reply goes to a name that only this delivery has.
+func (w *writer) tellsAddress(d *delivery) bool {
+	return slices.ContainsFunc(w.messages, func(m *message) bool { return m.request == d && brokerNamed.MatchString(m.destination.name) })
 }
 
 // firstUse returns when the application has settled or answered a delivery.

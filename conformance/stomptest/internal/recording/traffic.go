@@ -114,6 +114,7 @@ type message struct {
 	request     *delivery // whose reply-to it is sent to
 	deliveries  []*delivery
 	sameBody    *message // the next
+	common      bool     // another message has its body
 	partial     bool     // some of its deliveries are not kept
 	dropped     bool
 

@@ -49,8 +49,9 @@ type conn struct {
 
 type capture struct {
 	*wire.Frame
-	on    *conn
-	wrong []string // the headers that a finding has named
+	on        *conn
+	unordered bool     // its step takes it in any order
+	wrong     []string // the headers that a finding has named
 }
 
 func (x *player) step() *scenario.Step { return &x.scenario.Steps[x.at] }

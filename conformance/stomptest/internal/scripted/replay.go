@@ -48,6 +48,7 @@ type subscribed struct {
 	// inOrder is the latest message that had to come in order.
 	inOrder *wire.Frame
 	got     int
+	covered int // the number of the latest frame that an ACK or a NACK has named
 }
 
 func (s *subscribed) mode() string {

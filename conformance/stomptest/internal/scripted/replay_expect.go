@@ -64,7 +64,7 @@ func (r *replay) claim(at int, on []*conn, eligible func(*wire.Frame) bool) bool
 		}
 		i := slices.IndexFunc(p.Inbox, func(f *wire.Frame) bool { return r.expects(at, f) && eligible(f) && !r.isTakenBack(p, f) })
 		if i >= 0 {
-			c := &capture{Frame: p.Inbox[i], on: p}
+			c := &capture{Frame: p.Inbox[i], on: p, unordered: st.Quantity == scenario.Some}
 			p.Inbox, r.claimed[at], r.captures[st.Capture] = slices.Delete(p.Inbox, i, i+1), c, c
 			p.take(c.Frame)
 		}
@@ -127,6 +127,9 @@ func (r *replay) awaitMessage(st *scenario.Step) {
 	}
 	if s.got++; st.Quantity == scenario.Next {
 		r.requireOrder(c, s, st)
+	}
+	if s.mode() != "" && c.on.Name != st.Of {
+		r.settleUnasked(c, st)
 	}
 }
 

@@ -13,7 +13,7 @@ import (
 
 func (r *replay) send(st *scenario.Step) {
 	if st.Frame.Settles != "" {
-		r.settle(st, false)
+		r.settle(r.captures[st.Frame.Settles], st, false)
 		return
 	}
 	p := r.conn(st.Of)
@@ -36,7 +36,7 @@ func (r *replay) send(st *scenario.Step) {
 		r.sent = append(r.sent, &sentMessage{st, string(f.Body), time.Now()})
 		r.left.sends(f, st)
 	case "UNSUBSCRIBE", "DISCONNECT":
-		r.settleHeld(p, nil)
+		r.settleHeld(p)
 	case "COMMIT", "ABORT":
 		for _, joined := range s.transactions[f.Get("transaction")] {
 			r.write(joined, st, wire.NewFrame(f.Command, "transaction", sharedTransaction(p, f.Get("transaction"))))
@@ -168,7 +168,7 @@ func (r *replay) end(p *conn, how scenario.Action) {
 		return
 	}
 	if !p.left {
-		r.settleHeld(p, nil)
+		r.settleHeld(p)
 		r.syncOthers(nil)
 	}
 	r.await(0, func() bool { return false })
@@ -182,12 +182,20 @@ func (r *replay) end(p *conn, how scenario.Action) {
 func sharedTransaction(owner *conn, id string) string { return id + "-of-" + owner.Name }
 
 // settle sends an ACK or a NACK on the connection that has got the message. One that is sent ahead of its transaction is sent without.
-func (r *replay) settle(st *scenario.Step, ahead bool) {
-	c := r.captures[st.Frame.Settles]
-	if st.Or != nil && r.subscriptionOf(c.on, c.Frame).mode() == "client" {
-		r.settleHeld(c.on, c.Frame) // it would cover them
+func (r *replay) settle(c *capture, st *scenario.Step, ahead bool) {
+	switch mode := r.subscriptionOf(c.on, c.Frame).mode(); {
+	case mode == "" && st.Or != nil:
+		return // the consumer that has got it needs no ACK
+	case mode == "client" && c.unordered && c.Number < r.subscriptionOf(c.on, c.Frame).covered:
+		return
+	case mode == "client":
+		r.settleCovered(c)
+		r.subscriptionOf(c.on, c.Frame).covered = c.Number
 	}
-	f := r.frame(c.on, st.Frame)
+	f := c.on.AckFrame("ACK", c.Frame)
+	if st.Frame.Settles != "" {
+		f = r.frame(c.on, st.Frame)
+	}
 	switch id, owner := f.Get("transaction"), r.conn(st.Of); {
 	case id == "":
 	case ahead:
@@ -206,16 +214,29 @@ func (r *replay) settle(st *scenario.Step, ahead bool) {
 	r.write(c.on, st, f)
 }
 
-// settleHeld settles now what a competing consumer would settle later: all that it holds, or what it has got before a message.
-func (r *replay) settleHeld(p *conn, before *wire.Frame) {
-	if before != nil {
-		r.claimAhead([]*conn{p}, func(f *wire.Frame) bool {
-			return f.Number < before.Number && f.Get("subscription") == before.Get("subscription")
-		})
-	}
-	r.settleAhead(func(st *scenario.Step, c *capture) bool {
-		return st.Or != nil && c.on == p && (before == nil || c.Number < before.Number && c.Get("subscription") == before.Get("subscription"))
+// settleHeld has a competing consumer that leaves settle the messages which it has got in place of another.
+func (r *replay) settleHeld(p *conn) {
+	r.settleAhead(func(st *scenario.Step, c *capture) bool { return st.Or != nil && c.on == p })
+}
+
+// settleCovered settles what has come before a message by chance, since its ACK would cover that too.
+func (r *replay) settleCovered(last *capture) {
+	isBefore := func(f *wire.Frame) bool { return f.Number < last.Number && f.Get("subscription") == last.Get("subscription") }
+	r.claimAhead([]*conn{last.on}, isBefore)
+	r.settleAhead(func(_ *scenario.Step, c *capture) bool {
+		return c.on == last.on && isBefore(c.Frame) && (c.unordered || last.unordered)
 	})
+}
+
+// settleUnasked acknowledges a message that a consumer has got in place of one that needs no ACK.
+func (r *replay) settleUnasked(c *capture, st *scenario.Step) {
+	needsNone := false
+	for _, s := range r.session(r.conn(st.Of)).subscriptions {
+		needsNone = needsNone || s.mode() == "" && destinationOf(s.step) == destinationOf(r.subscriptionOf(c.on, c.Frame).step)
+	}
+	if needsNone {
+		r.settle(c, &scenario.Step{Line: st.Line, Do: scenario.Send, Of: st.Of, Or: st.Or, Frame: scenario.Frame{Command: "ACK"}}, false)
+	}
 }
 
 // settleAhead takes the later ACKs and NACKs of messages that have come, and reports whether there were any.
@@ -224,7 +245,7 @@ func (r *replay) settleAhead(chosen func(*scenario.Step, *capture) bool) (some b
 		st := &r.scenario.Steps[i]
 		if c := r.captures[st.Frame.Settles]; st.Frame.Settles != "" && c != nil && !r.done[i] && chosen(st, c) && r.takesEffect(i) {
 			r.done[i], some = true, true
-			r.settle(st, true)
+			r.settle(c, st, true)
 		}
 	}
 	return some
