@@ -14,6 +14,9 @@ import (
 // databusSteps bounds a walk. Every step moves the clock of the reference by a millisecond, which must not add up to a second.
 const databusSteps = 60
 
+// leastCompared is about two thirds of the steps that two walks through each scope compare. The rig cannot play some scopes.
+const leastCompared = 2000
+
 // setupOf returns what the tabs of a scope begin with, or false if the tabs of the rig cannot do what happens in it.
 func setupOf(c *databusmodel.Config) (s raceSetup, ok bool) {
 	// A leave is one task, a second is longer than all steps of a walk, and all tabs see one storage.
@@ -36,17 +39,17 @@ func setupOf(c *databusmodel.Config) (s raceSetup, ok bool) {
 
 // walkDatabus takes one random way through a scope on both sides. It ends where the two speak of different things, with an error that is
 // apart.
-func walkDatabus(w *databusWalk, rng *rand.Rand) error {
-	for range databusSteps {
+func walkDatabus(w *databusWalk, rng *rand.Rand) (steps int, err error) {
+	for ; steps < databusSteps; steps++ {
 		actions := w.possible()
 		if len(actions) == 0 {
-			return nil
+			break
 		}
 		if _, err := w.take(actions[rng.IntN(len(actions))]); err != nil {
-			return err
+			return steps, err
 		}
 	}
-	return nil
+	return steps, nil
 }
 
 // roles returns the role of each worker.
@@ -59,8 +62,8 @@ func (r *raceRig) roles() string {
 }
 
 // stepDatabus takes so many walks through a scope, and returns the first difference between the machine and the reference with these rules.
-// It reports false if the tabs of the rig cannot do what happens in the scope.
-func stepDatabus(t *testing.T, cfg databusmodel.Config, rules cluster.Rules, walks uint64) (differs error, ok bool) {
+// It compares no steps if the tabs of the rig cannot do what happens in the scope.
+func stepDatabus(t *testing.T, cfg databusmodel.Config, rules cluster.Rules, walks uint64) (compared int, differs error) {
 	t.Helper()
 	m, err := databusmodel.New(cfg)
 	if err != nil {
@@ -72,13 +75,14 @@ func stepDatabus(t *testing.T, cfg databusmodel.Config, rules cluster.Rules, wal
 			t.Fatal(err)
 		}
 		if !ok {
-			return nil, false
+			return 0, nil
 		}
-		if err := walkDatabus(w, rand.New(rand.NewPCG(seed, 0))); err != nil && !apart(err) {
-			return fmt.Errorf("seed %d, %q: %w", seed, w.way, err), true
+		steps, err := walkDatabus(w, rand.New(rand.NewPCG(seed, 0)))
+		if compared += steps; err != nil && !apart(err) {
+			return compared, fmt.Errorf("seed %d, %q: %w", seed, w.way, err)
 		}
 	}
-	return nil, true
+	return compared, nil
 }
 
 // TestDatabusLockstepSwitches: model and reference agree on the switches that no adapter can select, each added to the documented and to the fenced
@@ -94,11 +98,16 @@ func TestDatabusLockstepSwitches(t *testing.T) {
 			}
 			c.machine(&m)
 			c.reference(&rules)
+			compared := 0
 			for _, scope := range databusmodel.FencedScopes() {
 				scope.Config.Rules = m
-				if differs, _ := stepDatabus(t, scope.Config, rules, 2); differs != nil {
+				steps, differs := stepDatabus(t, scope.Config, rules, 2)
+				if compared += steps; differs != nil {
 					t.Errorf("%s, fenced %t, %s: %v", c.name, fenced, scope.Name, differs)
 				}
+			}
+			if compared < leastCompared {
+				t.Errorf("%s, fenced %t: only %d steps were compared", c.name, fenced, compared)
 			}
 		}
 	}
