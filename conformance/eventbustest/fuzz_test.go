@@ -86,6 +86,18 @@ func TestOnlyLawsThatWereReachedPass(t *testing.T) {
 	}
 }
 
+func TestAnUnserialisableEventBehindAnOversizedOneMayEvict(t *testing.T) {
+	for _, weighsAll := range []bool{false, true} {
+		cfg := configFor(portChoices{weighsAll: weighsAll}.newBus)
+		cfg.Steps = []byte(`{"ringSize":4,"maxQueuedBytes":200,"moves":[{"op":"subscribe","live":true},{"op":"publish","count":1,"size":400},` +
+			`{"op":"publish","count":1,"unserialisable":true},{"op":"take","count":9}]}`)
+		res := suitetest.One(t, bus.Suite(), cfg, "eventbus/bus/property/history@seed")
+		if evicted := slices.Contains(res.Laws, "EVENTBUS-EVICT-002"); res.Verdict != conformance.Pass || evicted != weighsAll {
+			t.Errorf("%t: %v: %s", weighsAll, res.Laws, suitetest.Told(res))
+		}
+	}
+}
+
 func TestEveryTransitionIsReached(t *testing.T) {
 	testtier.Long(t)
 	cfg := configFor(eventbustest.Reference)

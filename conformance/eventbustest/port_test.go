@@ -27,6 +27,7 @@ type port struct {
 type portChoices struct {
 	rearmsOnRead bool // otherwise when an event is queued
 	rearmsBelow  bool // and not at 37.5 % itself
+	weighsAll    bool // an event that cannot be measured is refused behind an oversized one
 	bug          string
 }
 
@@ -158,7 +159,7 @@ func (s *portSub) push(e envelope) {
 		return
 	}
 	size, bug := s.bus.size(e), s.bus.bug
-	heavy := s.live > 0 && size > 0 && s.bytes+size > s.bus.MaxQueuedBytes
+	heavy := s.live > 0 && (size > 0 || s.bus.weighsAll) && s.bytes+size > s.bus.MaxQueuedBytes
 	if (heavy || s.live >= s.limit) && bug != "never evicts" {
 		data := object{"reason": "queue_overflow", "queueSize": s.live, "maxQueued": s.limit, "queuedBytes": s.bytes, "maxQueuedBytes": s.bus.MaxQueuedBytes}
 		if heavy {

@@ -79,6 +79,9 @@ func (m *Bus) push(s *BusState, slot int, f Frame, o *BusOutput) string {
 	full := sub.live >= sub.limit
 	// EVENTBUS-QUEUE-004, EVENTBUS-QUEUE-005. EVENTBUS-PUBLISH-007: what has no size is not measured.
 	heavy := sub.live > 0 && !f.Unserialisable && sub.bytes+f.Size > m.cfg.MaxQueuedBytes
+	if f.Unserialisable && m.cfg.Reading.RefusesUnsized {
+		heavy = sub.bytes > m.cfg.MaxQueuedBytes
+	}
 	if m.cfg.Reading.BytesFirst && heavy {
 		o.Sized = true
 		return ReasonBytesOverflow

@@ -8,6 +8,9 @@ type BusReading struct {
 	RearmBelow bool
 	// BytesFirst means that an event which exceeds both caps is refused for its bytes (EVENTBUS-QUEUE-006).
 	BytesFirst bool
+	// RefusesUnsized means that an unserialisable event is refused behind an oversized one, as "any next live event" is
+	// (EVENTBUS-QUEUE-005), although it skips byte accounting (EVENTBUS-PUBLISH-007).
+	RefusesUnsized bool
 }
 
 // A Rearm is the moment at which a bus tests whether a backlog is low enough to re-arm the warning (EVENTBUS-WARN-005).
@@ -28,6 +31,10 @@ func BusReadings() (all []BusReading) {
 				all = append(all, BusReading{Rearm: rearm, RearmBelow: below, BytesFirst: bytesFirst})
 			}
 		}
+	}
+	for _, reading := range all {
+		reading.RefusesUnsized = true
+		all = append(all, reading)
 	}
 	return all
 }

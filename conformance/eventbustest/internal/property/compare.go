@@ -58,6 +58,9 @@ func compareFrame(b *driver.T, model eventbusmodel.Frame, seen *driver.Frame) *c
 		return broken("ID-004", "a synthetic frame has no id", want, seen)
 	}
 	for _, member := range append(strings.Fields(want.DataMembers()), optionalMembers[model.Type]...) {
+		if member == "eventBytes" && model.Control.Reason == eventbusmodel.ReasonBytesOverflow && model.Control.EventBytes == 0 {
+			continue // an unserialisable event has no size to name
+		}
 		if b.Compares(want, member) && !sameJSON(want.DataGet(member), seen.DataGet(member)) {
 			return broken(dataLaw(want, member), "the data of "+want.Token()+" is that of the model", want, seen)
 		}
