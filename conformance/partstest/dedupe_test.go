@@ -72,6 +72,7 @@ func tableVariants() (all []variant) {
 	add("released key keeps its place", DedupeContract{Capacity: 8, Releases: true}, dedupemodel.Forgets, 14)
 	add("takes only UUIDs, and cuts them", timed, dedupemodel.Collides, 2)
 	add("never evicts", DedupeContract{Capacity: 8}, parts.Grows, 1200)
+	add("applies only its expiry", bounded, parts.Grows, 1200)
 	add("never deletes", exact, parts.Grows, 1200)
 	add("keeps a goroutine for each key", bounded, parts.Grows, 1200)
 	add("refuses everything", timed, parts.Errs, 1)
@@ -113,6 +114,8 @@ func newTable(t testing.TB, trait string, c DedupeContract) DedupeTable {
 		return clocked
 	case "sweeps", "sweep clears":
 		go d.sweep(t.Context().Done())
+	case "applies only its expiry":
+		d.c.Capacity, d.c.ForgetsAfter = 0, c.Retention
 	case "holds one less":
 		d.c.Capacity--
 	}

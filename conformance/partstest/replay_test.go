@@ -21,7 +21,9 @@ import (
 func bufferVariants() (all []variant) {
 	add := func(trait string, c ReplayContract, fault partlaw.Fault, calls int) {
 		c.Concurrent = true
-		factory := func(testing.TB) ReplayBuffer { return &buffer{trait: trait, c: c, start: time.Now()} }
+		factory := func(testing.TB) ReplayBuffer {
+			return &buffer{trait: trait, c: c, start: time.Now(), swept: time.Now()}
+		}
 		all = append(all, variant{trait, factory, c.tester(factory), fault, calls})
 	}
 	count, silent := ReplayContract{Count: 8, SignalsGaps: true}, ReplayContract{Count: 8}
@@ -46,6 +48,10 @@ func bufferVariants() (all []variant) {
 
 	add("never evicts", count, parts.Grows, 1200)
 	add("never evicts", bytes, parts.Grows, 1200)
+	for _, c := range []ReplayContract{{Count: 8, Age: time.Minute}, {Bytes: 200, Age: time.Hour}, {Count: 20, Bytes: 500, Age: time.Second}} {
+		add("applies only its expiry", c, parts.Grows, 1200)
+		add("applies its sizes once a minute", c, legal, 0)
+	}
 	add("hides what has expired", age, parts.Grows, 1200)
 	add("keeps an index of all ids", count, parts.Grows, 1200)
 	add("plain", restarts, replaymodel.StaleCursor, 5)
@@ -78,12 +84,12 @@ type buffer struct {
 	trait string
 	c     ReplayContract
 
-	mu          sync.Mutex
-	events      []Event
-	times       []time.Time
-	last, bytes int
-	start       time.Time
-	index       []string
+	mu           sync.Mutex
+	events       []Event
+	times        []time.Time
+	last, bytes  int
+	start, swept time.Time
+	index        []string
 }
 
 func (b *buffer) Append(data string) (string, error) {
@@ -148,6 +154,10 @@ func (b *buffer) trim() {
 	switch {
 	case b.trait == "never evicts", b.trait == "trims in batches" && len(b.events) < 2*c.Count:
 		return
+	case b.trait == "applies its sizes once a minute" && time.Since(b.swept) >= time.Minute:
+		b.swept = time.Now()
+	case b.trait == "applies only its expiry", b.trait == "applies its sizes once a minute":
+		c.Count, c.Bytes = 0, 0
 	case b.trait == "keeps one less":
 		c.Count--
 	case b.trait == "halves when full" && len(b.events) > c.Count:

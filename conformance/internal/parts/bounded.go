@@ -44,7 +44,11 @@ func (r *Role) bounded() Check {
 		scripts: func(c Contract) (scripts [][]Step) {
 			b := r.bound(c)
 			for _, kind := range b.kinds {
-				scripts = append(scripts, []Step{{Op: stepFlood, N: max(b.entries, min(1100, c.Volume()/60), 25), At: kind}})
+				step := Step{Op: stepFlood, N: max(b.entries, min(1100, c.Volume()/60), 25), At: kind}
+				scripts = append(scripts, []Step{step})
+				if !b.byTime && c.advances() && c.period() > time.Millisecond {
+					scripts = append(scripts, []Step{step.with(beforeExpiry)})
+				}
 			}
 			return scripts
 		},
@@ -58,6 +62,8 @@ type traffic struct {
 	seen func(Result) // may be nil
 	// keeps reports whether the part still answers for nearly all units so far. It is nil if no answer tells.
 	keeps func(units int) bool
+	// again makes keeps count only the units from now on. It is nil if keeps is.
+	again func()
 }
 
 // A gauge is one measure of a part.
@@ -87,7 +93,8 @@ type flood struct {
 	*session
 	traffic
 	perRound, rounds int
-	accepted         int // calls without an error
+	accepted         int  // calls without an error
+	unexpired        bool // no time passes between the rounds
 
 	size, heap, goroutines *gauge
 	first                  *usage
@@ -96,12 +103,15 @@ type flood struct {
 
 func (s *session) flood(step Step, t traffic) {
 	f := &flood{
-		session: s, traffic: t, perRound: max(1, step.N),
+		session: s, traffic: t, perRound: max(1, step.N), unexpired: step.ID == beforeExpiry && s.advances(),
 		size:       &gauge{name: "its size", perUnit: 0.01, floor: 10, ceiling: 1 << 30},
 		heap:       &gauge{name: "the live heap in bytes", perUnit: 4, floor: 24 << 10, ceiling: 256 << 20, ofProcess: true},
 		goroutines: &gauge{name: "the number of goroutines", perUnit: 0.01, floor: 50, ceiling: 25_000, ofProcess: true},
 	}
 	f.gauges = []*gauge{f.size, f.heap, f.goroutines}
+	if f.unexpired {
+		f.gauges = []*gauge{f.size} // the others are too coarse to show a sweep
+	}
 	f.play(1)
 	f.play(firstRounds)
 	switch {
@@ -110,6 +120,7 @@ func (s *session) flood(step Step, t traffic) {
 	case f.accepted == 0:
 		f.unreached = "the part refuses all of the traffic"
 		return
+	case f.unexpired: // the other flood says whether anything can be measured
 	// The heap of this process says nothing about a store.
 	case f.keeps == nil && !slices.Contains(f.gauges, f.size) && (len(f.gauges) == 0 || f.first.networked):
 		f.unreached = "nothing tells what the part retains: give it a method that returns its size"
@@ -128,23 +139,30 @@ func (f *flood) units() int { return f.rounds * f.perRound }
 // play plays on up to a round, and reads the gauges. Only the first round is among the printed calls.
 func (f *flood) play(upTo int) {
 	for ; f.rounds < upTo && f.ok(); f.rounds++ {
-		var calls []Call
-		for range f.perRound {
-			calls = append(calls, f.next()...)
-		}
 		if f.rounds == 0 {
 			f.do(func(_ Call, r Result) *partlaw.Violation {
 				f.note(r)
 				return nil
-			}, calls...)
+			}, f.callsOf(f.perRound)...)
 		} else {
-			for _, r := range f.alone(calls) {
-				f.note(r)
-			}
+			f.add(f.perRound)
 		}
 		f.pause()
 	}
 	f.read()
+}
+
+func (f *flood) callsOf(units int) (calls []Call) {
+	for range units {
+		calls = append(calls, f.next()...)
+	}
+	return calls
+}
+
+func (f *flood) add(units int) {
+	for _, r := range f.alone(f.callsOf(units)) {
+		f.note(r)
+	}
 }
 
 func (f *flood) note(r Result) {
@@ -158,7 +176,7 @@ func (f *flood) note(r Result) {
 
 // pause lets everything expire, since a part may apply its other limits only when it sweeps.
 func (f *flood) pause() {
-	if !f.advances() {
+	if !f.advances() || f.unexpired {
 		return
 	}
 	pause := max(f.period(), f.Dedupe.ForgetsAfter) + time.Millisecond
@@ -225,8 +243,11 @@ func (f *flood) conclude(keeps bool) {
 		seen = fmt.Sprintf("%s rises from %d after %d %s to %d after %d", g.name, g.readings[0], f.perRound, f.unit, g.readings[len(g.readings)-1], f.units())
 		doubtful = g.ofProcess
 	}
+	if f.unexpired && seen != "" && f.ok() {
+		seen = f.unlessSwept(seen, keeps)
+	}
 	switch {
-	case !f.ok():
+	case !f.ok(), f.unexpired && seen == "" && (f.unreached != "" || f.keeps == nil && f.size.readings == nil):
 	case seen == "":
 		f.reached[partlaw.Bounded] = true
 	case f.first != nil && f.first.unseenTimers:

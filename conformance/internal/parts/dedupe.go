@@ -173,7 +173,7 @@ func (p *dedupePlayer) outlast(step Step) {
 
 // traffic claims new keys. A table with a capacity keeps nearly all if it still knows a sample of them.
 func (p *dedupePlayer) traffic(style uint8) traffic {
-	var n uint64
+	var n, before uint64
 	t := traffic{unit: "keys", next: func() []Call {
 		if n++; p.Dedupe.Window > 0 {
 			return []Call{p.numberCall(p.scope(0), n)}
@@ -183,11 +183,12 @@ func (p *dedupePlayer) traffic(style uint8) traffic {
 	if p.Dedupe.Capacity == 0 {
 		return t
 	}
+	t.again = func() { before = n }
 	t.keeps = func(units int) bool {
 		const samples = 20
 		known := 0
 		for i := range samples {
-			if r := p.inspect(p.styledCall(style, uint64(1+i*units/samples))); !r.First && r.Error == "" {
+			if r := p.inspect(p.styledCall(style, before+uint64(1+i*units/samples))); !r.First && r.Error == "" {
 				known++
 			}
 		}

@@ -137,6 +137,7 @@ func (p *replayPlayer) traffic(size int) traffic {
 		next:  func() []Call { return []Call{p.appendCall(size)} },
 		seen:  func(r Result) { first = cmp.Or(first, r.ID) },
 		keeps: func(units int) bool { return p.serves(first, units*9/10) },
+		again: func() { first = "" },
 	}
 }
 
