@@ -188,7 +188,7 @@ func (b *Baseline) Contradicts(c result.CaseResult) bool {
 // unknown reports whether a run says nothing about a case.
 func unknown(c result.CaseResult) bool { return c.Verdict == result.NotRun || c.OutOfTime }
 
-// spelledAs returns b with the ids that the cases have, where somebody has typed those that reports show.
+// spelledAs returns b with the ids that the cases have, where somebody has typed those that reports show, and with their keys of crashes.
 func (b *Baseline) spelledAs(cases []result.CaseResult) *Baseline {
 	shown := map[string]result.CaseResult{}
 	for _, c := range cases {
@@ -198,6 +198,7 @@ func (b *Baseline) spelledAs(cases []result.CaseResult) *Baseline {
 	out.Entries = slices.Clone(b.Entries)
 	for i := range out.Entries {
 		e := &out.Entries[i]
+		e.Crash = crashAs(e.Crash, cases)
 		c, ok := shown[spec.Display(e.Case)]
 		if !ok {
 			continue

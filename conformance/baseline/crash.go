@@ -43,6 +43,27 @@ func (b *Baseline) knownCrashes(cases []result.CaseResult) map[string][]Baseline
 	return known
 }
 
+// crashAs returns the key that the cases have for a listed crash.
+func crashAs(listed string, cases []result.CaseResult) string {
+	key := listed
+	for _, c := range cases {
+		if c.Crash() == listed {
+			return listed
+		}
+		if crash.Lists(listed, c.Crash()) {
+			key = c.Crash()
+		}
+	}
+	return key
+}
+
+// listsCrash reports whether a defect has the key of a crash.
+func (d Defect) listsCrash(key string) bool {
+	const prefix = string(result.SymptomCrash) + ":"
+	listed, isCrash := strings.CutPrefix(d.Key, prefix)
+	return isCrash && crash.Lists(listed, strings.TrimPrefix(key, prefix))
+}
+
 // listsDeath reports whether an entry has the check of a death under that law, by its id, by its number or as a testee's crash.
 // Other laws have checks with the number 0 too.
 func (e BaselineEntry) listsDeath(law string) bool {

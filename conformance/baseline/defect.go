@@ -91,7 +91,7 @@ func (d Defect) match(s sighting) Match {
 	switch {
 	case s.Verdict == result.Fail && d.Verdict != result.Fail:
 		return Unlisted
-	case s.crash && d.Key == s.Key, s.untraced && d.isUnkeyedDeath():
+	case s.crash && d.listsCrash(s.Key), s.untraced && d.isUnkeyedDeath():
 		return SameDefect
 	case d.Cause != "" && d.Cause == s.Cause && d.Key != "" && d.Key != s.Key:
 		return SameSymptom // two bugs may need the same input

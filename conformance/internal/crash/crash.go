@@ -46,10 +46,17 @@ func Of(exit child.ExitError) *Report {
 	if signal != 0 && !fatal || slices.ContainsFunc(last(lines, trailingLines), endedFromOutside.MatchString) {
 		return nil
 	}
-	t := lastTrace(lines)
+	t, words := lastTrace(lines), givingUp(lines)
+	if t != nil && !t.uncaught && words != nil && words.end > t.end {
+		t = nil
+	}
 	switch {
 	case t != nil && t.explains(exit, fatal, len(lines)):
 		return newReport(strings.TrimSuffix(t.kind+" in "+t.frame, " in "), exit, lines[t.shownFrom:])
+	case words != nil && fatal:
+		return newReport(words.kind+" ("+name+")", exit, lines[words.shownFrom:])
+	case words != nil && words.explains(exit, fatal, len(lines)):
+		return newReport(words.kind, exit, lines[words.shownFrom:])
 	case fatal:
 		return newReport(name, exit, last(lines, shownLines))
 	}

@@ -27,21 +27,30 @@ func exits(t testing.TB) map[string]child.ExitError {
 
 func TestKeyIsTheErrorAndTheFirstOwnFrame(t *testing.T) {
 	keys := map[string]string{
-		"go-map":        "panic (assignment to entry in nil map) in main.Hub.Add",
-		"go-library":    "panic in main.main.pad", // inlined
-		"go-race":       "fatal error (concurrent map access) in main.fill",
-		"go-recovered":  "",
-		"python":        "json.decoder.JSONDecodeError in publish (app.py)",
-		"python-group":  "KeyError in pump (app.py)",
-		"python-thread": "ZeroDivisionError in accept (app.py)",
-		"python-logged": "",
-		"node":          "TypeError in relay (app.js)",
-		"node-callback": "TypeError (reading 'push') in app.js",
-		"node-event":    "Error [ENOENT]",
-		"node-string":   "an uncaught exception",
-		"node-handler":  "SyntaxError in parse (app.js)",
-		"jvm":           "NumberFormatException in Broker.route",
-		"jvm-thread":    "ArrayIndexOutOfBoundsException in Broker.main",
+		"go-map":               "panic (assignment to entry in nil map) in main.Hub.Add",
+		"go-library":           "panic in main.main.pad", // inlined
+		"go-race":              "fatal error (concurrent map access) in main.fill",
+		"go-recovered":         "",
+		"python":               "json.decoder.JSONDecodeError in publish (app.py)",
+		"python-group":         "KeyError in pump (app.py)",
+		"python-thread":        "ZeroDivisionError in accept (app.py)",
+		"python-logged":        "",
+		"node":                 "TypeError in relay (app.js)",
+		"node-callback":        "TypeError (reading 'push') in app.js",
+		"node-event":           "Error [ENOENT]",
+		"node-string":          "an uncaught exception",
+		"node-handler":         "SyntaxError in parse (app.js)",
+		"jvm":                  "NumberFormatException in Broker.route",
+		"jvm-thread":           "ArrayIndexOutOfBoundsException in Broker.main",
+		"jvm-handler":          "OutOfMemoryError",
+		"jvm-abort":            "OutOfMemoryError",
+		"python-group-message": "ValueError in pump (app.py)",
+		"python-group-bare":    "ExceptionGroup in check (two.py)",
+		"python-group-logged":  "",
+		"node-heap":            "JavaScript heap out of memory (SIGABRT)",
+		"node-abort":           "SIGABRT",
+		"c-assert":             "a failed assertion in route (SIGABRT)",
+		"cpp":                  "std::out_of_range (SIGABRT)",
 	}
 	all := exits(t)
 	for name, exit := range all {
@@ -89,4 +98,17 @@ func FuzzOf(f *testing.F) {
 			t.Errorf("%+v", r)
 		}
 	})
+}
+
+func TestAKeyOfAnEarlierReleaseListsItsCrash(t *testing.T) {
+	const heap = "JavaScript heap out of memory (SIGABRT)"
+	for pair, want := range map[[2]string]bool{
+		{"SIGABRT", heap}: true, {heap, "SIGABRT"}: false, {heap, "std::bad_alloc (SIGABRT)"}: false, {"SIGSEGV", heap}: false,
+		{"KeyError in pump (zq7app.py)", "KeyError in pump (******.py)"}: true, {"KeyError in pump (zq7app.py)", "KeyError in push (******.py)"}: false,
+		{"app.py", "KeyError in pump (app.py)"}: false, {"", ""}: false,
+	} {
+		if Lists(pair[0], pair[1]) != want {
+			t.Errorf("%q: want %t", pair, want)
+		}
+	}
 }

@@ -86,7 +86,9 @@ func goTrace(lines []string) *trace {
 var goMajorVersion = regexp.MustCompile(`/v\d+\.`)
 
 var (
-	pythonHeader   = regexp.MustCompile(`^([ |]*)Traceback \(most recent call last\):$`)
+	pythonHeader   = regexp.MustCompile(`^([ |+]*)(?:Exception Group )?Traceback \(most recent call last\):$`)
+	pythonGroup    = regexp.MustCompile(`^  \+ Exception Group Traceback `)
+	pythonGroupEnd = regexp.MustCompile(`^ +\+-{20,}$`)
 	pythonFrame    = regexp.MustCompile(`^  File "(.*)", line \d+, in (.*)`)
 	pythonError    = regexp.MustCompile(`^([\w.<>]+)(:|$)`)
 	pythonStandard = regexp.MustCompile(`^<frozen |[/\\](lib(64)?/python[\d.]+t?|Lib)[/\\]`)
@@ -100,11 +102,19 @@ func pythonTrace(lines []string) *trace {
 	if header == nil {
 		return nil
 	}
-	before, margin := lines[max(0, at-1)], header[1] // the members of an exception group have a margin
-	if pythonAside.MatchString(before) {
-		return pythonTrace(lines[:at])
+	// The members of an exception group have a margin. The last one names the crash, and the group says whether it was caught.
+	start, margin := at, strings.ReplaceAll(header[1], "+", "|")
+	if group, _ := lastMatch(lines[:at+1], pythonGroup); group >= 0 && margin != "" {
+		start = group
 	}
-	t := &trace{uncaught: strings.HasPrefix(before, "Exception in thread ")}
+	before := lines[max(0, start-1)]
+	if pythonAside.MatchString(before) {
+		return pythonTrace(lines[:start])
+	}
+	inModule := func(line string) bool {
+		return strings.HasPrefix(line, "  |   File ") && strings.HasSuffix(line, ", in <module>")
+	}
+	t := &trace{uncaught: strings.HasPrefix(before, "Exception in thread ") || slices.ContainsFunc(lines[start:at], inModule)}
 	for i := at + 1; i < len(lines); i++ {
 		line := strings.TrimPrefix(lines[i], margin)
 		if frame := pythonFrame.FindStringSubmatch(line); frame != nil {
@@ -120,6 +130,9 @@ func pythonTrace(lines []string) *trace {
 	}
 	if t.kind == "" || t.kind == "KeyboardInterrupt" || t.kind == "SystemExit" {
 		return nil
+	}
+	if end, _ := lastMatch(lines, pythonGroupEnd); margin != "" {
+		t.end = max(t.end, end+1)
 	}
 	return t
 }
