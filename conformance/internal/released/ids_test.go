@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/ssetest"
 	"github.com/assay/assay/conformance/stomptest"
 	"github.com/assay/assay/conformance/suites"
 	"github.com/assay/assay/spec"
@@ -29,14 +30,16 @@ func requireIDs(t *testing.T, released []byte, now map[string]bool) {
 	}
 }
 
-// ids.txt.gz has a line for each case of each suite, for the case of assay stress, and for each law.
+// ids.txt.gz has a line for each case of each suite, for those of assay stress and assay features, and for each law.
 func TestIDs(t *testing.T) {
 	laws, err := spec.Load()
 	check(t, err)
 	stress, err := stomptest.Stress(stomptest.StressOptions{For: time.Second})
 	check(t, err)
+	features, err := stomptest.Features(stomptest.FeatureOptions{})
+	check(t, err)
 	now := map[string]bool{}
-	for _, s := range append(suites.All(), stress) {
+	for _, s := range append(suites.All(), stress, features, stomptest.ClientFeatures(), ssetest.ClientFeatures()) {
 		addIDs(now, s)
 	}
 	for _, law := range laws.All() {
@@ -48,6 +51,7 @@ func TestIDs(t *testing.T) {
 	requireIDs(t, unzip(t, fourth+"ids.txt.gz"), now)
 	requireIDs(t, unzip(t, fifth+"ids.txt.gz"), now)
 	requireIDs(t, unzip(t, sixth+"ids.txt.gz"), now)
+	requireIDs(t, unzip(t, seventh+"ids.txt.gz"), now)
 }
 
 // A corpus or a replay finds its generator only among those of a campaign, so it is not enough that the id exists.
@@ -61,4 +65,5 @@ func TestGeneratorIDs(t *testing.T) {
 	requireIDs(t, read(t, fourth+"generators.txt"), now)
 	requireIDs(t, read(t, fifth+"generators.txt"), now)
 	requireIDs(t, read(t, sixth+"generators.txt"), now)
+	requireIDs(t, read(t, seventh+"generators.txt"), now)
 }

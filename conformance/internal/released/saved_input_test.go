@@ -20,7 +20,7 @@ func savedInputBreaks(t *testing.T, target, file, law string) {
 	t.Helper()
 	program, err := os.Executable()
 	check(t, err)
-	cmd := exec.CommandContext(t.Context(), program, "-test.run", target+"/saved")
+	cmd := exec.CommandContext(t.Context(), program, "-test.run", "^"+target+"$/saved")
 	cmd.Dir = t.TempDir()
 	inputs := filepath.Join(cmd.Dir, "testdata", "fuzz", target)
 	check(t, os.MkdirAll(inputs, 0o700))
