@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/adapter"
+	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/conformance/internal/shell"
 )
 
@@ -191,7 +192,7 @@ func (a *adapted) explain(err error) error {
 	if out := shell.ErrorLine(a.proc.Process); out != "" {
 		what += ": " + out
 	}
-	return fmt.Errorf("the adapter's command `%s` %s", Redact(exit.Name), what)
+	return fmt.Errorf("the adapter's command `%s` %s", mask.Command(exit.Name), what)
 }
 
 // MustAsk is like [T.Ask], for an operation that is a prerequisite: if the target raises an error, the case ends as blocked.

@@ -2,6 +2,7 @@ package conformance
 
 import (
 	"io"
+	"strings"
 
 	"github.com/assay/assay/conformance/baseline"
 	"github.com/assay/assay/conformance/coverage"
@@ -295,4 +296,9 @@ type Repro = repro.Repro
 func Quote(word string) string { return shell.Quote(word) }
 
 // Redact masks the credentials in a text that may quote an address or a command line. Results are masked already.
-func Redact(text string) string { return mask.Found(text) }
+func Redact(text string) string {
+	if command, isTarget := strings.CutPrefix(text, "exec:"); isTarget {
+		return "exec:" + mask.Command(command)
+	}
+	return mask.Found(text)
+}

@@ -126,7 +126,7 @@ func (r *run) connect(ctx context.Context) (stop func(), err error) {
 	r.atEnd = append(r.atEnd, r.testees.Close, r.adapters.Close)
 	if err == nil {
 		r.masker = r.newMasker()
-		r.cfg.Command = r.masker.Text(Redact(r.cfg.Command))
+		r.cfg.Command = r.masker.With(Redact, r.cfg.Command)
 		r.dialer, err = dial.New(r.suite.carrier(r.cfg.Target), r.cfg.Profile, r.suite.Subprotocols)
 	}
 	if err != nil {
@@ -347,7 +347,7 @@ func (r *run) header(ctx context.Context, alive bool) {
 			kind = "in-process"
 		}
 	}
-	target := r.masker.Text(Redact(r.cfg.Target.Spec))
+	target := r.masker.With(Redact, r.cfg.Target.Spec)
 	name := cmp.Or(r.masker.Text(r.cfg.Title), r.cfg.Profile.Title, target)
 	if r.reference != nil && name != r.reference.Profile.Title {
 		name = referenceName(name, target) // the user's title must not make it look like the user's software

@@ -88,7 +88,7 @@ func (s *Suite) Judges(target Target) error {
 	if target.Reference() || slices.Contains(s.Schemes, target.Scheme) {
 		return nil
 	}
-	return fmt.Errorf("target %s: %s judges targets of the kinds %s", target.Spec, s.Name, strings.Join(s.Schemes, ", "))
+	return fmt.Errorf("target %s: %s judges targets of the kinds %s", Redact(target.Spec), s.Name, strings.Join(s.Schemes, ", "))
 }
 
 // TakesCommands reports whether a target of the suite can be a command.

@@ -340,7 +340,10 @@ func (e *environment) newMasker(more ...string) *mask.Masker {
 	for _, c := range e.suite.Cases {
 		words = append(words, c.ID, c.Title)
 	}
-	secrets := slices.Concat(e.cfg.Profile.AllSecrets(), e.suite.Secrets, mask.InCommand(e.cfg.Target.Spec), more)
+	secrets := slices.Concat(e.cfg.Profile.AllSecrets(), e.suite.Secrets, mask.InCommand(e.cfg.Target.Command), more)
+	if e.cfg.Target.Command == "" {
+		secrets = append(secrets, mask.InRequest(e.cfg.Target.Spec, "")...)
+	}
 	if !e.cfg.Target.Reference() {
 		secrets = append(secrets, mask.InEnvironment()...)
 	}

@@ -59,7 +59,8 @@ func Watch(ctx context.Context, w *Watcher, cfg Config, o WatchOptions) (*Result
 	suite := *w.Suite
 	suite.Cases, suite.Alive, suite.Death, suite.OwnWebSocket = w.cases(), nil, "", true
 	suite.Crash = cmp.Or(w.Suite.Death, w.Suite.Crash)
-	cfg.watchedSecrets = mask.InCommand(cfg.Command)
+	_, watched, _ := strings.Cut(cfg.Command, " -- ")
+	cfg.watchedSecrets = append(mask.Find(cfg.Command), mask.InCommand(watched)...)
 	r, err := prepare(&suite, cfg)
 	if err != nil {
 		return nil, err

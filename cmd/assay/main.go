@@ -97,7 +97,7 @@ func execute(ctx context.Context, args []string, s streams) (status int) {
 	if err != nil {
 		return usage(s, err, "assay --help\" or \"assay COMMAND --help")
 	}
-	if err := cmp.Or(refuseEmptyCommand(args), refuseEmptyArguments(kctx)); err != nil {
+	if err := cmp.Or(refuseEmptyCommand(args), refuseMaskedTarget(args), refuseEmptyArguments(kctx)); err != nil {
 		return usage(s, err, "assay "+commandName(kctx)+" --help")
 	}
 	kctx.BindTo(ctx, (*context.Context)(nil))

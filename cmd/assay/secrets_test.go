@@ -48,10 +48,14 @@ func (s *secretSource) next() string {
 		}
 		secret += pick([]rune(letters))
 	}
+	s.know(secret)
+	return secret
+}
+
+func (s *secretSource) know(secret string) {
 	for plain := alphanumeric(secret); len(plain) >= leakedPiece; plain = plain[1:] {
 		s.pieces[plain[:leakedPiece]] = secret
 	}
-	return secret
 }
 
 func alphanumeric(text string) string {
@@ -274,4 +278,36 @@ func TestGeneratedSecretsOfAStompLogin(t *testing.T) {
 			requireText(t, output, shows)
 		}
 	}
+}
+
+func TestTokensWithoutANameAreHiddenAndAScriptAsksForThem(t *testing.T) {
+	testtier.Slow(t)
+	const inPath, inQuery, inPublish, inCommand = "T0x9Qk2", "shrtQ7x2Lm9", "aB3x-Zq9k-7Lm2", "dashKQ7x2Lm9"
+	secrets := newSecretSource()
+	for _, token := range []string{inPath, inQuery, inPublish, inCommand} {
+		secrets.know(token)
+	}
+	const path = "/hooks/" + inPath + "/events?t=" + inQuery
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.RequestURI != path && r.Method == http.MethodGet {
+			http.NotFound(w, r)
+			return
+		}
+		w.Header().Set("Content-Type", "text/plain")
+		fmt.Fprintf(w, "data: %s %s\n\n", inPath, inQuery)
+	}))
+	t.Cleanup(server.Close)
+	profile := writeFile(t, briefDeadlines+"http: {publish: {method: POST, path: /hook/"+inPublish+", body: '{text}'}}")
+	output, dir := secrets.run(t, "test", "sse-server", server.URL+path, "--only", mediaTypeLaw, "--profile", profile)
+	requireText(t, output, "/hooks/*******/events?t=***********")
+	requireText(t, output, "set HTTP_AFTER_HOOKS, HTTP_AFTER_T")
+	t.Setenv("HTTP_AFTER_HOOKS", inPath)
+	t.Setenv("HTTP_AFTER_T", inQuery)
+	t.Setenv("HTTP_AFTER_HOOK", inPublish)
+	secrets.runScripts(t, dir, server.URL)
+
+	output, _ = secrets.run(t, "test", "stomp", "tcp://"+freeAddress(t), "--start", `sh -c 'echo "no such key $2"' sh -k `+inCommand)
+	requireText(t, output, "no such key ************")
+	output, _ = secrets.run(t, "test", "sse-server", server.URL+"/hooks/*******")
+	requireText(t, output, "type the value in their place")
 }

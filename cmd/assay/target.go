@@ -34,6 +34,17 @@ func refuseEmptyCommand(args []string) error {
 	return nil
 }
 
+// refuseMaskedTarget catches a target or a command that was copied from a report as it is.
+func refuseMaskedTarget(args []string) error {
+	for i, arg := range args {
+		isTarget := strings.Contains(arg, "://") || strings.HasPrefix(arg, "exec:") || slices.Contains(args[:i], "--")
+		if isTarget && strings.Contains(arg, "***") {
+			return errors.New("asterisks in an address or a command stand for what reports leave out; type the value in their place")
+		}
+	}
+	return nil
+}
+
 // refuseMissingTarget catches an unquoted variable, by the settings that the reference has no use for.
 func (c *runFlags) refuseMissingTarget(suite *conformance.Suite, cfg conformance.Config) error {
 	if c.Target != "" {

@@ -74,7 +74,7 @@ func (m *Matrix) addScripts(t *Target, defects []Defect) {
 		if uses[name] > 1 {
 			name = fmt.Sprintf("%s_%d", name, uses[name])
 		}
-		if text, ok := scenario.Of(d.shown.program(), d.Headline, d.Law); ok {
+		if text, ok := scenario.Of(d.shown.program(), d.Headline, d.Law); ok && !hidesParts(d.shown.program()) {
 			d.Scenario, d.scenario = path.Join(folder, name+scenario.Extension), text
 		}
 		script, err := t.script(d.shown, repro.Heading{File: name + ".py", Headline: d.Headline, Law: d.Law, Link: d.Link})
@@ -122,7 +122,12 @@ func (m *Matrix) scriptCommand(t *Target, d Defect) string {
 	return tidyCommand(command)
 }
 
-// scriptNeeds names the variables from which the script of a defect takes its login; empty if it needs none.
+// hidesParts reports whether a program takes more than header lines from the environment, which a scenario cannot.
+func hidesParts(program *repro.Repro) bool {
+	return slices.ContainsFunc(program.Names, repro.Name.IsHidden)
+}
+
+// scriptNeeds names the variables from which the script of a defect takes its secrets; empty if it needs none.
 func scriptNeeds(d Defect) string {
 	if d.Repro == "" || !d.shown.hasProgram() {
 		return ""
@@ -135,6 +140,9 @@ func scriptNeeds(d Defect) string {
 	}
 	if variables == nil {
 		return ""
+	}
+	if hidesParts(d.shown.program()) {
+		return "the script takes what this report hides from the environment: set " + strings.Join(variables, ", ")
 	}
 	return "the script takes its login from the environment: set " + strings.Join(variables, ", ")
 }

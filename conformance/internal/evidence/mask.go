@@ -3,6 +3,7 @@ package evidence
 import (
 	"bytes"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -131,13 +132,27 @@ func streamsOf(m *mask.Masker, x *mask.Exchange, records []result.Record) []*str
 
 func isLogin(m *mask.Masker, r *result.Record) bool { return r.Conn == mask.LoginConn && m.LoggedIn() }
 
-// maskedRepros drops a program that holds a secret, since it would not work without it.
+// givenIn returns where a text has secrets that the user has given, and can give a script again.
+func givenIn(m *mask.Masker, text string) (spans [][2]int) {
+	for _, run := range asterisks.FindAllStringIndex(m.Text(text), -1) {
+		if part := text[run[0]:run[1]]; strings.Trim(part, "*") != "" && m.Given(part) {
+			spans = append(spans, [2]int(run))
+		}
+	}
+	return spans
+}
+
+var asterisks = regexp.MustCompile(`\*+`)
+
+// maskedRepros has a program take the user's secrets from the environment. It drops one that holds others, since it would not work
+// without them.
 func maskedRepros(m *mask.Masker, repros map[string]*repro.Repro) map[string]*repro.Repro {
 	if repros == nil {
 		return nil
 	}
 	masked := map[string]*repro.Repro{}
 	for headline, program := range repros {
+		program = program.Hiding(func(raw string) [][2]int { return givenIn(m, raw) })
 		switch {
 		case program.None != "":
 			program = &repro.Repro{None: m.Text(program.None)}

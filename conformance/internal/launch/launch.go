@@ -53,7 +53,7 @@ func (l *Target) quoted(err error) error {
 }
 
 // String returns the command, masked.
-func (l *Target) String() string { return l.Masker.Text(mask.Found(l.Command)) }
+func (l *Target) String() string { return l.Masker.With(mask.Command, l.Command) }
 
 // Listening reports whether anything accepts connections at the address.
 func (l *Target) Listening(ctx context.Context) bool {

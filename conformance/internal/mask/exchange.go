@@ -66,7 +66,7 @@ func searchKey(name, text string) []byte {
 
 // sentFirst reports whether Assay wrote a value before the server did. It may also send an issued one back, as the id of an event.
 func (x *Exchange) sentFirst(v value) bool {
-	return slices.ContainsFunc(v.spellings(), func(text string) bool {
+	return slices.ContainsFunc(spellings(v.text), func(text string) bool {
 		key := searchKey(v.name, text)
 		at := bytes.Index(x.sent, key)
 		if at < 0 || len(key) == 0 {
@@ -101,8 +101,7 @@ func (x *Exchange) Text(text string) string {
 	quoted := slices.DeleteFunc(inData(text), func(v value) bool {
 		return x.sentFirst(v) || v.naming != credential && Ordinary(v.text) && !bytes.Contains(x.received, searchKey(v.name, v.text))
 	})
-	out := []byte(x.masker.Text(text))
-	copyStars(out, hideValues(text, quoted))
+	out := []byte(x.masker.With(func(text string) string { return hideValues(text, quoted) }, text))
 	for _, v := range x.issued {
 		v.hideBehindName(out, text)
 	}
@@ -111,9 +110,8 @@ func (x *Exchange) Text(text string) string {
 
 // AcrossChunks is [Masker.Text] for a stream in which the size of an HTTP chunk may stand within a secret.
 func (m *Masker) AcrossChunks(stream string) string {
-	out := []byte(m.Text(stream))
-	if chunkBoundary.MatchString(stream) {
-		copyStars(out, acrossChunks(stream, m.Text))
+	if !chunkBoundary.MatchString(stream) {
+		return m.Text(stream)
 	}
-	return string(out)
+	return m.With(func(text string) string { return acrossChunks(text, m.Text) }, stream)
 }

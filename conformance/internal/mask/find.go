@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"net/url"
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -35,35 +36,12 @@ var (
 	jsonToken   = regexp.MustCompile(`"((?:[^"\\]|\\.)*)"(\s*:)?|(\d{6,})|[{}\[\]]`)
 )
 
-var urlPath = regexp.MustCompile(`://[^/\s"']+(/[^\s"'?#\\]+)`)
-
-// minToken is the length of the shortest part of a path that is taken for a token.
-const minToken = 8
-
-// pathTokens returns the parts of the paths of URLs that may be tokens, as that of a webhook is.
-func pathTokens(text string) (all [][2]int) {
-	for _, m := range urlPath.FindAllStringSubmatchIndex(text, -1) {
-		at, before := m[2], ""
-		for part := range strings.SplitSeq(text[m[2]:m[3]], "/") {
-			named := sensitiveHeader.MatchString(before) || len(part) > maxShort && sensitiveHeader.MatchString(part)
-			if len(part) >= minToken && !strings.ContainsAny(part, "{$*") && (!worded(part) || named && !plainSegment.MatchString(part)) {
-				all = append(all, [2]int{at, at + len(part)})
-			}
-			at, before = at+len(part)+1, part
-		}
-	}
-	return all
-}
-
-var plainSegment = regexp.MustCompile(`^[a-z]{1,15}$`)
-
-// spans returns where text has credentials.
-func spans(text string) (all [][2]int) {
-	all = inURLs(text)
+// credentials returns where text has values that their names, or their form, show to be credentials.
+func credentials(text string) (all [][2]int) {
+	all = urlPasswords(text)
+	all = append(all, groups(userInfo, hidden(text, all))...)
 	for _, pattern := range secretPatterns {
-		for _, m := range pattern.FindAllStringSubmatchIndex(text, -1) {
-			all = append(all, [2]int{m[2], m[3]})
-		}
+		all = append(all, groups(pattern, text)...)
 	}
 	for at := 0; ; {
 		m := nestedStart.FindStringIndex(text[at:])
@@ -99,33 +77,49 @@ func nestedValues(text string, at int) (values [][2]int, end int) {
 	return values, at
 }
 
-// Find returns the credentials in an address, a command line or a request body: by their names, and long query values of any name,
-// and parts of a path that are no words.
-// Each is also returned as its receiver may decode it.
-func Find(text string) (secrets []string) {
+// Find returns the secrets in any text: credentials by their names, and the parts of URLs that are not ordinary.
+func Find(text string) []string {
+	return append(findCredentials(text), secretsAt(text, inURLs(text))...)
+}
+
+// namedIn returns the credentials of a text at any depth of quoting.
+func namedIn(text string) (all []view) {
 	for _, v := range views(text) {
-		secrets = append(secrets, find(v.text)...)
-		secrets = append(secrets, passwordParts(v.text)...)
+		for _, span := range credentials(v.text) {
+			all = append(all, v.slice(span[0], span[1]))
+		}
 	}
-	for _, secret := range inWords(view{text: text}, maxQuoting) {
-		secrets = append(secrets, secret.text)
+	return append(all, inWords(view{text: text}, maxQuoting)...)
+}
+
+func findCredentials(text string) (secrets []string) {
+	for _, secret := range namedIn(text) {
+		secrets = append(secrets, printable(secret.text, strings.HasPrefix(text[secret.span()[1]:], "@"))...)
 	}
 	return secrets
 }
 
-func find(text string) (secrets []string) {
-	for _, span := range spans(text) {
-		secret := text[span[0]:span[1]]
-		// In a connection string the next setting follows a semicolon.
-		first, _, _ := strings.Cut(secret, ";")
-		secrets = append(secrets, secret, first)
-		for _, unescape := range []func(string) (string, error){url.QueryUnescape, url.PathUnescape, jsonUnescape} {
-			if decoded, err := unescape(secret); err == nil && decoded != secret {
-				secrets = append(secrets, decoded)
-			}
+// printable returns a secret with what a target may print of it. The next setting of a connection string follows a semicolon, and a
+// parser splits a URL within an unescaped password, and quotes a field as the port or the host.
+func printable(secret string, inURL bool) []string {
+	first, _, _ := strings.Cut(secret, ";")
+	fields := strings.FieldsFunc(secret, func(r rune) bool { return strings.ContainsRune("/?#@:,;&|=()", r) })
+	fields = slices.DeleteFunc(fields, func(field string) bool { return !distinct(field) || !inURL && Ordinary(field) })
+	return slices.Concat(spellings(secret), []string{first}, fields)
+}
+
+// spellings returns a text as it is written, and as its receiver may decode it.
+func spellings(text string) []string {
+	all := []string{text}
+	if !strings.ContainsAny(text, `%+\`) {
+		return all
+	}
+	for _, unescape := range []func(string) (string, error){url.QueryUnescape, url.PathUnescape, jsonUnescape} {
+		if decoded, err := unescape(text); err == nil && !slices.Contains(all, decoded) {
+			all = append(all, decoded)
 		}
 	}
-	return secrets
+	return all
 }
 
 func jsonUnescape(s string) (decoded string, err error) {
@@ -135,28 +129,9 @@ func jsonUnescape(s string) (decoded string, err error) {
 
 // Found masks what [Find] finds.
 func Found(text string) string {
-	out := []byte(text)
-	for _, v := range views(text) {
-		for _, span := range spans(v.text) {
-			blank(out[v.origin(span[0]):v.origin(span[1])])
-		}
+	all := inURLs(text)
+	for _, secret := range namedIn(text) {
+		all = append(all, secret.span())
 	}
-	for _, secret := range inWords(view{text: text}, maxQuoting) {
-		blank(out[secret.origin(0):secret.origin(len(secret.text))])
-	}
-	return string(out)
-}
-
-// bareWord matches an argument, or a value inside one, that is no file name.
-var bareWord = regexp.MustCompile(`(?:^|[\s"'=])([\w-]{20,})(?:$|[\s"'\\])`)
-
-// InCommand is [Find] for a command line, where a key may also stand without a name.
-func InCommand(command string) []string {
-	secrets := Find(command)
-	for _, m := range bareWord.FindAllStringSubmatch(command, -1) {
-		if !worded(m[1]) && strings.ContainsAny(m[1], "0123456789") {
-			secrets = append(secrets, m[1])
-		}
-	}
-	return secrets
+	return hidden(text, all)
 }

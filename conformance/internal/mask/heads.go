@@ -2,6 +2,7 @@ package mask
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"unicode/utf8"
 )
@@ -70,31 +71,16 @@ func (v value) ofHTTP() (parts []value) {
 	return []value{v}
 }
 
-var queryField = regexp.MustCompile(`[?&#](?:[\w.\[\]%-]+=([^&#=][^&#]*)|([^&#]+))`)
+// fieldValue has the value of a field of a query or a fragment as its group, or the field if it has no name.
+var fieldValue = regexp.MustCompile(`[?&#](?:[\w.\[\]%-]+=)?([^&#=][^&#]*)`)
 
 // inLocation returns where a URL, which may be relative, has a login, a token in its path, or a value in its query or fragment.
-func inLocation(url string) (all [][2]int) {
-	base := ""
-	if !schemeStart.MatchString(url) {
-		base = "http://host/"
-	}
-	for _, span := range inURLs(base + url) {
-		all = append(all, [2]int{span[0] - len(base), span[1] - len(base)})
-	}
-	for _, m := range queryField.FindAllStringSubmatchIndex(url, -1) {
-		all = append(all, [2]int{max(m[2], m[4]), m[1]})
-	}
-	return all
+func inLocation(url string) [][2]int {
+	return slices.Concat(credentials(url), inAddress(url, 0), groups(fieldValue, url))
 }
 
 // Location returns a URL that the target wrote, with its address and the names of its query.
-func Location(url string) string {
-	out := []byte(url)
-	for _, span := range inLocation(url) {
-		blank(out[span[0]:span[1]])
-	}
-	return string(out)
-}
+func Location(url string) string { return hidden(url, inLocation(url)) }
 
 // magicBytes tell the format of a compressed body.
 const magicBytes = 3

@@ -7,18 +7,16 @@ import (
 	"sync"
 )
 
-// maxEncodedBytes bounds each of the two indexes of encoded tokens, whose forms take twenty times the room of a token.
-const maxEncodedBytes = 16 << 20
+// These bound each index of encoded tokens, whose forms take twenty times the room of a token.
+const maxEncodedBytes, maxNoticedBytes = 16 << 20, 4 << 20
 
 // issued are the tokens that the target has given out during a run.
 type issued struct {
 	mu       sync.RWMutex
 	loggedIn bool
-	plain    index // all, as they are
-	// The other forms of the latest tokens. When encoded is full, it replaces older.
-	encoded, older index
-	// All forms of the latest tokens that came without a login. Each response may bring some, so they are replaced in the same way.
-	noticed, noticedEarlier index
+	plain    index  // all, as they are
+	encoded  recent // their other forms
+	noticed  recent // all forms of those that came without a login, as each response may bring some
 }
 
 // Learn adds the tokens that a login has brought, if any. One that is short or a word of the vocabulary is left out, since it cannot be
@@ -33,23 +31,13 @@ func (m *Masker) Learn(tokens ...string) {
 	known.loggedIn = true
 	for _, token := range tokens {
 		counter := isNumber(token) && len(token) < shortPiece
-		if known.plain.forms[token] || !distinct(token) || counter || strings.Contains(m.vocabulary, token) {
+		if known.plain.forms[token] || placed(token) != nil || !distinct(token) || counter || strings.Contains(m.vocabulary, token) {
 			continue
 		}
-		if known.encoded.bytes > maxEncodedBytes {
-			known.older, known.encoded = known.encoded, index{}
-		}
 		known.plain.add(token, shortPiece)
-		for _, form := range encodings(token) {
-			if form != token && distinct(form) {
-				known.encoded.add(form, len(form))
-			}
-		}
+		known.encoded.add(token, maxEncodedBytes)
 	}
 }
-
-// maxNoticedBytes bounds each of the two indexes of tokens that came without a login.
-const maxNoticedBytes = 4 << 20
 
 // notice adds tokens that came without a login.
 func (m *Masker) notice(tokens []string) {
@@ -57,19 +45,12 @@ func (m *Masker) notice(tokens []string) {
 	known.mu.Lock()
 	defer known.mu.Unlock()
 	for _, token := range tokens {
-		if known.noticed.forms[token] || strings.Contains(m.vocabulary, token) {
+		if known.noticed.latest.forms[token] || strings.Contains(m.vocabulary, token) {
 			continue
 		}
-		if known.noticed.bytes > maxNoticedBytes {
-			known.noticedEarlier, known.noticed = known.noticed, index{}
-		}
 		token = strings.Clone(token) // or the index would keep its whole stream
-		known.noticed.add(token, shortPiece)
-		for _, form := range encodings(token) {
-			if form != token && distinct(form) {
-				known.noticed.add(form, len(form))
-			}
-		}
+		known.noticed.add(token, maxNoticedBytes)
+		known.noticed.latest.add(token, shortPiece)
 	}
 }
 
@@ -86,7 +67,7 @@ func (m *Masker) LoggedIn() bool {
 func (known *issued) hide(out []byte, text string) {
 	known.mu.RLock()
 	defer known.mu.RUnlock()
-	for _, x := range []*index{&known.plain, &known.encoded, &known.older, &known.noticed, &known.noticedEarlier} {
+	for _, x := range []*index{&known.plain, &known.encoded.latest, &known.encoded.older, &known.noticed.latest, &known.noticed.older} {
 		if x.bytes > 0 {
 			x.hideWhole(out, text)
 			x.hideParts(out, text)
@@ -153,6 +134,20 @@ func (x *index) add(form string, step int) {
 	}
 }
 
+// recent has the encodings of the latest tokens.
+type recent struct{ latest, older index }
+
+func (r *recent) add(token string, maxBytes int) {
+	if r.latest.bytes > maxBytes {
+		r.older, r.latest = r.latest, index{}
+	}
+	for _, form := range encodings(token) {
+		if form != token && distinct(form) {
+			r.latest.add(form, len(form))
+		}
+	}
+}
+
 func (x *index) hideWhole(out []byte, text string) {
 	for at := 0; at+minAtCut <= len(text); at++ {
 		if !x.mayStart(text[at:]) {
@@ -179,7 +174,7 @@ func (x *index) hideParts(out []byte, text string) {
 		start, end := p.extent(text, at)
 		part := text[start:end]
 		atCut := strings.HasPrefix(text[end:], Cut) || strings.HasSuffix(text[:start], Cut)
-		if atCut || len(part) >= longPiece || !worded(part) && !isNumber(part) {
+		if atCut || len(part) >= longPiece || !ordinaryPiece(part) && !Ordinary(part) && !isNumber(part) {
 			blank(out[start:end])
 			at = end - shortPiece
 		}

@@ -1,7 +1,6 @@
 package mask
 
 import (
-	"net/url"
 	"regexp"
 	"slices"
 	"strings"
@@ -59,7 +58,7 @@ func BodyShape(body string) string {
 		switch isString, isKey := m[2] >= 0, m[4] >= 0; {
 		case !isString:
 			blank(out[m[0]:m[1]])
-		case !isKey || !worded(body[m[2]:m[3]]):
+		case !isKey || !Ordinary(body[m[2]:m[3]]):
 			blank(out[m[2]:m[3]])
 		}
 	}
@@ -80,27 +79,22 @@ func formShape(form string) string {
 
 // cutField splits name=value. Anything else is a value without a name.
 func cutField(field string) (name, value string) {
-	if m := formField.FindStringSubmatch(field); m != nil && worded(m[1]) {
+	if m := formField.FindStringSubmatch(field); m != nil && Ordinary(m[1]) {
 		return m[1], field[len(m[1])+1:]
 	}
 	return "", field
 }
 
-// A member is a value of a body or a query.
-type member struct{ name, value string }
-
 // members returns each value as it is written and decoded. It does not parse JSON, since it may have placeholders or stand in an event.
-func members(body string) (all []member) {
-	add := func(name, value string, unescape func(string) (string, error)) {
-		all = append(all, member{name, value})
-		if decoded, err := unescape(value); err == nil && decoded != value {
-			all = append(all, member{name, decoded})
+func members(body string) (all []value) {
+	add := func(name, text string) {
+		for _, spelled := range spellings(text) {
+			all = append(all, value{name: name, text: spelled})
 		}
 	}
 	if !jsonStart.MatchString(body[max(0, strings.IndexAny(body, "{[")):]) {
 		for field := range strings.SplitSeq(strings.TrimSpace(body), "&") {
-			name, value := cutField(field)
-			add(name, value, url.QueryUnescape)
+			add(cutField(field))
 		}
 		return all
 	}
@@ -110,7 +104,7 @@ func members(body string) (all []member) {
 		if isKey {
 			name = text
 		} else {
-			add(name, text+number, jsonUnescape)
+			add(name, text+number)
 		}
 	}
 	return all
@@ -122,9 +116,6 @@ var (
 	placeholder   = regexp.MustCompile(`\{(session|version|request|name)\}`)
 )
 
-// A value in a login request that is shorter than minLoginValue is taken for a flag, and not for a credential.
-const minLoginValue = 3
-
 // InLogin returns the values in the query and the body of a request that logs in, whatever their names.
 func InLogin(path, body string) (secrets []string) {
 	if mcpInitialize.MatchString(body) {
@@ -132,8 +123,8 @@ func InLogin(path, body string) (secrets []string) {
 	}
 	_, query, _ := strings.Cut(path, "?")
 	for _, m := range slices.Concat(members(query), members(body)) {
-		if len(m.value) >= minLoginValue && !placeholder.MatchString(m.value) {
-			secrets = append(secrets, m.value)
+		if len(m.text) >= minHidden && !placeholder.MatchString(m.text) {
+			secrets = append(secrets, m.text)
 		}
 	}
 	return secrets
@@ -142,7 +133,7 @@ func InLogin(path, body string) (secrets []string) {
 // IssuedInBody returns the values in the answer to a login that may be tokens, whatever their names.
 func IssuedInBody(body string) (tokens []string) {
 	for _, m := range members(body) {
-		tokens = append(tokens, m.tokens()...)
+		tokens = append(tokens, issuedAtLogin(m.name, m.text)...)
 	}
 	return tokens
 }
@@ -156,7 +147,7 @@ func IssuedInHeader(name, value string) []string {
 		cookie, _, _ := strings.Cut(value, ";")
 		_, value, _ = strings.Cut(cookie, "=")
 	}
-	return member{name, value}.tokens()
+	return issuedAtLogin(name, value)
 }
 
 var (
@@ -169,18 +160,13 @@ var (
 // minWordedToken is the length from which a value without a telling name may be a token although it looks like words.
 const minWordedToken = 12
 
-func (m member) tokens() (tokens []string) {
-	named := sensitiveHeader.MatchString(m.name)
-	switch {
-	case timestamp.MatchString(m.value), strings.EqualFold(m.value, "bearer"):
-	case compound.MatchString(m.value):
-		tokens = append(Find(m.value), slices.DeleteFunc(wordIn.FindAllString(m.value, -1), worded)...)
-		if named && !strings.Contains(m.value, "://") {
-			tokens = append(tokens, m.value)
-		}
-	case !named && isNumber(m.value) && len(m.value) <= maxShort: // a time or a limit
-	case named, !worded(m.value), len(m.value) >= minWordedToken:
-		tokens = append(tokens, m.value)
+// issuedAtLogin returns the words of a value that are not ordinary, and the value itself unless it is plainly something else.
+func issuedAtLogin(name, text string) []string {
+	tokens := append(findCredentials(text), slices.DeleteFunc(wordIn.FindAllString(text, -1), isPlain)...)
+	named := sensitiveHeader.MatchString(name) && !strings.Contains(text, "://") && !strings.EqualFold(text, "bearer")
+	single := (len(text) >= minWordedToken || !Ordinary(text)) && !compound.MatchString(text) && !isNumber(text)
+	if (named || single) && !timestamp.MatchString(text) {
+		tokens = append(tokens, text)
 	}
 	return tokens
 }

@@ -13,6 +13,7 @@ const Cut = "…"
 
 const (
 	minDistinct = 6 // a shorter text turns up by chance
+	minToken    = 8 // a shorter value is not taken for a token unless it must be
 	minAtCut    = 4 // bytes of a secret that are recognised next to a cut
 	// So many bytes of a secret are recognised anywhere. Ordinary words need the longer piece, since other text has them too.
 	shortPiece, longPiece = 8, 16
@@ -103,9 +104,7 @@ func (m *Masker) Text(text string) string {
 	m.hideEnds(out, text)
 	m.issued.hide(out, text)
 	for _, pattern := range m.inPlace {
-		for _, at := range pattern.FindAllStringSubmatchIndex(text, -1) {
-			blank(out[at[2]:at[3]])
-		}
+		copyStars(out, hidden(text, groups(pattern, text)))
 	}
 	for _, size := range []int{shortPiece, longPiece} {
 		for i := 0; i+size <= len(text) && len(m.pieces) > 0; i++ {
@@ -115,10 +114,21 @@ func (m *Masker) Text(text string) string {
 		}
 	}
 	if strings.Contains(text, "ookie:") {
-		for _, at := range setCookie.FindAllStringSubmatchIndex(text, -1) {
-			blank(out[at[2]:at[3]])
-		}
+		copyStars(out, hidden(text, groups(setCookie, text)))
 	}
+	return string(out)
+}
+
+// Given reports whether a masked text is one that the user has given, and not one that the target has issued, which is never short.
+func (m *Masker) Given(text string) bool {
+	_, known := m.forms[text]
+	return known || !distinct(text)
+}
+
+// With is [Masker.Text] that also masks what hide does. Both see the unmasked text, so that neither removes what the other looks for.
+func (m *Masker) With(hide func(string) string, text string) string {
+	out := []byte(m.Text(text))
+	copyStars(out, hide(text))
 	return string(out)
 }
 
@@ -161,6 +171,22 @@ func (m *Masker) hideEnds(out []byte, text string) {
 			}
 		}
 	}
+}
+
+// groups returns where the first group of a pattern matches.
+func groups(pattern *regexp.Regexp, text string) (spans [][2]int) {
+	for _, m := range pattern.FindAllStringSubmatchIndex(text, -1) {
+		spans = append(spans, [2]int{m[2], m[3]})
+	}
+	return spans
+}
+
+func hidden(text string, spans [][2]int) string {
+	out := []byte(text)
+	for _, span := range spans {
+		blank(out[span[0]:span[1]])
+	}
+	return string(out)
 }
 
 func blank(b []byte) {

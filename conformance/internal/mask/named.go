@@ -4,8 +4,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"sync"
-	"sync/atomic"
 )
 
 // A naming is what the name of a value says about it.
@@ -28,25 +26,7 @@ var (
 	nameHints       = strings.Split(sensitive+"|bearer|hmac|srf|otp|sid|sess|nonce", "|")
 )
 
-// namings remembers the first names that were asked for, since every frame of a run has much the same.
-var (
-	namings      sync.Map
-	namingsCount atomic.Int64
-)
-
 func namingOf(name string) naming {
-	const remembered = 4096
-	if known, ok := namings.Load(name); ok {
-		return known.(naming)
-	}
-	found := classify(name)
-	if len(name) <= maxName && namingsCount.Add(1) <= remembered {
-		namings.Store(strings.Clone(name), found)
-	}
-	return found
-}
-
-func classify(name string) naming {
 	lower := strings.ToLower(name)
 	if !slices.ContainsFunc(nameHints, func(hint string) bool { return strings.Contains(lower, hint) }) {
 		return unrelated
@@ -112,8 +92,8 @@ func inData(text string) (all []value) {
 		}
 	}
 	for _, pattern := range unnamedToken {
-		for _, m := range pattern.FindAllStringSubmatchIndex(text, -1) {
-			all = append(all, valueAt(text, m[2], m[3], "", credential))
+		for _, span := range groups(pattern, text) {
+			all = append(all, valueAt(text, span[0], span[1], "", credential))
 		}
 	}
 	return all

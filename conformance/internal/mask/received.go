@@ -1,9 +1,6 @@
 package mask
 
 import (
-	"net/url"
-	"regexp"
-	"slices"
 	"strings"
 )
 
@@ -24,42 +21,21 @@ func (v value) part(start, end int) value {
 	return v
 }
 
-// spellings returns the value as it is written, and decoded.
-func (v value) spellings() []string {
-	all := []string{v.text}
-	if !strings.ContainsAny(v.text, `%+\`) {
-		return all
-	}
-	for _, unescape := range []func(string) (string, error){url.QueryUnescape, jsonUnescape} {
-		if decoded, err := unescape(v.text); err == nil && !slices.Contains(all, decoded) {
-			all = append(all, decoded)
-		}
-	}
-	return all
-}
-
-// mixedCase tells short random parts, as in KKWwF:qVHF, from the words that [Ordinary] takes them for.
-var mixedCase = regexp.MustCompile(`[a-z].*[A-Z]|.[A-Z].*[a-z]`)
-
 // tokens returns what of the value is masked in any other text too. That must be nothing that the wording of a check may have, since
 // baselines know a check by it.
 func (v value) tokens() (all []string) {
 	if strings.Contains(v.text, "***") {
 		return nil // masked already
 	}
-	least := minWordedToken
-	if v.naming == credential {
-		least = minToken
-	}
-	for _, text := range v.spellings() {
+	for _, text := range spellings(v.text) {
 		candidates := []string{text}
 		if v.naming == unrelated || compound.MatchString(text) {
 			candidates = wordIn.FindAllString(text, -1)
 		}
 		for _, c := range candidates {
-			phrase := v.naming == credential && len(c) >= minWordedToken && !strings.Contains(c, " ") && !plainSegment.MatchString(c)
-			random := v.naming == credential && mixedCase.MatchString(c)
-			if len(c) >= least && !timestamp.MatchString(c) && (phrase || random || !Ordinary(c)) {
+			phrase := v.naming == credential && len(c) >= minWordedToken && !strings.Contains(c, " ") && !singleWord.MatchString(c)
+			long := len(c) >= minWordedToken || v.naming == credential && len(c) >= minToken
+			if long && !timestamp.MatchString(c) && (phrase || !isPlain(c)) {
 				all = append(all, c)
 			}
 		}
@@ -72,10 +48,8 @@ func (v value) hideBehindName(out []byte, text string) {
 	if v.name == "" || !strings.Contains(text, v.name) || !strings.Contains(text, v.text) {
 		return
 	}
-	if pattern := placed(inPlace + v.name + ": " + v.text); pattern != nil {
-		for _, at := range pattern.FindAllStringSubmatchIndex(text, -1) {
-			blank(out[at[2]:at[3]])
-		}
+	if pattern := placed(behindName(v.name, v.text)); pattern != nil {
+		copyStars(out, hidden(text, groups(pattern, text)))
 	}
 }
 

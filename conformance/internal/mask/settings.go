@@ -13,8 +13,7 @@ import (
 var (
 	harmlessHeader  = regexp.MustCompile(`(?i)^(accept.*|content-.*|cache-control|user-agent|.*-version)$`)
 	sensitiveHeader = regexp.MustCompile(`(?i)` + sensitive)
-	// plainAddress matches a URL or a path that has only a host, words and versions. Any other part may be a token, as a webhook's is.
-	plainAddress = regexp.MustCompile(`^(\w+://[\w.:\[\]-]+|/[a-z]+\d?)(/([a-z_.-]{1,15}|v\d\w{0,7}))*/?$`)
+	addressOrPath   = regexp.MustCompile(`^(\w+://[\w.:\[\]-]+|/)[\w./-]*$`)
 )
 
 // InHeaders returns the credentials among headers. Any name may carry one, so only well-known ones and plain addresses are left out.
@@ -25,7 +24,7 @@ func InHeaders(headers map[string]string) (secrets []string) {
 		switch {
 		case name == "host" || name == "origin":
 		case harmlessHeader.MatchString(name) && !sensitiveHeader.MatchString(name) && Ordinary(value):
-		case plainAddress.MatchString(value) && !sensitiveHeader.MatchString(name):
+		case addressOrPath.MatchString(value) && inAddress(value, 0) == nil && !sensitiveHeader.MatchString(name):
 		case name == "cookie":
 			for cookie := range strings.SplitSeq(value, ";") {
 				key, content, _ := strings.Cut(strings.TrimSpace(cookie), "=")
@@ -54,7 +53,7 @@ func Configured(headers map[string]string) (secrets []string) {
 	for name, value := range headers {
 		found := InHeaders(map[string]string{name: value})
 		if found != nil && len(value) <= maxShort || strings.Contains(value, sessionWord) {
-			secrets = append(secrets, inPlace+name+": "+value)
+			secrets = append(secrets, behindName(name, value))
 		}
 		for _, secret := range found {
 			if parts := strings.Split(secret, sessionWord); len(parts) > 1 {
@@ -74,7 +73,8 @@ var sensitiveVariable = regexp.MustCompile(`(?i)pass|token|secret|credential|api
 func InEnvironment() (secrets []string) {
 	for _, variable := range os.Environ() {
 		name, value, _ := strings.Cut(variable, "=")
-		if sensitiveVariable.MatchString(name) && !namesFile(value) {
+		// Masking the name of a file would garble every path in the same folder.
+		if _, noFile := os.Stat(value); sensitiveVariable.MatchString(name) && (noFile != nil || !filepath.IsAbs(value)) {
 			secrets = append(secrets, value)
 		}
 		secrets = append(secrets, findInVariable(value)...)
@@ -82,19 +82,17 @@ func InEnvironment() (secrets []string) {
 	return secrets
 }
 
-// foundInVariable has the result of [Find] by the value of a variable. Each run reads the whole environment, which seldom changes.
+// foundInVariable has the secrets by the value of a variable. Each run reads the whole environment, which seldom changes.
 var foundInVariable sync.Map
+
+var projectName = regexp.MustCompile(`^` + inPlace + `|^[A-Za-z][a-z]{0,14}([._-][a-z]{1,15})*$`)
 
 func findInVariable(value string) []string {
 	found, ok := foundInVariable.Load(value)
 	if !ok {
-		found, _ = foundInVariable.LoadOrStore(value, Find(value))
+		// Variables also name the user's project, as those of CI do, and a stack trace needs that name.
+		parts := slices.DeleteFunc(secretsAt(value, inURLs(value)), projectName.MatchString)
+		found, _ = foundInVariable.LoadOrStore(value, append(findCredentials(value), parts...))
 	}
 	return found.([]string)
-}
-
-// namesFile reports whether a value only says where a secret is kept. Masking it would garble every path in the same folder.
-func namesFile(value string) bool {
-	_, err := os.Stat(value)
-	return err == nil && filepath.IsAbs(value)
 }

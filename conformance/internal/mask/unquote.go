@@ -63,6 +63,9 @@ func (v view) origin(i int) int {
 	return v.from[i]
 }
 
+// span returns where the view stands in the original.
+func (v view) span() [2]int { return [2]int{v.origin(0), v.origin(len(v.text))} }
+
 func (v view) slice(start, end int) view {
 	part := view{text: v.text[start:end]}
 	for i := start; i <= end; i++ {

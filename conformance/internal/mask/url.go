@@ -19,18 +19,13 @@ var (
 // userInfo matches the login of a well-formed URL. One without a colon is a token.
 var userInfo = regexp.MustCompile(`://(?:[^/:\s]*:)?([^/\s]+)@`)
 
-// inURLs returns where the logins and the paths of URLs have credentials.
-func inURLs(text string) [][2]int {
-	all := urlPasswords(text)
+// inURLs returns what is hidden of the paths, the queries and the fragments of URLs.
+func inURLs(text string) (all [][2]int) {
 	// A slash in a password begins no path.
-	wellFormed := []byte(text)
-	for _, span := range all {
-		blank(wellFormed[span[0]:span[1]])
+	for _, path := range groups(urlPath, hidden(text, urlPasswords(text))) {
+		all = append(all, inAddress(text[path[0]:path[1]], path[0])...)
 	}
-	for _, m := range userInfo.FindAllSubmatchIndex(wellFormed, -1) {
-		all = append(all, [2]int{m[2], m[3]})
-	}
-	return append(all, pathTokens(string(wellFormed))...)
+	return all
 }
 
 // urlPasswords returns where URLs have passwords. People do not escape them, so one may have any character, and ends at the last @.
@@ -58,20 +53,8 @@ func isHostAndPort(scheme, name, middle, rest string) bool {
 	if name == "" || !portStart.MatchString(middle) {
 		return false
 	}
-	inPath := webScheme.MatchString(scheme) && Ordinary(strings.NewReplacer("?", "/", "&", "/").Replace(middle))
+	inPath := webScheme.MatchString(scheme) && Ordinary(middle)
 	return inPath || knownHost.MatchString(name) || !hostStart.MatchString(rest) || nextArgument.MatchString(middle)
-}
-
-// passwordParts returns the parts into which a URL parser splits unescaped passwords. Its error quotes them as the port or the host.
-func passwordParts(text string) (parts []string) {
-	for _, span := range urlPasswords(text) {
-		for part := range strings.FieldsFuncSeq(text[span[0]:span[1]], func(r rune) bool { return strings.ContainsRune("/?#@:", r) }) {
-			if distinct(part) {
-				parts = append(parts, part)
-			}
-		}
-	}
-	return parts
 }
 
 var (
@@ -92,7 +75,7 @@ func AddressShape(address string) string {
 	}
 	host := plainHost.FindString(rest)
 	path := rest[len(host):]
-	if !strings.HasSuffix(host, "/") || !plainAddress.MatchString("/"+path) {
+	if !strings.HasSuffix(host, "/") || !addressOrPath.MatchString("/"+path) || inAddress(path, 0) != nil {
 		path = stars(path)
 	}
 	return scheme + login + host + path

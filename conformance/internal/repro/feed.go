@@ -141,5 +141,5 @@ func (f *Feed) python(h Heading, names []Name) (string, error) {
 		data.Uses[string(s.Do)] = true
 		data.line("%s(%s)", s.Do, s.fill(action.arguments, textLiteral))
 	}
-	return render(feedTemplate, maxFeedLines, false, data)
+	return render(feedTemplate, maxFeedLines+hiddenLines, false, data)
 }

@@ -58,6 +58,7 @@ type script struct {
 	LogsIn, Masks         bool
 	Upgrade               string
 	Names, Variables      []string
+	Hidden                []string
 	Modules               string
 	Body                  []string
 	Secrets               secrets
@@ -108,7 +109,7 @@ func (r *Repro) python(h Heading, short bool) (string, error) {
 	s.names(r.Names)
 	s.Secrets = takenSecrets(r.Names)
 	s.LogsIn = s.SSE && LogsIn(r.Steps)
-	s.Masks = s.LogsIn || s.Variables != nil
+	s.Masks = s.LogsIn || s.Variables != nil || s.Hidden != nil
 	if err := s.program(r, short); err != nil {
 		return "", err
 	}
@@ -116,6 +117,9 @@ func (r *Repro) python(h Heading, short bool) (string, error) {
 	maxLines := MaxLines + issuedLines
 	if s.LogsIn {
 		maxLines += loginMaskLines
+	}
+	if s.Hidden != nil {
+		maxLines += hiddenLines
 	}
 	return render(scriptTemplate, maxLines, s.Masks, s)
 }
@@ -168,6 +172,8 @@ func (s *script) names(names []Name) {
 	for _, n := range names {
 		token := quoted("{" + n.Token + "}")
 		switch {
+		case n.IsHidden():
+			s.Hidden = append(s.Hidden, fmt.Sprintf("(%s, %s)", token, strings.TrimPrefix(quoted(n.Variable), "b")))
 		case n.Variable != "":
 			s.Variables = append(s.Variables, fmt.Sprintf("(%s, %s, %s)", token, quoted(n.Text.Raw()), strings.TrimPrefix(quoted(n.Variable), "b")))
 		case n.Unique:

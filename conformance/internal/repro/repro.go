@@ -64,7 +64,7 @@ type Name struct {
 	// Unique appends something random to Text, so that runs do not meet each other's messages.
 	Unique bool `json:"unique,omitempty"`
 	// Variable makes the name a whole header line, whose name is Text and whose value comes from the environment. Without the
-	// variable there is no line.
+	// variable there is no line. If Text is empty, the name is the value alone, which the script demands.
 	Variable string `json:"variable,omitempty"`
 }
 

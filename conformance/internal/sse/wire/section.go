@@ -225,9 +225,9 @@ func (p HTTP) LoginAdvice() string {
 // Secrets returns what must not appear in a result.
 func (p Section) Secrets() []string {
 	h := p.HTTP
-	all := slices.Concat(mask.Configured(h.Header), mask.Find(h.Events), mask.Find(h.Capabilities), mask.Find(h.Resume))
+	all := slices.Concat(mask.Configured(h.Header), mask.InRequest(h.Events, ""), mask.InRequest(h.Capabilities, ""), mask.InRequest(h.Resume, ""))
 	for _, r := range []Request{h.Stream, h.Init, h.Open, h.Publish, h.Burst, h.Shut} {
-		all = slices.Concat(all, mask.Configured(r.Header), mask.Find(r.Path), mask.Find(r.Body))
+		all = slices.Concat(all, mask.Configured(r.Header), mask.InRequest(r.Path, r.Body))
 	}
 	all = append(all, mask.InLogin(h.Open.Path, h.Open.Body)...)
 	if h.Other.Publish.Given() {

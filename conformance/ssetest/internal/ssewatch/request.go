@@ -27,14 +27,14 @@ func (c *conn) describe(r *http.Request, at time.Time) monitor.Request {
 	}
 }
 
-// plainSegment matches a part of a path that is too simple to be a token.
-var plainSegment = regexp.MustCompile(`^([a-z_.-]{0,15}|v?\d{1,4})$`)
+// longestSegment keeps a passphrase of ordinary words out of a path that is shown.
+const longestSegment = 15
 
 // shownPath returns the path without its query, and without the parts that may be tokens.
 func shownPath(r *http.Request) string {
 	segments := strings.Split(r.URL.EscapedPath(), "/")
 	for i, segment := range segments {
-		if !plainSegment.MatchString(segment) {
+		if len(segment) > longestSegment || !mask.Ordinary(segment) {
 			segments[i] = "..."
 		}
 	}
@@ -53,7 +53,7 @@ const leastQuerySecret = 8
 
 // secrets returns the credentials of an exchange.
 func secrets(r *http.Request, response *wire.Response) []string {
-	all := append(response.Tokens(), mask.Find(r.RequestURI)...)
+	all := append(response.Tokens(), mask.InRequest(r.RequestURI, "")...)
 	for name, values := range r.URL.Query() {
 		for _, value := range values {
 			if len(value) >= leastQuerySecret {

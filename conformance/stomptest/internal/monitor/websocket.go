@@ -141,7 +141,7 @@ func (c *carried) learnSecrets(request *http.Request) {
 			credentials[name] = request.Header.Get(name)
 		}
 	}
-	for _, secret := range append(mask.InHeaders(credentials), mask.Find(request.RequestURI)...) {
+	for _, secret := range append(mask.InHeaders(credentials), mask.InRequest(request.RequestURI, "")...) {
 		c.m.cfg.Secret(secret)
 	}
 }
