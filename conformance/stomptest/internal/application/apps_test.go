@@ -101,7 +101,8 @@ func dawdle(r *rand.Rand) {
 
 func produce(w *world, r *rand.Rand, destinations []string, producer int, identical bool) {
 	dawdle(r)
-	c := w.open(r.IntN(4) > 0, nil)
+	// Nothing tells the messages of an unwatched producer apart if they are all alike.
+	c := w.open(r.IntN(4) > 0 || identical, nil)
 	c.subscribe(w.name(fmt.Sprint("/queue/replies", producer, ".")))
 	for i := range 1 + r.IntN(25) {
 		f := sendFrame(destinations[r.IntN(len(destinations))], fmt.Sprint("message ", producer, ".", i), "number", strconv.Itoa(i),

@@ -216,7 +216,7 @@ func (v *view) doubt(m *message) (why omission, doubtful bool) {
 func (v *view) overtookSend(s *subscription, m *message) bool {
 	confirmed := m.send.receipted.happened() && m.send.receipted.number < s.number
 	return m.send.number < s.number && s.at.Sub(m.send.at) < raceWindow && !confirmed && m.send.conn != s.conn &&
-		m.destination.isTopic() && s.destination.isTopic() && !mayWithhold(v.frames[s]) && !v.isDurable(s)
+		m.destination.isTopic() && s.destination.isTopic() && s.plain
 }
 
 func (v *view) takesTooLong(m *message) bool {
@@ -259,27 +259,38 @@ func (v *view) isUnfinished(m *message) bool {
 	return s.mode != "" && last.settlement == nil && (s.conn.cutOff && s.conn.refused == nil || s.settles && v.rivals(s) != nil)
 }
 
-// returnsByChance reports whether a message has come again although it was acknowledged, as when an ACK is lost with its connection, or
-// has come again where a competing consumer could have taken it without an ACK.
+// returnsByChance reports whether a message has come again where a replay may see it consumed: its ACK was lost with the connection, a
+// competing consumer needs no ACK, or the ACK of a message that has overtaken it would cover it.
 func (v *view) returnsByChance(m *message) bool {
 	for i, d := range m.deliveries {
 		if !d.again {
 			continue
 		}
 		earlier := m.deliveries[i-1]
-		if earlier.settlement.takesEffect() && earlier.subscription.destination == d.subscription.destination ||
-			slices.ContainsFunc(v.rivals(m.first.subscription), func(s *subscription) bool { return s.mode == "" }) {
+		mayConsume := func(s *subscription) bool {
+			return s.mode == "" && s.number < earlier.subscription.end().number && s.end().number > m.send.number && v.compete(earlier.subscription, s)
+		}
+		ackWasLost := earlier.settlement.takesEffect() && earlier.subscription.destination == d.subscription.destination
+		if ackWasLost || slices.ContainsFunc(v.subscriptions, mayConsume) || v.mayBeCovered(earlier) {
 			return true
 		}
 	}
 	return false
 }
 
+func (v *view) mayBeCovered(left *delivery) bool {
+	return left.settlement == nil && slices.ContainsFunc(append(v.rivals(left.subscription), left.subscription), func(s *subscription) bool {
+		return s.mode == "client" && slices.ContainsFunc(v.got[s], func(d *delivery) bool {
+			return d.settlement != nil && d.settlement.number < left.subscription.end().number && d.message.released().number > left.message.released().number
+		})
+	})
+}
+
 // leftTooSoon reports whether a message may have been on its way to a subscription when that ended.
 func (v *view) leftTooSoon(s *subscription, m *message) bool {
 	ready := []time.Time{m.released().at, s.at}
 	for _, d := range v.got[s] {
-		if d.message.send.number > m.send.number && !d.again {
+		if d.message.send.number > m.send.number && !d.again && d.message.send.conn == m.send.conn {
 			return false // a later one has overtaken it
 		}
 		if d.settlement != nil {

@@ -2,6 +2,7 @@ package recording
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -73,17 +74,19 @@ func (w *writer) send(m *message) scenario.Frame {
 		f.Set("content-length", scenario.Literal("0"))
 	}
 	if m.body.size > 0 {
-		f.Body = w.body(m.body)
+		f.Body = w.body(m)
 	}
 	return f
 }
 
-// body returns the same filler for equal bodies, and different ones for others as far as their size allows.
-func (w *writer) body(b body) scenario.Text {
+// body returns the same filler for equal bodies with one address for replies, and different ones for others as far as their size allows.
+func (w *writer) body(m *message) scenario.Text {
+	b := m.body
 	if b.text != "" || b.size == 0 {
 		return scenario.Literal(w.disguise.text(b.text))
 	}
-	if w.fillers[b.hash] == nil {
+	key := fmt.Sprint(b.hash, m.frame().Get("reply-to"))
+	if w.fillers[key] == nil {
 		const labels = "123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
 		n := len(w.fillers)
 		label := strconv.Itoa(n + 1)
@@ -93,14 +96,14 @@ func (w *writer) body(b body) scenario.Text {
 		if len(label)+len(b.mark) > b.size {
 			label = ""
 		}
-		w.fillers[b.hash] = scenario.Literal(label + b.mark + strings.Repeat(".", b.size-len(label)-len(b.mark)))
+		w.fillers[key] = scenario.Literal(label + b.mark + strings.Repeat(".", b.size-len(label)-len(b.mark)))
 	}
-	return w.fillers[b.hash]
+	return w.fillers[key]
 }
 
 // pattern returns what the application may have read of a delivery: the body, and the headers that its producer meant for it.
 func (w *writer) pattern(d *delivery, on []*subscription) scenario.Frame {
-	f, got := scenario.Frame{Command: "MESSAGE", Body: w.body(d.message.body)}, d.frame()
+	f, got := scenario.Frame{Command: "MESSAGE", Body: w.body(d.message)}, d.frame()
 	if w.needsID(d.subscription) && !slices.ContainsFunc(on, func(s *subscription) bool { return s.id != d.subscription.id }) {
 		f.Set("subscription", w.id(d.subscription))
 	}

@@ -247,7 +247,7 @@ func (r *Recorder) match(s *subscription, f *codec.Frame, hash uint64) (best *me
 				}
 			}
 		}
-		if most >= fitsWell {
+		if best != nil && most&s.goodFit(best) == s.goodFit(best) {
 			break
 		}
 	}
@@ -270,9 +270,19 @@ const (
 	sameDestination
 	sameState
 	sameHeaders
-
-	fitsWell = possible | sameState | sameHeaders
 )
+
+// goodFit returns the parts of a likelihood with which no other message can be much likelier than m.
+func (s *subscription) goodFit(m *message) int {
+	parts := sameState | sameHeaders
+	if s.latest == nil || s.latest.destination == s.destination {
+		parts |= sameDestination
+	}
+	if !m.destination.isQueue() {
+		parts |= sentMeanwhile
+	}
+	return parts
+}
 
 // likelihood says how well a MESSAGE with the body of m fits it; 0: it is another message.
 func (m *message) likelihood(s *subscription, f *codec.Frame, redelivered bool) int {
@@ -280,7 +290,7 @@ func (m *message) likelihood(s *subscription, f *codec.Frame, redelivered bool) 
 	switch delivered := len(m.deliveries) > 0; {
 	case m.transaction != nil && !m.transaction.commits, m.partial && !delivered:
 		return 0
-	case m.fromOutside() && m.destination.isTopic() && m.send.number < s.number && !redelivered:
+	case (m.fromOutside() || m.common && s.plain) && m.destination.isTopic() && m.send.number < s.number && !redelivered:
 		return 0
 	case !delivered && !redelivered, delivered && redelivered && m.returnsTo(s) && !m.isConsumed():
 		score |= sameState
@@ -340,7 +350,8 @@ func (m *message) hasUserHeadersIn(f *codec.Frame) bool {
 	for line := range strings.SplitSeq(lines, "\n") {
 		name, value, _ := strings.Cut(strings.TrimSuffix(line, "\r"), ":")
 		// A value with an escape would have to be decoded, and the others mostly tell.
-		if f.Get(name) != value && !strings.Contains(line, `\`) && !isOption(name) {
+		passedOn := !isOption(name) || name == "reply-to" && !strings.HasPrefix(value, "/temp-")
+		if f.Get(name) != value && !strings.Contains(line, `\`) && passedOn {
 			return false
 		}
 	}

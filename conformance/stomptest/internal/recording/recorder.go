@@ -194,6 +194,7 @@ func (t *tap) subscribe(f *codec.Frame) {
 	if s.shape = combine(t.shape, s.destination.shape, t.r.shapes.of(f)); strings.HasPrefix(f.Get("ack"), "client") {
 		s.mode = f.Get("ack")
 	}
+	s.plain = !mayWithhold(f) && !isDurable(f)
 	alike := 0
 	for _, other := range s.destination.live {
 		if other.shape == s.shape {

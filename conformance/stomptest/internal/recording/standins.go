@@ -73,8 +73,8 @@ func (v *view) outsideRequest(reply *message) *message {
 	return latest
 }
 
-func (v *view) isDurable(s *subscription) bool {
-	return slices.ContainsFunc(v.frames[s].Headers, func(h codec.Header) bool { return outlasts.MatchString(h.Name) && h.Value != "false" })
+func isDurable(subscribe *codec.Frame) bool {
+	return slices.ContainsFunc(subscribe.Headers, func(h codec.Header) bool { return outlasts.MatchString(h.Name) && h.Value != "false" })
 }
 
 // existedBefore reports whether a subscription has got messages that only one made before the traffic could have kept for it.
@@ -84,6 +84,6 @@ func (v *view) existedBefore(s *subscription) bool {
 		made := slices.ContainsFunc(v.subscriptions, func(earlier *subscription) bool {
 			return earlier.number < m.send.number && earlier.destination == s.destination && earlier.identity() == s.identity()
 		})
-		return m.destination.isTopic() && !made && (v.isDurable(s) || m.destination != s.destination && !wildcard.MatchString(s.destination.name))
+		return m.destination.isTopic() && !made && (isDurable(v.frames[s]) || m.destination != s.destination && !wildcard.MatchString(s.destination.name))
 	})
 }

@@ -15,7 +15,7 @@ type writer struct {
 	*view
 	names    *names
 	disguise *disguise
-	fillers  map[uint64]scenario.Text
+	fillers  map[string]scenario.Text
 	labels   map[*connection]string
 	captures map[any]string // of deliveries, and of the requests that an unwatched client has got
 	written  map[*event]bool
@@ -34,7 +34,7 @@ type line struct {
 
 func newWriter(c *conversation, d *disguise) *writer {
 	w := &writer{
-		view: newView(c), names: newNames(c), disguise: d, fillers: map[uint64]scenario.Text{}, labels: map[*connection]string{},
+		view: newView(c), names: newNames(c), disguise: d, fillers: map[string]scenario.Text{}, labels: map[*connection]string{},
 		captures: map[any]string{}, written: map[*event]bool{},
 	}
 	for i, conn := range c.connections {
@@ -47,7 +47,7 @@ func newWriter(c *conversation, d *disguise) *writer {
 
 func (w *writer) scenario() *scenario.Scenario {
 	for _, m := range w.messages {
-		w.body(m.body) // numbers the fillers in the order of their SENDs
+		w.body(m) // numbers the fillers in the order of their SENDs
 	}
 	for _, s := range w.subscriptions {
 		w.subscription(s)
@@ -179,7 +179,7 @@ func (w *writer) takeOutside(request, reply *message) string {
 		subscribe.Set("destination", w.send(request).Value("destination"))
 		w.add(0, time.Time{}, sending(outsideName, subscribe))
 	}
-	st := expecting(outsideName, scenario.Some, scenario.Outcome{Frame: scenario.Frame{Command: "MESSAGE", Body: w.body(request.body)}})
+	st := expecting(outsideName, scenario.Some, scenario.Outcome{Frame: scenario.Frame{Command: "MESSAGE", Body: w.body(request)}})
 	st.Capture = w.capture(request)
 	w.add(before(reply.send.moment), reply.send.at, st)
 	return st.Capture

@@ -78,6 +78,7 @@ type subscription struct {
 	mode        string // empty: it needs no ACK
 	shape       uint64
 	unsubscribe *event
+	plain       bool // no header makes it durable, or has it get earlier messages
 	surplus     bool // enough others are like it, so that its deliveries are not kept
 	settles     bool // it has sent an ACK or a NACK
 	outstanding int

@@ -126,6 +126,8 @@ func (r *replay) whyMissing(st *scenario.Step, on []*conn) Difference {
 				}
 			case wrong == nil && r.sendOf(f) == nil:
 				d.Kind, d.Seen, d.Headline = result.DifferenceChanged, r.shown(f), "Changes the body"
+			case r.subscriptionOf(p, f).mode() != "" && r.subscriptionOf(p, f).got == 0 && r.sendOf(f) != nil:
+				return r.extra(p, f) // the broker may be waiting for its ACK
 			default:
 				continue
 			}

@@ -81,7 +81,7 @@ func (r *replay) isTakenBack(p *conn, f *wire.Frame) bool {
 // claimAhead gives the later steps their frames, as far as these have come on some connections.
 func (r *replay) claimAhead(on []*conn, eligible func(*wire.Frame) bool) {
 	for i := r.at + 1; i < len(r.scenario.Steps); i++ {
-		if st := r.scenario.Steps[i]; st.AwaitsMessage() && st.Capture != "" && r.captures[st.Capture] == nil {
+		if st := r.scenario.Steps[i]; st.AwaitsMessage() && r.claimed[i] == nil {
 			r.claim(i, on, eligible)
 		}
 	}
@@ -135,11 +135,6 @@ func (r *replay) awaitMessage(st *scenario.Step) {
 
 // requireOrder holds a message to being the next of its subscription, among those that have to come in order.
 func (r *replay) requireOrder(c *capture, s *subscribed, st *scenario.Step) {
-	for _, f := range c.on.Inbox {
-		if f.Command == "MESSAGE" && f.Number < c.Number && r.subscriptionOf(c.on, f) == s && !r.isExpectedLater(c.on, f) && !r.wasDelivered(f) {
-			r.differ(c.on, st, r.extra(c.on, f))
-		}
-	}
 	if earlier := s.inOrder; earlier != nil && earlier.Number > c.Number {
 		r.differ(c.on, st, r.overtaken(s, c.Frame, earlier))
 	}
@@ -152,16 +147,6 @@ func (r *replay) isExpectedLater(p *conn, f *wire.Frame) bool {
 		// What a consumer does not settle goes to another.
 		if st.AwaitsMessage() && r.claimed[i] == nil && (slices.Contains(st.Conns(), p.Name) && r.expects(i, f) ||
 			r.subscriptionOf(p, f).mode() != "" && r.pattern(i).hasBodyOf(f) && st.Quantity == scenario.Some) {
-			return true
-		}
-	}
-	return false
-}
-
-// wasDelivered reports whether an earlier step has taken a message with that body.
-func (r *replay) wasDelivered(f *wire.Frame) bool {
-	for at, c := range r.claimed {
-		if at < r.at && string(c.Body) == string(f.Body) {
 			return true
 		}
 	}
