@@ -11,6 +11,8 @@ import os
 import queue
 import socket
 import sys
+import threading
+from typing import Any, Callable
 
 ADDRESS = (os.environ["ASSAY_HOST"], int(os.environ["ASSAY_PORT"]))
 
@@ -50,6 +52,23 @@ def serve(carry_out):
         except Exception as e:
             report = {"error": repr(e)}
         sock.sendall(b"SEND\ndestination:/assay/reports\n\n%s\0" % json.dumps({**report, "n": order["n"]}).encode())
+
+
+def within(order: dict[str, Any], call: Callable[[], dict[str, Any]]) -> dict[str, Any]:
+    """The report of a call that takes no time limit. One that outlasts the order's wait by a second is abandoned."""
+    reports: queue.Queue[dict[str, Any]] = queue.Queue()
+
+    def run() -> None:
+        try:
+            reports.put(call())
+        except Exception as e:
+            reports.put({"error": repr(e)})
+
+    threading.Thread(target=run, daemon=True).start()
+    try:
+        return reports.get(timeout=order["wait"] + 1)
+    except queue.Empty:
+        return {"error": order["do"] + " does not return", "hangs": True}
 
 
 def release(library):

@@ -7,7 +7,7 @@ from typing import Any
 
 os.environ["STOMP_SKIP_HOSTNAME_SCAN"] = "1"  # the library's own switch against name look-ups on import
 import stomp  # noqa: E402
-from control import ADDRESS, content, given, serve  # noqa: E402
+from control import ADDRESS, content, given, serve, within  # noqa: E402
 
 CLASSES = {"default": "Connection", "1.0": "Connection10", "1.1": "Connection11", "1.2": "Connection12"}
 VERSION = stomp.__version__ if isinstance(stomp.__version__, str) else ".".join(map(str, stomp.__version__))
@@ -79,8 +79,12 @@ class Subject(stomp.ConnectionListener):
         self.connected, self.settled, self.gone = None, threading.Event(), threading.Event()
         if hasattr(self.conn, "start"):
             self.conn.start()
-        self.conn.connect(*self.credentials)  # wait=True would wait without limit
-        if not self.settled.wait(wait):
+        try:
+            self.conn.connect(*self.credentials, wait=True)
+        except stomp.exception.ConnectFailedException:
+            self.settled.wait(wait)  # the exception has no text, and the listener is told the cause after it
+            return {"error": self.failure}
+        if not self.settled.wait(wait):  # the listener is told of CONNECTED after connect has returned
             return {"error": "no CONNECTED in time"}
         return {"error": self.failure} if self.connected is None else {"version": self.connected.get("version")}
 
@@ -116,6 +120,8 @@ def carry_out(s, o):
     elif do == "disconnect":
         s.conn.disconnect()  # makes a receipt itself; given one it would wait without limit
         return {} if s.gone.wait(o["wait"]) else {"error": "not disconnected in time"}
+    else:
+        return {"unsupported": "the testee does not know " + do}
     return {}
 
 
@@ -129,7 +135,9 @@ def run(can, kind=None, **options):
             return {"library": "stomp.py", "version": VERSION, "language": "Python", "can": can.split()}
         if o["do"] == "connect":
             subject = Subject()
-            return subject.connect(o, options, kind)
+            return within(o, lambda: subject.connect(o, options, kind))
+        if o["do"] == "reconnect":
+            return within(o, lambda: carry_out(subject, o))
         return carry_out(subject, o)
 
     serve(one)

@@ -173,6 +173,26 @@
     - stomp/client/crossed/life-by-receipt@1.1
     - stomp/client/crossed/life-by-receipt@1.2
 
+- name: stomppy-connect-waits-after-close
+  library: stomp.py
+  registry: pypi
+  package: 'stomp.py'
+  affected: '4.1.18'
+  fixed: '4.1.19'
+  law: STOMP-ERROR-013
+  versions: ["1.0", "1.1", "1.2"]
+  report: 'jasonrbriggs/stomp.py#155'
+  what: 'connect(wait=True) is woken only by CONNECTED or ERROR, so it never returns if the broker closes the connection before either is complete.'
+  direction: server-to-client
+  wire:
+    - 'CONNEC'
+  right: 'connect fails when the connection ends.'
+  testee: stomppy.py
+  cases:
+    - stomp/client/connect/close-is-told@1.0
+    - stomp/client/connect/close-is-told@1.1
+    - stomp/client/connect/close-is-told@1.2
+
 - name: stompman-connect-escaped
   library: stompman
   registry: pypi

@@ -229,7 +229,7 @@ func (s *session) try(ctx context.Context, o Order, r Report) (err error) {
 	case "disconnect":
 		return s.subject.Disconnect(ctx)
 	}
-	return fmt.Errorf("no order %q", o.Do)
+	return Unsupported(fmt.Sprintf("no order %q", o.Do))
 }
 
 // ascii escapes what is not printable ASCII in JSON text.

@@ -144,7 +144,7 @@ func TestEveryOrderHasItsReport(t *testing.T) {
 		{"n": 14.0, "event": "closed", "reason": "over"},
 		{"n": 15.0, "event": "none"},
 		{"n": 16.0},
-		{"n": 17.0, "error": `no order "fly"`},
+		{"n": 17.0, "unsupported": `no order "fly"`},
 		{"n": 18.0, "version": "1.2"},
 		{"n": 19.0, "event": "none"},
 		{"n": 20.0},

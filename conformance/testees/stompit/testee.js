@@ -90,6 +90,7 @@ async function carryOut(order) {
     case 'abort': return transactions[tx].abort();
     case 'disconnect':
       return within(order.wait, new Promise((resolve, reject) => subject.disconnect(error => error ? reject(error) : resolve())));
+    default: return { unsupported: 'the testee does not know ' + order.do };
   }
 }
 

@@ -94,6 +94,7 @@ async function carryOut(order) {
     case 'commit': return transactions[tx].commit();
     case 'abort': return transactions[tx].abort();
     case 'disconnect': return within(order.wait, subject.deactivate());
+    default: return { unsupported: 'the testee does not know ' + order.do };
   }
 }
 

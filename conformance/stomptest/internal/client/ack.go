@@ -143,7 +143,10 @@ func clientAckCases() []conformance.Case {
 				sub := c.SubscribeAs(c.Connect(), "s-1", "client")
 				sub.Deliver("one")
 				e := c.Delivered("STOMP-NACK-001", "the message is shown")
-				if r, err := c.Order("nack", driver.Fields{"message": e.Message}).Try(); err != nil || r.Error != "" {
+				switch r, err := c.Order("nack", driver.Fields{"message": e.Message}).Try(); {
+				case driver.Hangs(err):
+					c.Blocked("prerequisite", "%v", err)
+				case err != nil || r.Error != "":
 					c.Note("refused", "%s %v", r.Error, err)
 				}
 				c.Quiet(sub.Conn, monitor.NacksIn10,

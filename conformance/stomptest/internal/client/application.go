@@ -24,7 +24,7 @@ func applicationGenerators() []conformance.Case {
 			Laws: []string{reuseLaw}, Needs: conformance.Needs{Options: []string{driver.Reconnects, driver.ClosedEvents}},
 		}, 3, drawReuse),
 		scenarios(conformance.Case{
-			ID: "stomp/client/fuzz/ended", Title: "calls after the end of the connection neither crash nor hang", Laws: []string{endedLaw},
+			ID: "stomp/client/fuzz/ended", Title: "calls after the end of the connection neither crash nor hang", Laws: []string{driver.EndLaw},
 		}, 4, drawEnded),
 		scenarios(conformance.Case{
 			ID: "stomp/client/fuzz/heart-beats", Title: "a client sends its heart-beats whatever the broker sends meanwhile",

@@ -14,8 +14,6 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
-const endedLaw = "STOMP-ERROR-013"
-
 // An endedSession is one whose application goes on giving orders after the broker has ended the connection. No application can avoid
 // that. Each call may fail, and none may crash.
 type endedSession struct {
@@ -161,7 +159,7 @@ func (s endedSession) open(c *driver.T) map[string]driver.Fields {
 func (s endedSession) judge(c *driver.T, call string, r driver.Report, err error, mayWait bool) {
 	c.Step()
 	b := conformance.Break{
-		Law: endedLaw, Expected: call + " returns, with or without an error", Seen: r.Error,
+		Law: driver.EndLaw, Expected: call + " returns, with or without an error", Seen: r.Error,
 		Symptom: driver.Symptom{Kind: conformance.SymptomCrash, Subject: "a call after the end", Consequence: conformance.Crashes},
 	}
 	if err != nil {
@@ -171,13 +169,13 @@ func (s endedSession) judge(c *driver.T, call string, r driver.Report, err error
 	if s.Unread > 0 {
 		when += " with messages unread"
 	}
-	switch hangs := r.Hangs || driver.Hangs(err); {
+	switch hangs := driver.Hangs(err); {
 	case r.Panics || err != nil && !hangs:
 		b.Reason, b.Symptom.Headline, b.Symptom.Cause = "no call crashes after the connection has ended", "Crashes "+when, "crashes after the end"
 	case hangs && !mayWait:
 		b.Reason, b.Symptom.Headline, b.Symptom.Cause = "no call hangs after the connection has ended", "Hangs "+when, "hangs after the end"
 		b.Timed = true
-	case err != nil:
+	case err != nil && !r.Hangs:
 		c.Unsupported("%s does not return, which may be for a time limit of the library or until its messages are read", call)
 	default:
 		return

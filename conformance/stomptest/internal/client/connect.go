@@ -175,7 +175,7 @@ func clientConnectCases() []conformance.Case {
 		{
 			ID:       "stomp/client/connect/error-is-told",
 			Title:    "CONNECT answered with ERROR is no session",
-			Laws:     []string{"STOMP-CONNECT-018"},
+			Laws:     []string{"STOMP-CONNECT-018", driver.EndLaw},
 			Versions: wire.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				p, f, o := c.Dial(nil)
@@ -188,7 +188,7 @@ func clientConnectCases() []conformance.Case {
 		{
 			ID:       "stomp/client/connect/close-is-told",
 			Title:    "a connection that ends before CONNECTED is no session",
-			Laws:     []string{"STOMP-CONNECT-018"},
+			Laws:     []string{"STOMP-CONNECT-018", driver.EndLaw},
 			Versions: wire.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				p, f, o := c.Dial(nil)
@@ -328,11 +328,11 @@ func succeeds(c *driver.T, o *driver.Order, law, reason string) driver.Report {
 	return r
 }
 
-// fails waits for the report of an order that the library must not say to have managed. That it ends or hangs
-// is noted: it does not claim what is not.
+// fails waits for the report of an order that the library cannot have managed, since the broker has ended the connection. That the
+// testee ends is only noted: it does not claim what is not.
 func fails(c *driver.T, o *driver.Order, s driver.Symptom, law, reason string) {
 	c.Step()
-	r, err := o.Try()
+	r, err := o.TryAfterEnd()
 	switch {
 	case err != nil:
 		c.Note("instead of an error", "%v", err)

@@ -232,17 +232,11 @@ func newSender(c *driver.T, inTransaction bool) *sender {
 // carriesOut reports whether the library has carried an order out. It may refuse a text, but not the first and plainest one.
 func (s *sender) carriesOut(do, law string, f driver.Fields) bool {
 	s.sent++
-	o := s.Order(do, f)
-	switch r := o.Survived(law); {
+	switch r := s.Order(do, f).Survived(law); {
 	case r.Error == "":
 		return true
 	case s.sent == 1:
 		s.Unsupported("the library refuses to %s like that: %s", do, r.Error)
-	case r.Hangs:
-		s.Stopped(conformance.Break{
-			Law: law, Reason: "the client neither ends nor hangs at a valid " + do, Expected: do + " returns", Seen: r.Error, Timed: true,
-			Symptom: o.Undone(&driver.Lost{Order: do}),
-		})
 	default:
 		s.Note("refused", "%s", r.Error)
 	}

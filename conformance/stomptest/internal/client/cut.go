@@ -26,7 +26,7 @@ func clientCutCases() []conformance.Case {
 		{
 			ID:       "stomp/client/cut/connected",
 			Title:    "a connection that ends inside CONNECTED is no session",
-			Laws:     []string{"STOMP-FRAME-001"},
+			Laws:     []string{"STOMP-FRAME-001", driver.EndLaw},
 			Versions: wire.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				everyCut(c, 1, func(cut int, end func(*wire.Conn)) (of int, going bool) {
@@ -35,7 +35,7 @@ func clientCutCases() []conformance.Case {
 					f := driver.ConnectedFrame(p, connect).Encode(p.Version)
 					p.Raw(f[:cut])
 					end(p)
-					r, err := o.Try()
+					r, err := o.TryAfterEnd()
 					if err == nil && r.Error == "" {
 						c.Broken(conformance.Break{
 							Law: "STOMP-FRAME-001", Reason: noWhole, Expected: fmt.Sprintf("no session of the first %d of %d octets of CONNECTED", cut, len(f)),
@@ -43,7 +43,7 @@ func clientCutCases() []conformance.Case {
 						})
 						return 0, true
 					}
-					return len(f), err == nil
+					return len(f), err == nil || r.Hangs
 				})
 				servesStill(c)
 			}),
@@ -62,7 +62,7 @@ func clientCutCases() []conformance.Case {
 					r, err := o.Try()
 					c.Holds(err != nil || r.Error != "", takesPart("CONNECTED").After(connectsAnyway), "STOMP-FRAME-001", noWhole,
 						fmt.Sprintf("no session of a CONNECTED that lacks its last %d octets", i+1), "the library says that it is connected")
-					if err != nil {
+					if err != nil && !r.Hangs {
 						c.Note("instead of an error", "%v", err)
 						return
 					}
@@ -90,7 +90,7 @@ func clientCutCases() []conformance.Case {
 		{
 			ID:       "stomp/client/cut/receipt",
 			Title:    "a connection that ends inside a RECEIPT confirms nothing",
-			Laws:     []string{"STOMP-FRAME-001"},
+			Laws:     []string{"STOMP-FRAME-001", driver.EndLaw},
 			Versions: wire.AllVersions,
 			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
 			Run: driver.Run(func(c *driver.T) {
@@ -102,10 +102,10 @@ func clientCutCases() []conformance.Case {
 					end(p)
 					where := fmt.Sprintf("no receipt of the first %d of %d octets of RECEIPT", cut, len(f))
 					if w.waits {
-						r, err := w.o.Try()
+						r, err := w.o.TryAfterEnd()
 						c.Holds(err != nil || r.Error != "", takesPart("RECEIPT").After(driver.ConfirmsEarly), "STOMP-FRAME-001", noWhole,
 							where, "the library says that the frame is confirmed")
-						return len(f), err == nil
+						return len(f), err == nil || r.Hangs
 					}
 					return len(f), showsNo(c, "receipt", where)
 				})

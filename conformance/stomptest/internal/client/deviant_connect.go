@@ -33,7 +33,7 @@ func clientDeviantConnectCases() []conformance.Case {
 						"STOMP-CONNECT-018", "only CONNECTED opens a session", f.Command+": no session", "the library says that it is connected")
 					c.Holds(p.Ends(c.Timing().Quiet), takesEarlyFrame, "STOMP-CONNECT-017", "only CONNECTED and ERROR answer a CONNECT", f.Command+": the client closes the connection", "it is open")
 					p.Close()
-					if err != nil {
+					if err != nil && !r.Hangs {
 						c.Note("instead of an error", "%v", err)
 						return
 					}
@@ -120,7 +120,7 @@ func reports(c *driver.T, o *driver.Order, s driver.Symptom, law, reason, what s
 	switch {
 	case err != nil:
 		c.Note(what, "%v", err)
-		return false
+		return r.Hangs
 	case r.Error != "":
 		c.Note(what, "refused: %s", r.Error)
 	default:

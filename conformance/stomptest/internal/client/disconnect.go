@@ -1,7 +1,6 @@
 package client
 
 import (
-	"errors"
 	"fmt"
 	"strings"
 	"time"
@@ -153,7 +152,7 @@ func clientDisconnectCases() []conformance.Case {
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				o, _ := leaves(c, p, "", c.Timing().Quiet)
-				if _, err := o.Try(); err != nil {
+				if r, err := o.Try(); err != nil && !r.Hangs {
 					c.Unsupported("the library lets its user do nothing meanwhile: %v", err)
 				}
 				seen := "refused"
@@ -220,7 +219,7 @@ func clientDisconnectCases() []conformance.Case {
 		{
 			ID:       "stomp/client/disconnect/closed-with-the-receipt",
 			Title:    "a broker that closes right behind the RECEIPT",
-			Laws:     []string{"STOMP-ERROR-013"},
+			Laws:     []string{driver.EndLaw},
 			Versions: wire.AllVersions,
 			Needs:    withReceipt,
 			Run: leavesWhen(func(p *wire.Conn, f *wire.Frame) {
@@ -231,7 +230,7 @@ func clientDisconnectCases() []conformance.Case {
 		{
 			ID:       "stomp/client/disconnect/closed-without-the-receipt",
 			Title:    "a broker that closes when it has read DISCONNECT, without a RECEIPT",
-			Laws:     []string{"STOMP-ERROR-013"},
+			Laws:     []string{driver.EndLaw},
 			Versions: wire.AllVersions,
 			Needs:    withReceipt,
 			Run:      leavesWhen(func(p *wire.Conn, _ *wire.Frame) { p.Close() }),
@@ -239,7 +238,7 @@ func clientDisconnectCases() []conformance.Case {
 		{
 			ID:       "stomp/client/disconnect/reset",
 			Title:    "a broker that resets the connection when it has read DISCONNECT",
-			Laws:     []string{"STOMP-ERROR-013"},
+			Laws:     []string{driver.EndLaw},
 			Versions: wire.AllVersions,
 			Run:      leavesWhen(func(p *wire.Conn, _ *wire.Frame) { p.Reset() }),
 		},
@@ -255,7 +254,7 @@ func clientDisconnectCases() []conformance.Case {
 				p.Send(wire.NewFrame("ERROR", "message", "cannot leave").Carrying("no"))
 				p.Close()
 				r, err := o.Try()
-				if r.Error != "" {
+				if r.Error != "" && !r.Hangs {
 					c.Note("disconnect fails", "%s", r.Error)
 					return
 				}
@@ -343,9 +342,6 @@ func leavesWhen(end func(*wire.Conn, *wire.Frame)) driver.CaseFunc {
 		end(p, f)
 		c.Step()
 		r, err := o.Try()
-		if err == nil && r.Hangs {
-			err = errors.New(r.Error)
-		}
 		switch {
 		case err != nil:
 			s := hangsLeaving
@@ -353,7 +349,7 @@ func leavesWhen(end func(*wire.Conn, *wire.Frame)) driver.CaseFunc {
 				s.Headline = "Crashes when the connection ends during DISCONNECT"
 			}
 			c.Broken(conformance.Break{
-				Law: "STOMP-ERROR-013", Reason: "the last frame may be lost, and a client must not hang for it",
+				Law: driver.EndLaw, Reason: "the last frame may be lost, and a client must not hang for it",
 				Expected: "the client has left", Seen: err.Error(), Timed: true, Symptom: s,
 			})
 		case r.Error != "":

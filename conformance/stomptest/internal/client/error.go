@@ -47,7 +47,7 @@ func told(c *driver.T, s driver.Symptom, law, reason string) driver.Event {
 	}
 	if e.Kind == "none" {
 		r, err := c.Order("send", driver.Fields{"destination": "/queue/a", "body": driver.Octets("x"), "text": true}).Try()
-		if err != nil || r.Error != "" {
+		if !driver.Hangs(err) && (err != nil || r.Error != "") {
 			return driver.Event{Kind: "closed", Reason: fmt.Sprintf("the next call fails: %s %v", r.Error, err)}
 		}
 	}
@@ -179,7 +179,7 @@ func clientErrorShownCases() []conformance.Case {
 		{
 			ID:       "stomp/client/error/is-no-receipt",
 			Title:    "an ERROR that names a receipt is no receipt",
-			Laws:     []string{"STOMP-RECEIPT-007"},
+			Laws:     []string{"STOMP-RECEIPT-007", driver.EndLaw},
 			Versions: wire.AllVersions,
 			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
 			Run: driver.Run(func(c *driver.T) {
@@ -259,6 +259,8 @@ func clientErrorOverCases() []conformance.Case {
 				switch sent := p.Watch(wire.Is("SEND"), c.Timing().Quiet); {
 				case sent != nil:
 					c.Chose("STOMP-ERROR-012", reason, "it keeps the connection and goes on to send")
+				case driver.Hangs(err):
+					c.Chose("STOMP-ERROR-012", reason, "it keeps the connection, and a send does not return")
 				case err != nil || r.Error != "":
 					c.Note("after an ERROR", "the library refuses to send: %q %v", r.Error, err)
 				default:

@@ -135,8 +135,8 @@ func clientEscapeCases() []conformance.Case {
 			Run: driver.Run(func(c *driver.T) {
 				const place = `/topic/a:b\c.>`
 				p, law := c.Connect(), driver.EncodingLaw(c.Version())
-				if r, err := c.Order("subscribe", driver.Fields{"id": "s-1", "destination": place, "ack": "auto"}).Try(); err != nil || r.Error != "" {
-					c.Unsupported("the library refuses to subscribe to that: %s %v", r.Error, err)
+				if r := c.Order("subscribe", driver.Fields{"id": "s-1", "destination": place, "ack": "auto"}).Survived(law); r.Error != "" {
+					c.Unsupported("the library refuses to subscribe to that: %s", r.Error)
 				}
 				c.Writes(c.Takes(p, law, "the client subscribes", "SUBSCRIBE"), law, "destination", place)
 			}),

@@ -356,7 +356,7 @@ func (w *waiting) toldUnder(law, reason string) {
 	if told, seen := w.isTold(); !told {
 		w.c.Stopped(conformance.Break{
 			Law: law, Reason: reason, Expected: "RECEIPT " + w.id + " is told", Seen: seen,
-			Timed: strings.HasSuffix(seen, "nothing") || strings.Contains(seen, "in time"), Symptom: w.c.Unread(w.instead),
+			Timed: w.instead.Hangs || strings.HasSuffix(seen, "nothing") || strings.Contains(seen, "in time"), Symptom: w.c.Unread(w.instead),
 		})
 	}
 }

@@ -13,18 +13,21 @@ type Symptom = conformance.Symptom
 
 // Broken and Expect count the checks that fail, so that a case can leave a session that has gone wrong.
 func (c *T) Broken(b conformance.Break) {
+	c.needsPendingOrder()
 	c.Breaks++
 	c.T.Broken(b)
 }
 
 // Stopped is that of the runner, under the law that binds in the session's version.
 func (c *T) Stopped(b conformance.Break) {
+	c.needsPendingOrder()
 	b.Law = c.binding(b.Law)
 	c.T.Stopped(b)
 }
 
 func (c *T) Expect(ok bool, b conformance.Break) bool {
 	if !ok {
+		c.needsPendingOrder()
 		c.Breaks++
 	}
 	return c.T.Expect(ok, b)
@@ -57,6 +60,7 @@ func (c *T) TakesSuch(p *wire.Conn, law, reason, what string, match wire.Match) 
 		c.Unsupported("%s", o)
 	}
 	if o.Frame == nil {
+		c.needsPendingOrder()
 		c.Missed(conformance.Break{Law: law, Reason: reason, Expected: what, Seen: o.String(), Timed: o.Timed, Symptom: c.Unsent(p, what)}, o.Ended)
 	}
 	c.Inspect(o.Frame)

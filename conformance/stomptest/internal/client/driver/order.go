@@ -50,20 +50,24 @@ type Report struct {
 	Reason      string            `json:"reason"`
 }
 
-// A Lost error says that a testee did not report: it hangs, or it has ended.
+// A Lost error says that an order has come to no end: the call hangs, or the testee has ended.
 type Lost struct {
-	Order string
-	ended string // how it ended, empty if it only says nothing
+	Order     string
+	ended     string // how the testee ended; empty if it still runs
+	abandoned string // the testee's error, if it has reported the hang itself
 }
 
 func (e *Lost) Error() string {
-	if e.ended != "" {
+	switch {
+	case e.ended != "":
 		return fmt.Sprintf("no report on %q: the client ended: %s", e.Order, e.ended)
+	case e.abandoned != "":
+		return "the testee reports a hang: " + e.abandoned
 	}
 	return fmt.Sprintf("no report on %q in time: the client hangs", e.Order)
 }
 
-// Hangs reports whether err says only that a report is overdue, which rests on a deadline.
+// Hangs reports whether err says only that a call has not returned, which rests on a deadline.
 func Hangs(err error) bool {
 	e, ok := errors.AsType[*Lost](err)
 	return ok && e.ended == ""
@@ -151,6 +155,7 @@ type Order struct {
 // in the library is given the reply deadline unless f says otherwise.
 func (c *T) Order(do string, f Fields) *Order {
 	c.steer()
+	c.needsPendingOrder()
 	c.Numbered++
 	n := c.ordered + c.Numbered
 	all := Fields{"n": n, "do": do}
@@ -195,7 +200,8 @@ func ascii(text string) string {
 }
 
 // Try waits for the report, whatever it says. Meanwhile the subjects' frames are taken in and the receipts
-// that they ask for are given, as a broker does. The error is a [*lost].
+// that they ask for are given, as a broker does. The error is a [*Lost]. A report that says hangs comes with such an error too,
+// so that no caller takes it for a refusal; that testee still takes orders.
 func (o *Order) Try() (Report, error) {
 	c := o.Client
 	for deadline := time.Now().Add(o.Wait + c.Timing().Reply + time.Second); ; {
@@ -216,7 +222,7 @@ func (o *Order) Try() (Report, error) {
 				ended = "control connection " + e.String()
 			}
 			c.Event("reports", ended)
-			return Report{}, &Lost{o.Text, ended}
+			return Report{}, &Lost{Order: o.Text, ended: ended}
 		}
 		if !time.Now().Before(deadline) || c.Context().Err() != nil {
 			c.Event("reports", "nothing")
@@ -242,10 +248,42 @@ func (o *Order) read(f *wire.Frame) (Report, error) {
 	if r.Unsupported != "" {
 		c.Unsupported("the testee says: %s", r.Unsupported)
 	}
-	if o.respelled && r.Error != "" && !r.Hangs {
+	if r.Hangs {
+		return r, &Lost{Order: o.Text, abandoned: r.Error}
+	}
+	if o.respelled && r.Error != "" {
 		c.Unsupported("the library refuses that id, as it may: %s", r.Error)
 	}
 	return r, nil
+}
+
+// needsPendingOrder ends the case as unsupported if the testee lacks the order whose report has not been taken yet. The library was
+// then asked for nothing, so what it has left undone is neither a fault nor a pass.
+func (c *T) needsPendingOrder() {
+	if c.pending == nil {
+		return
+	}
+	if r, _ := c.pending.peek(); r.Unsupported != "" {
+		_, _ = c.pending.Try()
+	}
+}
+
+// EndLaw is broken by a call that outlasts its connection.
+const EndLaw = "STOMP-ERROR-013"
+
+// TryAfterEnd is Try for a call whose connection the broker has ended. The call has nothing left to wait for, so a hang breaks [EndLaw].
+func (o *Order) TryAfterEnd() (Report, error) {
+	r, err := o.Try()
+	if c := o.Client; Hangs(err) && !c.Found(EndLaw) {
+		c.Broken(conformance.Break{
+			Law: EndLaw, Reason: "a call that waits for the broker returns when the connection ends", Expected: o.Text + " fails", Seen: err.Error(), Timed: true,
+			Symptom: Symptom{
+				Kind: conformance.SymptomCrash, Subject: strings.ToUpper(o.Text), Consequence: conformance.Crashes,
+				Headline: "Hangs in " + o.Text + " when the connection ends",
+			},
+		})
+	}
+	return r, err
 }
 
 // Done waits for the report and needs it to tell of no error; else the case is blocked.

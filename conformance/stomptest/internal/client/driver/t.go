@@ -49,6 +49,7 @@ func Run(run func(*T)) CaseFunc {
 		c.Spent = ctx.Value(keeps{}) == nil
 		defer c.JudgeTraffic()
 		run(c)
+		c.needsPendingOrder()
 	}
 }
 

@@ -100,7 +100,7 @@ func (c *T) staySilent(p *wire.Conn, call blockingCall, limited bool) {
 	case err != nil && !Hangs(err):
 		b.Symptom.Headline = "Crashes in " + call.do
 		c.Broken(b)
-	case err == nil && !r.Hangs:
+	case err == nil:
 	case limited:
 		b.Symptom.Headline, b.Timed = "Hangs in "+call.do, true
 		c.Broken(b)

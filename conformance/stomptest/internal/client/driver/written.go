@@ -69,8 +69,9 @@ func (o *Order) LeadsTo(p *wire.Conn, command string) *wire.Frame {
 			o.Client.Inspect(f)
 			return f
 		}
-		if r, ok := o.peek(); ok && (r.Error != "" || r.Unsupported != "") {
-			o.Client.Unsupported("the library refuses to %s like that: %s%s", o.Text, r.Error, r.Unsupported)
+		o.Client.needsPendingOrder()
+		if r, _ := o.peek(); r.Error != "" && !r.Hangs {
+			o.Client.Unsupported("the library refuses to %s like that: %s", o.Text, r.Error)
 		}
 		if !time.Now().Before(deadline) {
 			o.Client.Blocked("prerequisite", "the order to %s leads to no %s", o.Text, command)

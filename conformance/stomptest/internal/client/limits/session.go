@@ -185,7 +185,7 @@ func (s *session) call(do string, fields driver.Fields, command string) (*wire.F
 func (s *session) reported(o *driver.Order) limit.Outcome {
 	r, err := o.Try()
 	switch {
-	case driver.Hangs(err), r.Hangs, r.Error != "" && time.Since(o.Sent) >= o.Wait:
+	case driver.Hangs(err), r.Error != "" && time.Since(o.Sent) >= o.Wait:
 		s.putOff, s.Spent = true, true
 		return outcome(result.BeyondWaiting, "")
 	case err != nil:

@@ -1,0 +1,125 @@
+package client
+
+import (
+	"context"
+	"io"
+	"net"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/network"
+	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/conformance/testees/assay/testee"
+	"github.com/assay/assay/spec/testtier"
+)
+
+// rewriting is the suite with a reference whose orders and reports are changed on their way. It works on virtual time.
+func rewriting(change func(frame string) string) *conformance.Suite {
+	relay := func(to, from net.Conn) {
+		defer to.Close()
+		for buf := make([]byte, 64<<10); ; {
+			n, err := from.Read(buf)
+			text := string(buf[:n])
+			if strings.Contains(text, "destination:/assay/") {
+				text = change(contentLength.ReplaceAllString(text, ""))
+			}
+			if _, failed := io.WriteString(to, text); err != nil || failed != nil {
+				return
+			}
+		}
+	}
+	run := func(ctx context.Context, address string) error {
+		l, err := network.Listen(ctx, "127.0.0.1:0")
+		if err != nil {
+			return err
+		}
+		var relays sync.WaitGroup
+		defer relays.Wait()
+		defer l.Close()
+		relays.Go(func() {
+			for c, err := l.Accept(); err == nil; c, err = l.Accept() {
+				up, err := network.DialContext(ctx, "tcp", address)
+				if err != nil {
+					_ = c.Close()
+					continue
+				}
+				relays.Go(func() { relay(up, c) })
+				relays.Go(func() { relay(c, up) })
+			}
+		})
+		return testee.Run(ctx, l.Addr().String())
+	}
+	suite := Suite()
+	suite.Reference = func(context.Context) (*conformance.Reference, error) {
+		return &conformance.Reference{Testee: run, Profile: conformance.Profile{Name: "ref", Versions: wire.Only12}, Stop: func() {}}, nil
+	}
+	return suite
+}
+
+func TestACallThatHangsAfterTheEndDoesNotPass(t *testing.T) {
+	t.Parallel()
+	for id, headline := range map[string]string{
+		"connect/close-is-told": "Hangs in connect when the connection ends",
+		"connect/error-is-told": "Hangs in connect when the connection ends",
+		"cut/connected":         "Hangs in connect when the connection ends",
+		"cut/connected-stalls":  "", // the broker keeps the connection open, so a library may wait
+	} {
+		virtual.Run(t, id, func(t *testing.T) {
+			suite := rewriting(swap(`{"error":`, `{"hangs":true,"error":`))
+			got := suitetest.One(t, suite, conformance.Config{Target: suitetest.Target(t, "ref")}, "stomp/client/"+id+"@1.2")
+			if headline == "" && got.Verdict != conformance.Pass || headline != "" && (got.Verdict != conformance.Lax || got.Findings[0].Headline != headline) {
+				t.Errorf("want %q: %s", headline, suitetest.Told(got))
+			}
+		})
+	}
+}
+
+func TestAReportedHangIsNoRefusal(t *testing.T) {
+	t.Parallel()
+	for id, headline := range map[string]string{
+		"send/text":                    "Hangs while sending SEND",
+		"subscribe/destination-and-id": "Hangs while sending SUBSCRIBE",
+	} {
+		virtual.Run(t, id, func(t *testing.T) {
+			suite := rewriting(swap(`{"n":2}`, `{"n":2,"hangs":true,"error":"it does not return"}`))
+			suite.Alive = nil // its dialogue has a second order too
+			got := suitetest.One(t, suite, conformance.Config{Target: suitetest.Target(t, "ref")}, "stomp/client/"+id+"@1.2")
+			if got.Verdict != conformance.Fail || got.Findings[0].Headline != headline {
+				t.Errorf("want %q: %s", headline, suitetest.Told(got))
+			}
+		})
+	}
+}
+
+func TestAnOrderThatTheTesteeLacksAccusesNobody(t *testing.T) {
+	testtier.Slow(t)
+	t.Parallel()
+	orders := []string{"disconnect", "send", "subscribe", "unsubscribe", "ack", "nack", "begin", "commit", "abort"}
+	for _, order := range testtier.Sample(orders, 5) {
+		virtual.Run(t, order, func(t *testing.T) {
+			suite := rewriting(swap(`"do":"`+order+`"`, `"do":"unknown"`))
+			// The group own calls the reference itself, and gives no orders.
+			suite.Cases = slices.DeleteFunc(suite.Cases, func(c conformance.Case) bool { return c.Needs.Reference || c.Explores })
+			cfg := conformance.Config{Target: suitetest.Target(t, "ref"), Selection: conformance.Selection{Version: "1.2"}}
+			lacked := 0
+			for _, c := range suitetest.Whole(t, suite, cfg, time.Hour).Cases {
+				ordered := slices.ContainsFunc(c.Transcript, func(r conformance.Record) bool { return strings.Contains(r.Text, `"do":"`+order+`"`) })
+				switch {
+				case c.Verdict == conformance.Unsupported && ordered:
+					lacked++
+				case c.Verdict.Deviation() || ordered:
+					t.Errorf("%s is %s", c.ID, suitetest.Told(c))
+				}
+			}
+			if lacked == 0 {
+				t.Error("no case is unsupported")
+			}
+		})
+	}
+}
