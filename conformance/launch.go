@@ -60,12 +60,27 @@ func Launch(ctx context.Context, suite *Suite, cfg *Config, o LaunchOptions) (*L
 		return nil, fmt.Errorf("the target is not started at %s: %w", l.Address, ErrAddressInUse)
 	}
 	l.Masker = r.newMasker()
+	if suite.Refusal != nil {
+		l.Ask = launch.Admission(l.Ask, r.askForSession)
+	}
 	if err := l.Start(ctx); err != nil {
 		return nil, err
 	}
 	cfg.launched, cfg.Revive, cfg.Output = l, l.Revive, l.Service.Output
 	cfg.Kill, cfg.Pause, cfg.Exits = l.Service.Kill, l.Service.Pause, l.Service.Exits
 	return &Launched{l}, nil
+}
+
+// askForSession plays [Suite.Refusal] on a run that is only prepared.
+func (r *run) askForSession(ctx context.Context) (granted bool, refusal string) {
+	stop, err := r.connect(ctx)
+	if err != nil {
+		return false, "" // the run reports it
+	}
+	defer stop()
+	ask := func(ctx context.Context, t *T) { refusal = r.suite.Refusal(ctx, t) }
+	res, _ := r.perform(ctx, Instance{Case: &Case{ID: r.suite.Name + "/ready", Run: ask}}, r.timing, 1)
+	return res.Verdict == Pass && refusal == "", refusal
 }
 
 // String returns the command, masked.

@@ -2,6 +2,7 @@ package conformance
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -44,6 +45,9 @@ func (r *run) probe(ctx context.Context) (failed *CaseResult, alive bool) {
 	if fault != nil || res.Verdict != Pass {
 		if h := transport.Hint(dial.Address(r.cfg.Target), res.DialError); h != "" {
 			res.Reason += "; " + h
+		}
+		if l := r.cfg.launched; l != nil && l.RefusedFor > 0 {
+			res.Reason += fmt.Sprintf(" (it has refused every session for %v since it was started; if it is still loading, raise --start-timeout)", l.RefusedFor)
 		}
 		r.keepOutput(res)
 		r.health.Stop(res.Reason)

@@ -55,6 +55,9 @@ type Suite struct {
 	Alive func(ctx context.Context, t *T)
 	// Greeting, if not nil, returns bytes that a target over TCP or TLS answers once it has started; see [Launch].
 	Greeting func(Config) []byte
+	// Refusal, if not nil, asks for a session before the probe has run. It returns the words with which the target turns that down, as
+	// one may while it loads its data, and reports any other failure through t. [Launch] waits for the refusals to end.
+	Refusal func(ctx context.Context, t *T) string
 	// Generators are cases that run only in a campaign; see [Suite.Campaign].
 	Generators []Case
 	// SelfTest selects, as [Selection.Only] does, the quick cases that a [Calibrator] runs on the reference; nil: all.

@@ -19,6 +19,7 @@ func TestMain(m *testing.M) {
 	testscript.Main(m, map[string]func(){
 		"assay":          main,
 		"fragile-broker": fragileBroker,
+		"loading-broker": loadingBroker,
 	})
 }
 

@@ -1,8 +1,10 @@
 package main
 
 import (
+	"bufio"
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net"
@@ -41,6 +43,61 @@ func fragileBroker() {
 			_, _ = io.Copy(s, io.TeeReader(c, trap(os.Args[2:])))
 			s.Close()
 		}()
+	}
+}
+
+// loadingBroker is a program: the reference at the address of its first argument. For as long as the second says, it answers with an
+// ERROR that has the third as its message.
+func loadingBroker() {
+	inner, _, err := startBroker()
+	l, listenErr := net.Listen("tcp", os.Args[1])
+	loading, parseErr := time.ParseDuration(os.Args[2])
+	if err := errors.Join(err, listenErr, parseErr); err != nil {
+		panic(err)
+	}
+	for ready := time.Now().Add(loading); ; {
+		c, _ := l.Accept()
+		go func() {
+			defer c.Close()
+			if time.Now().Before(ready) {
+				_, _ = bufio.NewReader(c).ReadString(0)
+				fmt.Fprintf(c, "ERROR\nmessage:%s\n\n\x00", os.Args[3])
+				return
+			}
+			s, _ := net.Dial("tcp", inner)
+			go func() {
+				_, _ = io.Copy(s, c)
+				s.Close()
+			}()
+			_, _ = io.Copy(c, s)
+		}()
+	}
+}
+
+func TestStartWaitsForABrokerThatIsLoading(t *testing.T) {
+	testtier.Slow(t)
+	t.Parallel()
+	const one = "test stomp A --only **/connect/connected@1.2"
+	for name, c := range map[string]struct {
+		args, loads string
+		status      int
+		says        string
+	}{
+		"its store":       {one + " --passcode secret", "2s 'the store is loading'", 0, "No defects"},
+		"its users":       {one + " --passcode secret", "1s 'authentication failed'", 0, "No defects"},
+		"after a restart": {"stress stomp A --for 1s --restarts 1 --expect at-least-once --passcode secret", "2s 'the store is loading'", 1, "restarts: 1"},
+		"for too long":    {one + " --passcode secret --start-timeout 3s", "1h 'the store is loading'", 2, "if it is still loading, raise --start-timeout"},
+		"wrong login":     {one + " --passcode wrong", "0s none", 2, "are login, passcode and host of the profile right?"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			address, began := freeAddress(t), time.Now()
+			args := strings.Fields(strings.Replace(c.args, " A", " "+address, 1))
+			status, text := command(t, append(args, "--login", "me", "--start", "loading-broker "+address+" "+c.loads, "-o", t.TempDir())...)
+			if took := time.Since(began); status != c.status || !strings.Contains(text, c.says) || c.status == 2 && took >= conformance.DefaultLaunchTimeout {
+				t.Errorf("exit %d after %v: %s", status, took, text)
+			}
+		})
 	}
 }
 

@@ -27,7 +27,10 @@ type Target struct {
 	Masker  *mask.Masker
 
 	Service *service.Service // set by Start
+	// RefusedFor is how long the first start has waited in vain for the target to grant a session; 0 if it has not.
+	RefusedFor time.Duration
 
+	served  bool          // it has been ready once, so that Assay's login is right
 	idle    time.Duration // see ReviveIdle
 	startup time.Duration // the longest that it has taken to answer
 }
@@ -73,10 +76,18 @@ func (l *Target) awaitAnswer(ctx context.Context, proc *child.Process) error {
 		case <-ctx.Done():
 		}
 	}
-	defer func(began time.Time) { l.startup = max(l.startup, time.Since(began)) }(time.Now())
+	began := time.Now()
+	defer func() { l.startup = max(l.startup, time.Since(began)) }()
 	limited, cancel := context.WithTimeout(ctx, l.Timeout)
 	defer cancel()
-	_, err := service.Await(limited, proc, answerPatience, l.Ask)
+	var refused refusals
+	_, err := service.Await(limited, proc, answerPatience, func(ctx context.Context) error {
+		err := l.Ask(ctx)
+		if refused.note(err); !l.served && refused.ofLoginFor() > l.Timeout/loginShare {
+			cancel()
+		}
+		return err
+	})
 	switch exit := proc.Exit(); {
 	case ctx.Err() != nil:
 		return errors.New("interrupted while the target was starting")
@@ -86,7 +97,12 @@ func (l *Target) awaitAnswer(ctx context.Context, proc *child.Process) error {
 		return fmt.Errorf("the command that starts the target ended (%s) before it answered at %s", exit.Status, l.Address)
 	case err != nil && !l.Listening(ctx):
 		return fmt.Errorf("the started target does not listen at %s after %v; check the port, or raise --start-timeout", l.Address, l.Timeout)
+	case err != nil && refused.latest != "" && l.served:
+		return fmt.Errorf("the restarted target still refuses every session after %v (%s); if it is still loading, raise --start-timeout", l.Timeout, refused.latest)
+	case err != nil && refused.latest != "":
+		l.RefusedFor = time.Since(began).Round(100 * time.Millisecond)
 	}
+	l.served = l.served || err == nil
 	// The probe says better what is wrong with a target that listens and does not answer.
 	return nil
 }

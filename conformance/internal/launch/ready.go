@@ -26,7 +26,7 @@ const (
 var unavailable = regexp.MustCompile(`^HTTP/1\.\d 50[23]`)
 
 // Readiness returns a function that asks a target once whether it has finished starting. An open port does not show that. Any answer
-// does, a refusal too: the probe judges what it says. greeting returns bytes that a target over TCP or TLS answers, and may be nil.
+// does, but see [Admission]. greeting returns bytes that a target over TCP or TLS answers, and may be nil.
 func Readiness(t target.Target, p profile.Profile, isProxy bool, greeting func() []byte) (func(context.Context) error, error) {
 	request, silenceIsReady := "", true
 	const head = "%s %s HTTP/1.1\r\nHost: %s\r\nConnection: close\r\n\r\n"

@@ -60,6 +60,7 @@ func Suite() *conformance.Suite {
 		Probe:        probe,
 		Alive:        wire.Alive,
 		Greeting:     wire.Greeting,
+		Refusal:      wire.RefusalOfSession,
 		Invariants:   wire.Invariants,
 		Share:        wire.Share,
 		Cleanup:      wire.Cleanup,

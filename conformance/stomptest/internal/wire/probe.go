@@ -101,14 +101,34 @@ func (s *T) trySessionIn(version, name string) *Conn {
 	return p
 }
 
-// probeHost connects with the host of the profile or, when there is none, with the usual ones until
-// one is accepted, and measures the round trip.
+// probeHost returns the host that the target accepts, and measures the round trip.
 func (s *T) probeHost(caps *conformance.Capabilities) (string, *Frame) {
+	last, took := s.tryHosts()
+	if last.Frame == nil {
+		s.Inconclusive("CONNECT is not answered with CONNECTED; seen: %s%s", last, s.refused(last))
+	}
+	caps.RTT = took
+	return s.Known.host, last.Frame
+}
+
+// RefusalOfSession returns the text of the ERROR with which the target answers CONNECT; empty if it opens a session.
+func RefusalOfSession(_ context.Context, t *conformance.T) string {
+	last, _ := NewT(t).tryHosts()
+	switch {
+	case last.Frame != nil:
+		return ""
+	case last.Error == nil:
+		t.Inconclusive("CONNECT is not answered; seen: %s", last)
+	}
+	return last.Objection()
+}
+
+// tryHosts connects with the host of the profile or, when there is none, with the usual ones until one is accepted.
+func (s *T) tryHosts() (last Reply, took time.Duration) {
 	hosts := []string{s.Host()}
 	if s.Section().Host == "" {
 		hosts = append(hosts, "/", "localhost")
 	}
-	var last Reply
 	for _, host := range hosts {
 		p := s.Open("probe")
 		start := time.Now()
@@ -116,16 +136,11 @@ func (s *T) probeHost(caps *conformance.Capabilities) (string, *Frame) {
 		p.Send(s.ConnectFrame("1.0,1.1,1.2"))
 		last = p.Await(Is("CONNECTED"), s.Timing().Reply)
 		p.Close()
-		if last.Frame != nil {
-			caps.RTT = time.Since(start)
-			return host, last.Frame
-		}
-		if last.Timed {
+		if took = time.Since(start); last.Frame != nil || last.Timed {
 			break
 		}
 	}
-	s.Inconclusive("CONNECT is not answered with CONNECTED; seen: %s%s", last, s.refused(last))
-	return "", nil
+	return last, took
 }
 
 // refused returns what to look at when no session was opened.
