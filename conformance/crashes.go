@@ -17,7 +17,7 @@ import (
 	"github.com/assay/assay/conformance/result"
 )
 
-// A crash is a defect whether or not a case can be blamed. One that no case reports gets a result of its own, SUITE/process/NAME.
+// A crash or a hang is a defect whether or not a case can be blamed. One that no case reports gets a result of its own, SUITE/process/NAME.
 
 // recordDeaths records those results.
 func (r *run) recordDeaths() {
@@ -26,22 +26,38 @@ func (r *run) recordDeaths() {
 		return
 	}
 	r.health.Crashes.Collect(r.health.Suspects.IDs())
-	for _, d := range r.health.Defects() {
+	defects := r.health.Defects()
+	// A result that says when the target stops serving is the better account of a hang.
+	if hang := r.health.Hang(); hang != nil && defects == nil && !slices.ContainsFunc(r.result.Cases, reportsDeathWithoutCrash) {
+		defects = append(defects, *hang)
+	}
+	for _, d := range defects {
 		output := r.keptOutput()
 		if d.Crash != nil {
 			output = r.crashOutput(d.Crash)
 		}
-		r.recordOwn(d.Name, CaseResult{Findings: []Finding{r.deathFinding(d.Symptom, d.Seen)}, Output: output})
+		f := r.deathFinding(d.Symptom, d.Seen)
+		if d.Suspects != nil {
+			addDoubt(&f, unknownTrigger(d.Suspects))
+		}
+		r.recordOwn(d.Name, CaseResult{Findings: []Finding{f}, Output: output})
 	}
 	for _, c := range r.unreportedCrashes() {
 		f := r.deathFinding(c.Symptom(), fmt.Sprintf("the process crashed %s (%s)", english.Plural(len(c.At), "time", ""), c.Status))
-		doubt := "Its trigger is not known"
-		if c.Suspects != nil {
-			doubt += "; suspects, latest first: " + liveness.List(c.Suspects)
-		}
-		addDoubt(&f, doubt)
+		addDoubt(&f, unknownTrigger(c.Suspects))
 		r.recordOwn(c.Key, CaseResult{Findings: []Finding{f}, Output: r.crashOutput(c.Report)})
 	}
+}
+
+func reportsDeathWithoutCrash(c CaseResult) bool {
+	return c.Verdict == Fail && slices.ContainsFunc(c.Findings, func(f Finding) bool { return f.Check == crash.Check && f.Crash == "" })
+}
+
+func unknownTrigger(suspects []string) string {
+	if suspects == nil {
+		return "Its trigger is not known"
+	}
+	return "Its trigger is not known; suspects, latest first: " + liveness.List(suspects)
 }
 
 func (r *run) crashLaw() string { return cmp.Or(r.suite.Death, r.suite.Crash) }

@@ -2,12 +2,14 @@ package conformance
 
 import (
 	"context"
+	"net"
 	"regexp"
 	"slices"
 	"time"
 
 	"github.com/assay/assay/conformance/internal/liveness"
 	"github.com/assay/assay/conformance/internal/neterr"
+	"github.com/assay/assay/conformance/internal/network"
 )
 
 // settlingTime is how long after its last frame a target may still die of it. What runs inside this process, or anew for each
@@ -19,7 +21,7 @@ func (r *run) settlingTime() time.Duration {
 	return r.timing.Close / 2
 }
 
-// recoveryReplies is for how many reply deadlines a target that has worn out may recover: by default a little over a minute, which
+// recoveryReplies is for how many reply deadlines a target that has worn out or hangs may recover: by default a little over a minute, which
 // covers the window of a rate limit and two of the usual keep-alives.
 const recoveryReplies = 32
 
@@ -50,6 +52,10 @@ func (r *run) ping(ctx context.Context, scale float64, attempt int) (alive bool,
 		end(outcomeOf(res))
 		alive = fault == nil && res.Verdict == Pass
 		r.health.RateLimited.Store(slices.ContainsFunc(res.Transcript, func(r Record) bool { return tooManyRequests.MatchString(r.Text) }))
+		if alive {
+			r.health.Answered()
+			r.health.OnlyConnected.Store(r.suite.Responds != nil && !hasRead(res))
+		}
 		if alive || scale < liveness.Patience || ctx.Err() != nil {
 			return alive, res.Reason
 		}
@@ -66,13 +72,48 @@ func (r *run) ping(ctx context.Context, scale float64, attempt int) (alive bool,
 	}
 }
 
+func hasRead(res CaseResult) bool {
+	return slices.ContainsFunc(res.Transcript, func(r Record) bool { return r.Dir == "<" })
+}
+
+// unanswered is [liveness.Monitor.Unanswered].
+func (r *run) unanswered(ctx context.Context, scale float64) (silent bool, why string) {
+	ask := r.suite.Responds
+	if ask == nil {
+		ask = r.suite.Alive
+	}
+	began := time.Now()
+	res, fault := r.perform(ctx, Instance{Case: &Case{ID: r.suite.Name + "/responds", Run: ask, healthCheck: true}}, r.timing.Scaled(scale), 1)
+	// The timers of a target that hangs may still run, and end a connection that has waited.
+	waited := fault == nil && res.Verdict != Pass && time.Since(began) >= r.timing.Reply
+	if !waited || r.health.Crashes.Unread() || res.Unreached && !r.isReachable(ctx) {
+		return false, ""
+	}
+	r.keepOutput(res)
+	if res.Verdict == Blocked {
+		_, res.Reason = res.Blocker()
+	}
+	return true, res.Reason
+}
+
+// isReachable tells a target that accepts no more connections from a network that has failed.
+func (r *run) isReachable(ctx context.Context) bool {
+	c, err := network.DialWithin(ctx, r.cfg.Target.Address, r.timing.Reply)
+	if err == nil {
+		_ = c.Close()
+		return true
+	}
+	host, _, _ := net.SplitHostPort(r.cfg.Target.Address)
+	return !neterr.Refused(err) && (host == "localhost" || net.ParseIP(host).IsLoopback())
+}
+
 // refusalPatience returns for how long a health check that has failed in this way is repeated. A target at its limit of connections turns
 // new ones away at once, until it has noticed that the last case has closed its own. A longer wait would let a supervisor hide a crash.
 func (r *run) refusalPatience(failed CaseResult) time.Duration {
 	switch {
 	case r.suite.Clients || len(failed.Transcript) == 0 || neterr.Refused(failed.DialError):
 		return 0
-	case failed.Unreached || slices.ContainsFunc(failed.Transcript, func(r Record) bool { return r.Dir == "<" }):
+	case failed.Unreached || hasRead(failed):
 		return r.timing.Reply // it has said no, in the handshake of its transport or later
 	}
 	return r.timing.Quiet // a port forwarder also closes without a word, when nothing listens behind it

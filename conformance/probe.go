@@ -56,6 +56,10 @@ func (r *run) probe(ctx context.Context) (failed *CaseResult, alive bool) {
 	r.caps.Software, r.caps.Behaviour = r.masker.Text(r.caps.Software), evidence.Masked(CaseResult{Notes: r.caps.Behaviour}, r.masker).Notes
 	r.timing = r.measured()
 	r.health.Suspects.Settling, r.health.Recovery = r.settlingTime(), recoveryReplies*r.timing.Reply
+	r.health.Answered()
+	if r.suite.Death != "" && r.settlingTime() > 0 {
+		r.health.Unanswered = r.unanswered
+	}
 	return nil, true
 }
 

@@ -195,6 +195,9 @@ func (r *run) try(ctx context.Context, a attempt) (CaseResult, *FaultError) {
 		res, fault = r.attempt(ctx, a)
 		res.NeedsTime = true
 	}
+	if confirm.Silent(res) {
+		r.health.Doubt()
+	}
 	switch {
 	case confirm.Silent(res) && !a.checked:
 		r.health.Silent(ctx)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -17,6 +18,8 @@ type life struct {
 	last    time.Duration // the longest that the latest to die can have lived
 	idled   time.Duration // the longest that one has lived without a case
 	over    bool          // the present one has died
+
+	answered atomic.Bool // the present one has passed a probe or a health check
 }
 
 func (l *life) ended(by time.Time) {
@@ -32,8 +35,12 @@ func (m *Monitor) Started() {
 	m.life.mu.Lock()
 	defer m.life.mu.Unlock()
 	m.life.started, m.life.over = time.Now(), false
+	m.life.answered.Store(false)
 	m.wear.opened.Store(0)
 }
+
+// Answered notes that the present process has passed a probe or a health check.
+func (m *Monitor) Answered() { m.life.answered.Store(true) }
 
 // DiedAfter returns how long after some time the target's death was noticed.
 func (m *Monitor) DiedAfter(then time.Time) time.Duration {

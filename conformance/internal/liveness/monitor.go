@@ -25,6 +25,8 @@ const silentLimit = 4
 type Monitor struct {
 	// Ping is the health check, with its deadlines multiplied by scale. With nil the target always counts as alive.
 	Ping func(ctx context.Context, scale float64, attempt int) (alive bool, why string)
+	// Unanswered asks the target for the least service, and reports whether it has waited for an answer in vain. With nil no hang is found.
+	Unanswered func(ctx context.Context, scale float64) (silent bool, why string)
 	// Restart restarts the target; nil: its death ends the run.
 	Restart func(ctx context.Context) error
 	// RestartIdle is Restart, after which the target gets no connection for so long.
@@ -33,10 +35,12 @@ type Monitor struct {
 	Suspects    Suspects
 	Crashes     crash.Log
 	Triggers    crash.Budget
-	// Recovery is how long a target that has worn out gets to recover. It is set before cases run.
+	// Recovery is how long a target that has worn out or hangs gets to recover. It is set before cases run.
 	Recovery time.Duration
 	// RateLimited says that the latest health check was turned away for making too many requests.
 	RateLimited atomic.Bool
+	// OnlyConnected says that the latest health check has read nothing, so that a target which hangs passes it too.
+	OnlyConnected atomic.Bool
 	// NamesSuspects says that a case can kill the target, so that the reader wants to know which ones ran.
 	NamesSuspects bool
 	// Blamed says that some result reports the target's death.
@@ -49,12 +53,14 @@ type Monitor struct {
 	silent     int
 	restarts   int
 	dead       string
-	firstDeath string        // of a target that was restarted
-	unblamed   []string      // the suspects of that death
+	diedBefore bool          // without a crash, and was restarted
+	unblamed   []string      // the suspects of the first such death
+	undecided  string        // describes the first such death that was no hang
 	crash      *crash.Report // of the latest death
 	defects    []Defect
 	life       life
 	wear       wear
+	hang       hang
 }
 
 // A Defect is a way to die that experiments have shown, and that no case is to blame for.
@@ -63,6 +69,8 @@ type Defect struct {
 	Symptom result.Symptom
 	Seen    string
 	Crash   *crash.Report // nil: the process did not crash
+	// Suspects are the cases that may have triggered it.
+	Suspects []string
 }
 
 // addDefect needs the lock.
@@ -71,7 +79,7 @@ func (m *Monitor) addDefect(name, trigger, seen string, report *crash.Report) {
 	if report != nil {
 		symptom = report.Symptom()
 	}
-	m.defects = append(m.defects, Defect{name, symptom.For(trigger), seen, report})
+	m.defects = append(m.defects, Defect{Name: name, Symptom: symptom.For(trigger), Seen: seen, Crash: report})
 }
 
 // Defects returns those that have been shown.
@@ -104,11 +112,19 @@ func (m *Monitor) Answers(ctx context.Context) (alive bool, why string) {
 		return alive || ctx.Err() != nil
 	}
 	if ask(1, 1) || ask(1, 2) {
+		if m.hang.doubt.Swap(false) && m.OnlyConnected.Load() {
+			hangs, why := m.hangs(ctx, false)
+			return !hangs, why
+		}
 		return true, ""
 	}
 	// After a pause a target is quick again, though it may have given up on the connection that has waited. One that has worn out
 	// stays slow, and nothing could be judged on it until it is restarted.
 	if ask(Patience, 3) && m.Restart == nil || ask(1, 4) || ask(1, 5) {
+		return true, ""
+	}
+	// What has looked like a hang may have been a long pause.
+	if hangs, _ := m.hangs(ctx, true); !hangs && (ctx.Err() != nil || m.Restart == nil && m.mayHang(ctx) && ask(1, 6)) {
 		return true, ""
 	}
 	return false, why
@@ -173,14 +189,14 @@ func (m *Monitor) check(ctx context.Context) bool {
 func (m *Monitor) CheckAtEnd(ctx context.Context) {
 	if m.Suspects.Settling > 0 && m.Going(ctx) {
 		if alive, why := m.Survives(ctx, m.Suspects.Settled()); !alive {
-			// A crash gets a result of its own, and has kept no case from being judged.
-			if _, report := m.Crashes.Collect(m.Suspects.IDs()); report == nil || !m.NamesSuspects {
+			// A crash or a hang gets a result of its own, and has kept no case from being judged.
+			if _, report := m.Crashes.Collect(m.Suspects.IDs()); report == nil && !m.hang.present.Load() || !m.NamesSuspects {
 				m.Stop(m.Unconfirmed(why))
 			}
 		}
 	}
 	if m.Dead() == "" && !m.Blamed.Load() {
-		m.Stop(m.firstDeath)
+		m.Stop(m.undecided)
 	}
 }
 
@@ -223,7 +239,7 @@ func (m *Monitor) MarkDead(ctx context.Context, why string) {
 
 func (m *Monitor) markDead(ctx context.Context, why string) {
 	// The first answer of the restarted target would clear the suspects that are older than the settling time.
-	death, suspects := m.Unconfirmed(why), m.Suspects.IDs()
+	death, suspects, hung := m.Unconfirmed(why), m.Suspects.IDs(), m.hang.present.Load()
 	if m.dead != "" {
 		return
 	}
@@ -241,7 +257,7 @@ func (m *Monitor) markDead(ctx context.Context, why string) {
 		m.dead = death
 		return
 	}
-	if m.firstDeath == "" && !m.WearsOut() && (m.crash == nil || m.restarts == 1) {
+	if !m.diedBefore && !m.WearsOut() && (m.crash == nil || m.restarts == 1) {
 		if err := m.measureWear(ctx, served); err != nil {
 			m.dead = "the target died twice. " + restartFailure(err)
 			return
@@ -259,14 +275,17 @@ func (m *Monitor) markDead(ctx context.Context, why string) {
 		m.Suspects.clear()
 		return
 	}
-	if m.firstDeath == "" {
-		m.unblamed = suspects
+	if !m.diedBefore {
+		m.diedBefore, m.unblamed = true, suspects
 	}
 	m.Suspects.clear()
+	if hung {
+		return
+	}
 	if m.NamesSuspects {
 		death = "the target was restarted, and no case killed it again. Before that: " + death
 	}
-	m.firstDeath = cmp.Or(m.firstDeath, death)
+	m.undecided = cmp.Or(m.undecided, death)
 }
 
 func (m *Monitor) restart(ctx context.Context) error {

@@ -19,6 +19,8 @@ type behaviour struct {
 	delay time.Duration // from publishing to arrival; without publishing, until the first event
 	depth int           // how many missed events are promised or were seen to be replayed
 	shown []string      // the headlines that the plainest exchange has
+
+	headAtOnce bool // a stream is answered before anything is published
 }
 
 const needsPublish = "add http.publish to the profile to test delivery, replay and slow readers"
@@ -63,8 +65,8 @@ func probeOver(w *wire.T) conformance.Capabilities {
 	}
 	start, s := time.Now(), h.open("probe", "", "identity")
 	live := false
+	h.known.headAtOnce = s.until(h.Timing().Quiet, func() bool { return s.Resp.Status != 0 })
 	if h.canPublish() {
-		s.until(h.Timing().Quiet, func() bool { return s.Resp.Status != 0 })
 		if s.Resp.Status >= 300 {
 			s.requireStream()
 		}

@@ -65,6 +65,7 @@ func Suite() *conformance.Suite {
 		SelfTest:   []string{"eventbus/sse/data/*"},
 		Probe:      probe,
 		Alive:      wire.Run(alive),
+		Responds:   wire.Run(responds),
 		Invariants: []string{lawStatus, lawType, lawUTF8, lawLines, lawComplete, lawDelivery, lawData, lawResume, lawReadable}, // of the monitor and the controls
 		Death:      lawDelivery,
 	}

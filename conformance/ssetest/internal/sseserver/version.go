@@ -2,6 +2,7 @@ package sseserver
 
 import (
 	"context"
+	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/wire"
@@ -65,5 +66,23 @@ func alive(w *wire.T) {
 	speak(w)
 	if _, err := w.Connect("alive"); err != nil {
 		w.Inconclusive("connection alive cannot be opened: %v", err)
+	}
+}
+
+// responds asks for a stream and publishes an event. It goes by what the server has answered in the probe, since some send the head of
+// a stream only with its first events.
+func responds(w *wire.T) {
+	h := newHistory(w)
+	h.unmonitored = true
+	unanswered := func(s *wire.Stream) bool { return s.Resp.Status == 0 && s.Resp.End == wire.BodyOpen }
+	s, deadline := h.open("responds", "", "identity"), time.Now().Add(h.Timing().Reply)
+	s.until(h.Timing().Quiet, func() bool { return !unanswered(s.Stream) })
+	if h.has(hasPublish) {
+		if answer, _ := h.offer("", ""); unanswered(answer) && !s.reaches(h.last, 0) {
+			h.Inconclusive("a request to publish is not answered")
+		}
+	}
+	if h.known.headAtOnce && !s.until(time.Until(deadline), func() bool { return !unanswered(s.Stream) }) {
+		h.Inconclusive("a request for the stream is not answered")
 	}
 }

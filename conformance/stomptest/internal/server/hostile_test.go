@@ -76,10 +76,12 @@ func TestTargetThatGoesSilentBlocksTheRest(t *testing.T) {
 		return peer.Relays(ref.Address, nil)
 	}))
 	res := suitetest.Whole(t, Suite(), conformance.Config{Target: suitetest.Target(t, "tcp://"+address), Profile: reference.Profile()}, hostileTime)
-	if res.Footer.Exit != conformance.ExitInconclusive || res.Footer.Stopped == "" || res.Footer.Counts[conformance.Blocked] == 0 {
+	if res.Footer.Exit != conformance.ExitBroken || res.Footer.Stopped == "" || res.Footer.Counts[conformance.Blocked] == 0 {
 		t.Errorf("exit %d, stopped %q, counts %v", res.Footer.Exit, res.Footer.Stopped, res.Footer.Counts)
 	}
-	if n := res.Footer.Counts[conformance.Fail]; n > 0 {
-		t.Errorf("%d cases blame a target for silence that came later", n)
+	for _, c := range res.Cases {
+		if c.Verdict == conformance.Fail && c.ID != "stomp/process/hang" {
+			t.Errorf("%s blames a target for silence that came later", c.ID)
+		}
 	}
 }

@@ -59,6 +59,7 @@ func Suite() *conformance.Suite {
 		SelfTest:     []string{"stomp/server/{negotiate,send,subscribe}/*"},
 		Probe:        probe,
 		Alive:        wire.Alive,
+		Responds:     wire.Responds,
 		Greeting:     wire.Greeting,
 		Refusal:      wire.RefusalOfSession,
 		Invariants:   wire.Invariants,

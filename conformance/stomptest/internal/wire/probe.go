@@ -168,3 +168,17 @@ func Alive(_ context.Context, t *conformance.T) {
 	}
 	p.Close()
 }
+
+// Responds is Alive, but content with the answer to a SUBSCRIBE: a broker whose memory or disk is full may hold every SEND back.
+func Responds(_ context.Context, t *conformance.T) {
+	s := NewT(t)
+	sender, subscriber := s.Connect("sender"), s.Connect("subscriber")
+	if s.Known.noneLeft || !s.Receipts("SUBSCRIBE") || !s.Has(Acks) {
+		return
+	}
+	// Without an ACK the subscription takes nothing away.
+	subscriber.Send(NewFrame("SUBSCRIBE", "id", "responds", "destination", s.syncSink(), "ack", "client", "receipt", "responds"))
+	if sender.Barrier().Timed && subscriber.Await(AnyFrame, s.Timing().Quiet).Timed {
+		s.Inconclusive("it opens sessions, and answers neither SEND nor SUBSCRIBE")
+	}
+}

@@ -1,0 +1,96 @@
+package server
+
+import (
+	"bytes"
+	"context"
+	"io"
+	"slices"
+	"sync"
+	syncatomic "sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/network"
+	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/impl/stomp/broker"
+	"github.com/assay/assay/spec/testtier"
+)
+
+// A stoppingBroker stops once, at its 60th connection: it goes on accepting, and reads no further on a connection that has sent one of
+// the commands. No case brings that about again.
+type stoppingBroker struct {
+	commands []string // nil: any
+	lasts    time.Duration
+
+	connections, until syncatomic.Int64
+}
+
+func (b *stoppingBroker) holds(p []byte) bool {
+	has := func(command string) bool { return bytes.Contains(p, []byte(command+"\n")) }
+	return time.Now().UnixNano() < b.until.Load() && (b.commands == nil || slices.ContainsFunc(b.commands, has))
+}
+
+func (b *stoppingBroker) restart(context.Context) error {
+	b.until.Store(0)
+	return nil
+}
+
+func (b *stoppingBroker) target(t *testing.T) conformance.Target {
+	return proxied(t, broker.Config{}, func(_ *broker.Broker, client, server network.Conn) {
+		if b.connections.Add(1) == 60 {
+			b.until.Store(time.Now().Add(b.lasts).UnixNano())
+		}
+		var back sync.WaitGroup
+		defer back.Wait()
+		defer server.CloseWrite()
+		back.Go(func() {
+			_, _ = io.Copy(client, server)
+			_ = client.CloseWrite()
+		})
+		for buf := make([]byte, 64<<10); ; {
+			n, err := client.Read(buf)
+			for b.holds(buf[:n]) && t.Context().Err() == nil {
+				time.Sleep(time.Second)
+			}
+			if _, failed := server.Write(buf[:n]); err != nil || failed != nil {
+				return
+			}
+		}
+	})
+}
+
+func TestABrokerThatHangsOnceHasADefect(t *testing.T) {
+	testtier.Slow(t)
+	t.Parallel()
+	const forGood = 24 * time.Hour
+	for name, c := range map[string]struct {
+		commands        []string
+		lasts           time.Duration
+		restarts, hangs bool
+		exit            int
+	}{
+		"deadlock":              {nil, forGood, false, true, conformance.ExitBroken},
+		"deadlock, restarted":   {nil, forGood, true, true, conformance.ExitBroken},
+		"deadlock in its store": {[]string{"SEND", "SUBSCRIBE"}, forGood, false, true, conformance.ExitBroken},
+		"pause":                 {nil, 75 * time.Second, false, false, conformance.ExitHeld},
+		"pause, restarted":      {nil, 75 * time.Second, true, false, conformance.ExitInconclusive},
+		"memory alarm":          {[]string{"SEND"}, forGood, false, false, conformance.ExitInconclusive},
+	} {
+		virtual.Run(t, name, func(t *testing.T) {
+			b := &stoppingBroker{commands: c.commands, lasts: c.lasts}
+			cfg := conformance.Config{Target: b.target(t), Selection: conformance.Selection{Only: []string{"stomp/server/{send,subscribe}/*"}}}
+			if c.restarts {
+				cfg.Revive = b.restart
+			}
+			res := suitetest.Whole(t, Suite(), cfg, time.Hour)
+			defects := report.Join(nil, res).Summary().Targets[0].Defects
+			named := len(defects) == 1 && defects[0].Headline == "Hangs and stops serving all clients"
+			if f := res.Footer; f.Exit != c.exit || c.hangs && !named || !c.hangs && len(defects) > 0 || c.hangs && c.restarts && f.Stopped != "" {
+				t.Errorf("exit %d, %v, stopped %q:%s", f.Exit, f.Counts, f.Stopped, headlines(defects))
+			}
+		})
+	}
+}
