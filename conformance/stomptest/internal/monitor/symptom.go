@@ -38,6 +38,12 @@ var (
 	StaysOpen      = Fault(conformance.SymptomStaysOpen, "ERROR", conformance.Misbehaves, "Keeps the connection open after ERROR")
 )
 
+// Symptoms of a subscriber whose session is ended in answer to none of its frames.
+var (
+	EndsSubscriber  = At("ERROR", Fault(conformance.SymptomRefused, "", conformance.RefusesValid, "Ends a healthy subscriber's connection with ERROR"))
+	DropsSubscriber = Fault(conformance.SymptomRefused, "", conformance.RefusesValid, "Drops a healthy subscriber's connection")
+)
+
 // DeliversUnfinished is the symptom of a MESSAGE whose SEND never came to its end.
 var DeliversUnfinished = At("MESSAGE", Fault(conformance.SymptomAccepted, "NUL", conformance.LosesData, "Delivers a SEND that was cut off before its closing NUL"))
 

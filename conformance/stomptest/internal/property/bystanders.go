@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/generate"
 	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -176,6 +178,7 @@ func (d *dialogue) flood(send move) {
 	}
 	casecontext.From(d.s.Context()).Unrepeatable() // it is too long to begin anew after a stall, and what it finds is played again
 	b, began := d.judge.book, time.Now()
+	d.flooder = d.peers[send.Conn]
 	readers := len(b.subscribers(d.dests[topicDest]))
 	for _, stage := range floodStages {
 		send.Bare, send.More, send.Size = true, stage.messages-1, min(stage.size, cmp.Or(d.maxBody, stage.size))
@@ -193,6 +196,30 @@ func (d *dialogue) flood(send move) {
 			}
 		}
 	}
+}
+
+// endedInFlood returns the finding about a subscriber that has read all of a flood, and is thrown out all the same. The monitor
+// excuses every connection once one has sent that much. It is lax, since even one batch may be over a limit of the broker.
+func (d *dialogue) endedInFlood(p *wire.Conn, seen string) *departure {
+	flood := fmt.Sprintf("sends %d messages to the topic; %s reads those that it gets, and the visitors read none", len(d.sent), p.Name)
+	symptom, end := monitor.DropsSubscriber, conformance.Record{Conn: p.Name, Dir: "-", Text: seen}
+	if o, _ := p.Rejection(); o.Error != nil {
+		symptom, end = monitor.EndsSubscriber, conformance.Record{Conn: p.Name, Dir: "<", Text: conformance.EscapeMax(o.Error.Raw, 1000), Octets: len(o.Error.Raw)}
+	}
+	return &departure{
+		law: wire.RefusalLaw, reason: "a subscriber that reads all its messages keeps its session, unless the server has a reason of its own",
+		expected: "the session of subscriber " + p.Name + " goes on", seen: seen, symptom: symptom, loose: true,
+		afterFlood: []conformance.Record{{Conn: d.flooder.Name, Dir: "-", Text: flood}, end},
+	}
+}
+
+// beforeSends returns the records of a session up to its first SEND.
+func beforeSends(records []conformance.Record) []conformance.Record {
+	sends := func(r conformance.Record) bool { return r.Dir == ">" && strings.HasPrefix(r.Text, "SEND") }
+	if i := slices.IndexFunc(records, sends); i >= 0 {
+		return slices.Clip(records[:i])
+	}
+	return records
 }
 
 // amidVisitors returns a session in which visitors leave, with a subscriber that came before them and one that came after.

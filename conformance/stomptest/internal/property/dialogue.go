@@ -46,6 +46,7 @@ type dialogue struct {
 	resumed     time.Time       // when its pause ends; zero before a pause
 	mayExpire   map[string]bool // the keys of the messages that were not settled during a pause
 
+	flooder      *wire.Conn // the connection that has flooded the topic, if one has
 	visitors     []*wire.Conn
 	visitorsBeat bool // they promise heart-beats
 	withholds    bool // a delivery that a move has awaited did not come

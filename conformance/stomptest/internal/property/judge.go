@@ -38,6 +38,8 @@ type departure struct {
 	// ofFraming says that the target has refused a session, for which only an unusual framing could be to blame.
 	ofFraming bool
 	body      string // of the message that is missing, or that should not have come
+	// afterFlood takes the place of the transcript from the first SEND on, since a transcript has no room for the end of a flood.
+	afterFlood []conformance.Record
 }
 
 // A judge follows one sequence with the broker machine. It does no I/O: it is told what was sent and seen.

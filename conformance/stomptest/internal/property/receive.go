@@ -63,6 +63,8 @@ func (d *dialogue) judgeRefusal(p *wire.Conn, seen string) {
 	case d.judge.acc == nil || !d.held():
 	case r != nil:
 		d.judge.found = &departure{law: r.Law, reason: r.Reason, expected: r.Expected, seen: r.Seen, timed: r.Timed, loose: r.Loose, symptom: r.Why()}
+	case d.flooder != nil && p != d.flooder && d.resumed.IsZero():
+		d.judge.found = d.endedInFlood(p, seen)
 	case how.law != "":
 		d.judge.found = &departure{law: how.law, reason: how.reason, expected: "the session goes on", seen: seen, symptom: monitor.EndsSession, ofFraming: true}
 	}

@@ -157,6 +157,17 @@ func (x *search) playOn(moves []move, hasty, reuses bool, needless func() bool) 
 		// To the monitor, a redelivery with a changed body is another message with the same id.
 		o.found = slices.DeleteFunc(o.found, func(found conformance.Finding) bool { return found.Reason == monitor.UniqueMessageID })
 	}
+	if f := d.judge.found; f != nil && f.law == wire.RefusalLaw {
+		if f.afterFlood != nil {
+			o.res.Transcript = append(beforeSends(o.res.Transcript), f.afterFlood...)
+		}
+		// The conditions under which the ERROR comes are those of the refusal, and say nothing of its headers.
+		for i, found := range o.found {
+			if found.Headline == monitor.ErrorLacksMessage.Headline {
+				o.found[i].Symptom = found.After(f.symptom)
+			}
+		}
+	}
 	o.ended, o.lost, o.refused, o.over = d.ended, d.judge.lost, d.refused, d.over
 	if x.t.Input() == nil {
 		o.pairs = pairsOf(d.played)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
@@ -250,6 +251,31 @@ func TestTheBystanderOfAnEvictionIsJudged(t *testing.T) {
 			t.Errorf("want one defect like %q:%s", f.headline, headlines(defects))
 		}
 	})
+}
+
+// endsWithBareError ends a session in place of a delivery.
+func endsWithBareError(l *link, f *passing) {
+	f.drop = true
+	_, _ = l.client.Write(wire.NewFrame("ERROR").Encode(l.version))
+	_ = l.client.CloseWrite()
+	_ = l.server.CloseWrite()
+}
+
+func TestAHealthySubscriberThatIsThrownOutIsNamedAndShown(t *testing.T) {
+	testtier.Slow(t)
+	t.Parallel()
+	for generator, thrownOut := range map[string]func(*link, *passing) bool{"bystanders": isRefused, "overflow": isEvicted} {
+		virtual.Run(t, generator, func(t *testing.T) {
+			_, defects := night(t, fuzzing(generator, 0), fault{apply: harmsNeighbour(thrownOut, endsWithBareError)})
+			if len(defects) != 1 || !strings.HasPrefix(defects[0].Headline, "Ends a healthy subscriber's connection with ERROR when another") {
+				t.Fatalf("want one defect about the subscriber:%s", headlines(defects))
+			}
+			marked := slices.DeleteFunc(defects[0].Exchange, func(s report.Step) bool { return s.Mark == "" })
+			if len(marked) != 1 || marked[0].Conn != "c2" || marked[0].Mark != "ERROR" {
+				t.Errorf("marked: %+v", marked)
+			}
+		})
+	}
 }
 
 func TestARefusedConnectionIsNotTakenForABystander(t *testing.T) {

@@ -191,7 +191,35 @@ func (l *ledger) refusal(p *peer) *anomaly {
 	if culprit.settles != 0 {
 		a.Symptom = a.After(l.misnaming(culprit)...)
 	}
+	if l.onlyListened(p, culprit) {
+		// Baselines of earlier releases know it by the subscriber's last frame.
+		a.Symptom = a.After(conformance.Symptom{Headline: a.Headline})
+		if a.Headline = monitor.DropsSubscriber.Headline; p.erred != nil {
+			a.Headline = monitor.EndsSubscriber.Headline
+		}
+	}
 	return a
+}
+
+// onlyListened reports whether a subscriber's session was ended while other connections were at work, after its last frame had been
+// confirmed. A target may send an ERROR just behind the RECEIPT of the frame that it refuses, so one further frame is not enough to
+// rule that out, unless the last was the SUBSCRIBE that the further one is delivered to.
+func (l *ledger) onlyListened(p *peer, last *sent) bool {
+	_, ended := p.conn.Socket.Ending()
+	if p.erred != nil {
+		if p.erred.Get("receipt-id") != "" {
+			return false
+		}
+		ended = p.erred.At
+	}
+	confirmed := slices.IndexFunc(p.got, func(a *arrival) bool { return a.Command == "RECEIPT" && a.of != nil && a.of.entry >= last.entry })
+	if confirmed < 0 || len(p.listeners) == 0 {
+		return false
+	}
+	meanwhile := slices.DeleteFunc(slices.Clone(l.steps), func(s *sent) bool {
+		return s.peer == p || s.entry < last.entry || s.At.Before(p.got[confirmed].At) || s.At.After(ended)
+	})
+	return len(meanwhile) > 1 || len(meanwhile) == 1 && last.Command == "SUBSCRIBE"
 }
 
 // misnaming returns the faults of a MESSAGE that the exchange shows to have spoilt an ACK or NACK. A refusal of a sound one is a defect
