@@ -2196,7 +2196,7 @@
   title: Published text arrives unchanged, apart from line endings
   statement: "Text that a server accepts reaches a browser unchanged, except that CR LF and CR become LF."
   source: "decision; background: HTML standard: 9.2.6 Interpreting an event stream"
-  check: "Publish line ends, leading spaces, non-ASCII and large text, and values that look like numbers, JSON or escapes. Compare live, second and resumed streams: a change on only one of them fails in any format. A lost final line feed is lax; refusing and escaping are recorded. Inside a format of the application only broken characters and new line breaks fail."
+  check: "Publish line ends, leading spaces, non-ASCII and large text, and values that look like numbers, JSON or escapes. Compare live, second and resumed streams: a change on only one of them fails in any format. A lost final line feed is lax; refusing and escaping are recorded. Inside a format of the application only a stretch that is lost or overwritten, broken characters and new line breaks fail."
   notes: "The standard says how a stream is read, and nothing of publishing."
 - id: EVENTBUS-DELIVERY-002
   role: stream-server

@@ -17,6 +17,9 @@ func (d Deviation) mark(steps []Step) int {
 	if at := d.markExpected(steps); at >= 0 {
 		return at
 	}
+	if program := d.program(); program.Protocol == repro.SSE && program.Expect.Wanted && isData(evidence) && d.Finding.Subject != "" {
+		return d.markChangedEvent(steps)
+	}
 	for i, s := range slices.Backward(steps) {
 		if s.Conn == d.program().Expect.Conn && markEvidence(steps[i:i+1], evidence) == 0 {
 			return i
@@ -66,11 +69,44 @@ func (d Deviation) markExpected(steps []Step) int {
 	return -1
 }
 
+func isData(line string) bool { return strings.HasPrefix(line, "data:") }
+
+// markChangedEvent marks a line of the event that a program has published, and none of the event behind it that it only waits for. A
+// line that differs from the evidence has the program's own name for the event where the evidence has that of the case.
+func (d Deviation) markChangedEvent(steps []Step) int {
+	program := d.program()
+	has := func(line string, text repro.Text) bool {
+		return strings.Contains(line, conformance.Escape([]byte(program.Shown(text.Raw()))))
+	}
+	isOwn := func(line string) bool {
+		return isData(line) && !slices.ContainsFunc(program.Steps, func(s repro.Step) bool {
+			return s.Do == repro.Need && len(s.Match.Parts) > 1 && has(line, s.Match.Parts[1])
+		})
+	}
+	isNamed := func(line string) bool {
+		return slices.ContainsFunc(program.Names, func(n repro.Name) bool { return n.Unique && strings.Contains(line, n.Token) })
+	}
+	for _, fits := range []func(string) bool{func(line string) bool { return line == d.Finding.Evidence }, isNamed, isData} {
+		if at := markLast(steps, func(line string) bool { return isOwn(line) && fits(line) }); at >= 0 {
+			return at
+		}
+	}
+	return -1
+}
+
 // markEvidence marks the last line that starts with evidence, and returns its step; -1 if there is none.
 func markEvidence(steps []Step, evidence string) int {
+	// A short data line, such as an empty one, is the start of many others.
+	if at := markLast(steps, func(line string) bool { return isData(line) && line == evidence }); at >= 0 {
+		return at
+	}
+	return markLast(steps, func(line string) bool { return evidence != "" && strings.HasPrefix(line, evidence) })
+}
+
+func markLast(steps []Step, fits func(line string) bool) int {
 	for i, s := range slices.Backward(steps) {
 		for _, line := range slices.Backward(lines(s.Text)) {
-			if evidence != "" && s.Dir != "-" && strings.HasPrefix(line, evidence) {
+			if s.Dir != "-" && fits(line) {
 				steps[i].Mark = line
 				return i
 			}

@@ -299,6 +299,14 @@ func Holds(data, text string) bool {
 	return contains(data) || slices.ContainsFunc(jsonStrings(data), contains)
 }
 
+// Decoded returns the strings of data that is JSON, one behind the other, and any other data as it is.
+func Decoded(data string) string {
+	if !json.Valid([]byte(data)) || !strings.Contains(data, `"`) {
+		return data
+	}
+	return strings.Join(jsonStrings(data), "")
+}
+
 // Escaped reports whether data is a text as HTML, JSON or a URL escapes it.
 func Escaped(data, text string) bool {
 	if unescaped, err := url.QueryUnescape(data); err == nil && Normalise(unescaped) == text {

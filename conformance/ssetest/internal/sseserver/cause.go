@@ -236,7 +236,22 @@ func (s *subscriber) damage(n int, before, after string) conformance.Symptom {
 	if eventdiff.Vague(symptom) {
 		symptom = eventdiff.When(symptom, whenText(before+"x"+after))
 	}
-	return monitor.At(s.line(n), symptom)
+	return monitor.At(s.changedLine(n, normalise(before+token+after)), symptom)
+}
+
+// changedLine returns the first data line of event n that is not the line of want at its place, or else the last, behind which
+// the rest is missing. Inside a format of the application the places say nothing.
+func (s *subscriber) changedLine(n int, want string) string {
+	lines := slices.DeleteFunc(slices.Clone(s.events[n].Lines), func(line string) bool { return !strings.HasPrefix(line, "data") })
+	got, sent := strings.Split(s.events[n].Data(), "\n"), strings.Split(want, "\n")
+	if !s.h.known.bare || len(got) != len(lines) {
+		return s.line(n)
+	}
+	i := 0
+	for i < min(len(got)-1, len(sent)) && got[i] == sent[i] {
+		i++
+	}
+	return lines[i]
 }
 
 // large is the size from which a text is suspected for it, in octets.

@@ -34,11 +34,13 @@ func (s *subscriber) corruption(n int, want string) conformance.Symptom {
 	data := s.events[n].Data()
 	switch {
 	case s.breaksAtSeparator(data, want):
-		return monitor.At(s.line(n), falseLineEnd(eventdiff.Data))
+		return monitor.At(s.changedLine(n, want), falseLineEnd(eventdiff.Data))
 	case !utf8.ValidString(data):
 		return monitor.NotUTF8(s.invalidLine(n))
 	case losesCharacters(unwrap(data, s.h.token(n)), want):
-		return monitor.At(s.line(n), destroysCharacters())
+		return monitor.At(s.changedLine(n, want), destroysCharacters())
+	case !s.h.known.bare:
+		return s.lostStretch(n, want)
 	}
 	return conformance.Symptom{}
 }

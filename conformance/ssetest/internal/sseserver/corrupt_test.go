@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"net/url"
 	"strings"
 	"testing"
 
@@ -61,10 +62,30 @@ func wantHeadline(t *testing.T, res *conformance.Result, headline string) {
 	}
 }
 
+func cutAt(size int, mark string) func(string) string {
+	return func(text string) string {
+		if len(text) <= size {
+			return text
+		}
+		return strings.ToValidUTF8(text[:size], "") + mark
+	}
+}
+
+// replacing returns a change that puts with in the place of each octet of a stretch.
+func replacing(from, to int, with string) func(string) string {
+	return func(text string) string {
+		if len(text) < to {
+			return text
+		}
+		return text[:from] + strings.Repeat(with, to-from) + text[to:]
+	}
+}
+
 func TestCorruptionInsideAnEnvelope(t *testing.T) {
 	testtier.Slow(t)
 	t.Parallel()
 	const destroys, splits = "Destroys multi-byte characters in the data when the text is long", "Takes characters other than CR and LF for line ends in the data"
+	const truncates = "Truncates the data when the data is large"
 	const fail, info, pass = conformance.Fail, conformance.Info, conformance.Pass
 	wrapped := func(change func(string) string) func(string) string {
 		return func(text string) string { return dataBlock(inJSON(change(text))) }
@@ -86,8 +107,20 @@ func TestCorruptionInsideAnEnvelope(t *testing.T) {
 			splits,
 		},
 		"replaces controls": {wrapped(strings.NewReplacer("\x1c", "\ufffd", "\f", " ").Replace), verdicts{"data/control-separators": info, "data/unicode-separators": info}, ""},
-		"shortens":          {wrapped(func(s string) string { return s[:min(len(s), 5900)] }), verdicts{"data/long-non-ascii": info}, ""},
-		"drops emoji":       {wrapped(strings.NewReplacer("\U0001F600", "").Replace), verdicts{"data/large-non-ascii": info}, ""},
+		"cuts":              {wrapped(cutAt(65_535, "")), verdicts{"data/large": fail, "data/large-non-ascii": fail, "data/long-non-ascii": pass}, truncates},
+		"cuts a character":  {wrapped(cutAt(5900, "")), verdicts{"data/long-non-ascii": fail}, truncates},
+		"gives NULs":        {wrapped(replacing(65_535, 70_000, "\x00")), verdicts{"data/large": fail}, "Overwrites a part of the data with NULs when the data is large"},
+		"gives spaces":      {wrapped(replacing(8192, 8200, " ")), verdicts{"data/large": fail}, "Overwrites a part of the data when the data is large"},
+		"skips a buffer":    {wrapped(replacing(4096, 8192, "")), verdicts{"data/large": fail}, "Loses a part of the data when the data is large"},
+		"gives a preview":   {wrapped(cutAt(200, "...")), verdicts{"data/large": info}, ""},
+		"folds long lines":  {wrapped(strings.NewReplacer("90", "9\n0").Replace), verdicts{"data/large": info}, ""},
+		"trims and escapes": {wrapped(func(s string) string { return url.PathEscape(strings.TrimSpace(s)) }), verdicts{"data/leading-spaces": info, "data/long-non-ascii": info}, ""},
+		"sends it in pieces": {
+			func(text string) string {
+				return dataBlock(inJSON(text[:min(len(text), 500)])) + dataBlock(inJSON(text[min(len(text), 500):]))
+			}, verdicts{"data/large": info}, "",
+		},
+		"drops emoji": {wrapped(strings.NewReplacer("\U0001F600", "").Replace), verdicts{"data/large-non-ascii": info}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			wantHeadline(t, expect(t, ofText(c.block), byForm, c.want), c.headline)

@@ -140,7 +140,7 @@ func survives(h *history, what, before, after string) {
 	}
 	got := s.events[n].Data()
 	b.Seen = quote(got)
-	if text := unwrap(got, h.token(n)); len(want) > large && notASCII(want) {
+	if text := unwrap(got, h.token(n)); len(want) > large {
 		b.Expected, b.Seen = excerpts(want, text[max(0, strings.Index(text, h.token(n))):])
 	}
 	switch {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -14,6 +15,7 @@ import (
 	"unicode"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
 )
@@ -212,6 +214,34 @@ var serverFaults = []struct{ fault, cases, headline string }{
 	{"replays five", "resume/{promised-buffer,while-*}", "Replays only some of the missed events " + manyMissed},
 	{"replays backwards", "resume/{missed-events,while-*}", "Delivers events out of order on a resumed stream"},
 	{"replays without ids", "resume/from-*", "Replays events without their ids"},
+}
+
+func TestTheMarkedLineIsOneThatDiffers(t *testing.T) {
+	testtier.Slow(t)
+	t.Parallel()
+	for fault, c := range map[string]struct{ cases, mark string }{
+		"no empty lines": {"data/blank-line", `^data: third$`},
+		"first line":     {"data/line-feed", `^data: \S*(n\dx|event1-\w+)$`},
+		"one line":       {"data/line-feed", ` second$`},
+		"trims":          {"data/leading-spaces", `^data: \S*(n\dx|event1-\w+)$`},
+		"two spaces":     {"data/line-feed", `^data:  \S*(n\dx|event1-\w+)$`},
+		"64 KiB":         {"data/large", `0123456789`},
+		"splitlines":     {"data/unicode-separators", `(n\dx|event1-\w+)a$`},
+		"ASCII":          {"data/non-ascii", ` gr`},
+	} {
+		// A run with a folder shows the exchange of its script, and any other that of the case.
+		for _, out := range []string{"", t.TempDir()} {
+			cfg := conformance.Config{Out: out, Selection: conformance.Selection{Only: []string{"eventbus/sse/" + c.cases}}}
+			defect := report.Join(nil, judgeWith(t, Suite(), &faulty{faults: []string{fault}}, byForm, cfg)).Summary().Targets[0].Defects[0]
+			mark := ""
+			for _, step := range defect.Exchange {
+				mark += step.Mark
+			}
+			if !regexp.MustCompile(c.mark).MatchString(mark) {
+				t.Errorf("%s marks %.80q, want %s", defect.Headline, mark, c.mark)
+			}
+		}
+	}
 }
 
 func TestOneFaultHasOneHeadline(t *testing.T) {
