@@ -2,6 +2,7 @@ package conformance
 
 import (
 	"context"
+	"maps"
 	"net"
 	"regexp"
 	"slices"
@@ -54,7 +55,6 @@ func (r *run) ping(ctx context.Context, scale float64, attempt int) (alive bool,
 		r.health.RateLimited.Store(slices.ContainsFunc(res.Transcript, func(r Record) bool { return tooManyRequests.MatchString(r.Text) }))
 		if alive {
 			r.health.Answered()
-			r.health.OnlyConnected.Store(r.suite.Responds != nil && !hasRead(res))
 		}
 		if alive || scale < liveness.Patience || ctx.Err() != nil {
 			return alive, res.Reason
@@ -72,8 +72,13 @@ func (r *run) ping(ctx context.Context, scale float64, attempt int) (alive bool,
 	}
 }
 
-func hasRead(res CaseResult) bool {
-	return slices.ContainsFunc(res.Transcript, func(r Record) bool { return r.Dir == "<" })
+// hasUnansweredConnection reports whether a case has opened a connection on which it has read nothing.
+func hasUnansweredConnection(res CaseResult) bool {
+	answered := map[string]bool{}
+	for _, r := range res.Transcript {
+		answered[r.Conn] = answered[r.Conn] || r.Dir == "<"
+	}
+	return slices.Contains(slices.Collect(maps.Values(answered)), false)
 }
 
 // unanswered is [liveness.Monitor.Unanswered].
@@ -113,7 +118,7 @@ func (r *run) refusalPatience(failed CaseResult) time.Duration {
 	switch {
 	case r.suite.Clients || len(failed.Transcript) == 0 || neterr.Refused(failed.DialError):
 		return 0
-	case failed.Unreached || hasRead(failed):
+	case failed.Unreached || slices.ContainsFunc(failed.Transcript, func(r Record) bool { return r.Dir == "<" }):
 		return r.timing.Reply // it has said no, in the handshake of its transport or later
 	}
 	return r.timing.Quiet // a port forwarder also closes without a word, when nothing listens behind it

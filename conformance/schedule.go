@@ -195,7 +195,7 @@ func (r *run) try(ctx context.Context, a attempt) (CaseResult, *FaultError) {
 		res, fault = r.attempt(ctx, a)
 		res.NeedsTime = true
 	}
-	if confirm.Silent(res) {
+	if r.suite.Responds != nil && confirm.Silent(res) && hasUnansweredConnection(res) {
 		r.health.Doubt()
 	}
 	switch {

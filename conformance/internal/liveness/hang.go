@@ -20,14 +20,14 @@ const hangName = "hang"
 
 // hang is what is known of a target's hangs.
 type hang struct {
-	doubt   atomic.Bool // a case has got no answer since the target last showed that it responds
+	doubt   atomic.Bool // see Doubt; the next health check clears it
 	present atomic.Bool // the latest check that failed has found one
 
 	mu    sync.Mutex
 	first *Defect
 }
 
-// Doubt notes that a case has got no answer.
+// Doubt notes that a connection of a case has got no answer at all.
 func (m *Monitor) Doubt() { m.hang.doubt.Store(true) }
 
 // mayHang reports whether a hang of the present process could be proven in the time that ctx leaves. One that has never answered may
@@ -69,8 +69,8 @@ func (m *Monitor) hangs(ctx context.Context, suspected bool) (hangs bool, why st
 	defer m.hang.mu.Unlock()
 	if m.hang.first == nil {
 		m.hang.first = &Defect{
-			Name: hangName, Symptom: crash.Keyed(hangName, "Hangs and stops serving all clients"), Suspects: suspects,
-			Seen: fmt.Sprintf("the port stayed open, and for another %v after the first silence no new connection was served: %s", time.Since(began).Round(time.Second), why),
+			Name: hangName, Symptom: crash.Keyed(hangName, "Hangs and leaves new connections unanswered"), Suspects: suspects,
+			Seen: fmt.Sprintf("the port stayed open, and for %v every further check was left waiting: %s", time.Since(began).Round(time.Second), why),
 		}
 	}
 	return true, why

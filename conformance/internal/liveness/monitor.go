@@ -39,8 +39,6 @@ type Monitor struct {
 	Recovery time.Duration
 	// RateLimited says that the latest health check was turned away for making too many requests.
 	RateLimited atomic.Bool
-	// OnlyConnected says that the latest health check has read nothing, so that a target which hangs passes it too.
-	OnlyConnected atomic.Bool
 	// NamesSuspects says that a case can kill the target, so that the reader wants to know which ones ran.
 	NamesSuspects bool
 	// Blamed says that some result reports the target's death.
@@ -112,7 +110,8 @@ func (m *Monitor) Answers(ctx context.Context) (alive bool, why string) {
 		return alive || ctx.Err() != nil
 	}
 	if ask(1, 1) || ask(1, 2) {
-		if m.hang.doubt.Swap(false) && m.OnlyConnected.Load() {
+		// A health check may only connect, or reach a thread of the target that still works.
+		if m.hang.doubt.Swap(false) {
 			hangs, why := m.hangs(ctx, false)
 			return !hangs, why
 		}

@@ -24,6 +24,7 @@ import (
 type stoppingBroker struct {
 	commands []string // nil: any
 	lasts    time.Duration
+	threads  int64 // it has so many, and one of them stops
 
 	connections, until syncatomic.Int64
 }
@@ -40,7 +41,8 @@ func (b *stoppingBroker) restart(context.Context) error {
 
 func (b *stoppingBroker) target(t *testing.T) conformance.Target {
 	return proxied(t, broker.Config{}, func(_ *broker.Broker, client, server network.Conn) {
-		if b.connections.Add(1) == 60 {
+		n := b.connections.Add(1)
+		if n == 60 {
 			b.until.Store(time.Now().Add(b.lasts).UnixNano())
 		}
 		var back sync.WaitGroup
@@ -51,11 +53,11 @@ func (b *stoppingBroker) target(t *testing.T) conformance.Target {
 			_ = client.CloseWrite()
 		})
 		for buf := make([]byte, 64<<10); ; {
-			n, err := client.Read(buf)
-			for b.holds(buf[:n]) && t.Context().Err() == nil {
+			size, err := client.Read(buf)
+			for n%b.threads == 0 && b.holds(buf[:size]) && t.Context().Err() == nil {
 				time.Sleep(time.Second)
 			}
-			if _, failed := server.Write(buf[:n]); err != nil || failed != nil {
+			if _, failed := server.Write(buf[:size]); err != nil || failed != nil {
 				return
 			}
 		}
@@ -69,25 +71,27 @@ func TestABrokerThatHangsOnceHasADefect(t *testing.T) {
 	for name, c := range map[string]struct {
 		commands        []string
 		lasts           time.Duration
+		threads         int64
 		restarts, hangs bool
 		exit            int
 	}{
-		"deadlock":              {nil, forGood, false, true, conformance.ExitBroken},
-		"deadlock, restarted":   {nil, forGood, true, true, conformance.ExitBroken},
-		"deadlock in its store": {[]string{"SEND", "SUBSCRIBE"}, forGood, false, true, conformance.ExitBroken},
-		"pause":                 {nil, 75 * time.Second, false, false, conformance.ExitHeld},
-		"pause, restarted":      {nil, 75 * time.Second, true, false, conformance.ExitInconclusive},
-		"memory alarm":          {[]string{"SEND"}, forGood, false, false, conformance.ExitInconclusive},
+		"deadlock":              {nil, forGood, 1, false, true, conformance.ExitBroken},
+		"deadlock, restarted":   {nil, forGood, 1, true, true, conformance.ExitBroken},
+		"deadlock in its store": {[]string{"SEND", "SUBSCRIBE"}, forGood, 1, false, true, conformance.ExitBroken},
+		"deadlock of a thread":  {nil, forGood, 6, true, true, conformance.ExitBroken},
+		"pause":                 {nil, 75 * time.Second, 1, false, false, conformance.ExitHeld},
+		"pause, restarted":      {nil, 75 * time.Second, 1, true, false, conformance.ExitInconclusive},
+		"memory alarm":          {[]string{"SEND"}, forGood, 1, false, false, conformance.ExitInconclusive},
 	} {
 		virtual.Run(t, name, func(t *testing.T) {
-			b := &stoppingBroker{commands: c.commands, lasts: c.lasts}
+			b := &stoppingBroker{commands: c.commands, lasts: c.lasts, threads: c.threads}
 			cfg := conformance.Config{Target: b.target(t), Selection: conformance.Selection{Only: []string{"stomp/server/{send,subscribe}/*"}}}
 			if c.restarts {
 				cfg.Revive = b.restart
 			}
 			res := suitetest.Whole(t, Suite(), cfg, time.Hour)
 			defects := report.Join(nil, res).Summary().Targets[0].Defects
-			named := len(defects) == 1 && defects[0].Headline == "Hangs and stops serving all clients"
+			named := len(defects) == 1 && defects[0].Headline == "Hangs and leaves new connections unanswered"
 			if f := res.Footer; f.Exit != c.exit || c.hangs && !named || !c.hangs && len(defects) > 0 || c.hangs && c.restarts && f.Stopped != "" {
 				t.Errorf("exit %d, %v, stopped %q:%s", f.Exit, f.Counts, f.Stopped, headlines(defects))
 			}

@@ -169,9 +169,16 @@ func Alive(_ context.Context, t *conformance.T) {
 	p.Close()
 }
 
-// Responds is Alive, but content with the answer to a SUBSCRIBE: a broker whose memory or disk is full may hold every SEND back.
+// workerThreads is as many as a broker is taken to have. It gives each the next connection in turn, and a deadlock may stop only one.
+const workerThreads = 32
+
+// Responds is Alive for each thread of a broker, but content with the answer to a SUBSCRIBE: a broker whose memory or disk is full may
+// hold every SEND back.
 func Responds(_ context.Context, t *conformance.T) {
 	s := NewT(t)
+	for range workerThreads {
+		s.Connect("client").Close()
+	}
 	sender, subscriber := s.Connect("sender"), s.Connect("subscriber")
 	if s.Known.noneLeft || !s.Receipts("SUBSCRIBE") || !s.Has(Acks) {
 		return
