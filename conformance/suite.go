@@ -53,9 +53,9 @@ type Suite struct {
 	// Alive is the health check. It repeats a minimal exchange that the target has completed before, and reports a failure through t. If
 	// it is nil, there are no health checks.
 	Alive func(ctx context.Context, t *T)
-	// Responds, if not nil, takes the place of Alive in the search for a hang: for a suite whose Alive may pass on a target that hangs, or asks
-	// for something that one may put off. It also runs after a case in which a connection has got no answer.
-	// A target hangs if this fails again and again, each time no sooner than the reply deadline.
+	// Responds, if not nil, takes the place of Alive in the search for a hang: for a suite whose Alive may pass on a target that
+	// hangs, or asks for something that one may put off. It also runs after a case in which a connection has got no answer. A target hangs
+	// if this fails again and again, each time no sooner than the reply deadline.
 	Responds func(ctx context.Context, t *T)
 	// Greeting, if not nil, returns bytes that a target over TCP or TLS answers once it has started; see [Launch].
 	Greeting func(Config) []byte

@@ -145,8 +145,8 @@ func (m *Monitor) Outlived(ctx context.Context, restarts int, since time.Time) b
 	defer m.asking.Unlock()
 	same := func() bool { return m.Restarts() == restarts && m.Dead() == "" }
 	if same() && m.Ping != nil && !m.Suspects.LastAlive().After(since) {
-		// The first try holds up no case.
-		if !m.AnswersAtOnce(ctx) && same() {
+		// The first try holds up no case, but cannot clear a doubt.
+		if (m.hang.doubt.Load() || !m.AnswersAtOnce(ctx)) && same() {
 			m.Check(ctx)
 		}
 	}
