@@ -2,12 +2,15 @@ package conformance
 
 import (
 	"context"
+	"maps"
+	"net"
 	"regexp"
 	"slices"
 	"time"
 
 	"github.com/assay/assay/conformance/internal/liveness"
 	"github.com/assay/assay/conformance/internal/neterr"
+	"github.com/assay/assay/conformance/internal/network"
 )
 
 // settlingTime is how long after its last frame a target may still die of it. What runs inside this process, or anew for each
@@ -19,7 +22,7 @@ func (r *run) settlingTime() time.Duration {
 	return r.timing.Close / 2
 }
 
-// recoveryReplies is for how many reply deadlines a target that has worn out may recover: by default a little over a minute, which
+// recoveryReplies is for how many reply deadlines a target that has worn out or hangs may recover: by default a little over a minute, which
 // covers the window of a rate limit and two of the usual keep-alives.
 const recoveryReplies = 32
 
@@ -50,6 +53,9 @@ func (r *run) ping(ctx context.Context, scale float64, attempt int) (alive bool,
 		end(outcomeOf(res))
 		alive = fault == nil && res.Verdict == Pass
 		r.health.RateLimited.Store(slices.ContainsFunc(res.Transcript, func(r Record) bool { return tooManyRequests.MatchString(r.Text) }))
+		if alive {
+			r.health.Answered()
+		}
 		if alive || scale < liveness.Patience || ctx.Err() != nil {
 			return alive, res.Reason
 		}
@@ -64,6 +70,46 @@ func (r *run) ping(ctx context.Context, scale float64, attempt int) (alive bool,
 		case <-ctx.Done():
 		}
 	}
+}
+
+// hasUnansweredConnection reports whether a case has opened a connection on which it has read nothing.
+func hasUnansweredConnection(res CaseResult) bool {
+	answered := map[string]bool{}
+	for _, r := range res.Transcript {
+		answered[r.Conn] = answered[r.Conn] || r.Dir == "<"
+	}
+	return slices.Contains(slices.Collect(maps.Values(answered)), false)
+}
+
+// unanswered is [liveness.Monitor.Unanswered].
+func (r *run) unanswered(ctx context.Context, scale float64) (silent bool, why string) {
+	ask := r.suite.Responds
+	if ask == nil {
+		ask = r.suite.Alive
+	}
+	began := time.Now()
+	res, fault := r.perform(ctx, Instance{Case: &Case{ID: r.suite.Name + "/responds", Run: ask, healthCheck: true}}, r.timing.Scaled(scale), 1)
+	// The timers of a target that hangs may still run, and end a connection that has waited.
+	waited := fault == nil && res.Verdict != Pass && time.Since(began) >= r.timing.Reply
+	if !waited || r.health.Crashes.Unread() || res.Unreached && !r.isReachable(ctx) {
+		return false, ""
+	}
+	r.keepOutput(res)
+	if res.Verdict == Blocked {
+		_, res.Reason = res.Blocker()
+	}
+	return true, res.Reason
+}
+
+// isReachable tells a target that accepts no more connections from a network that has failed.
+func (r *run) isReachable(ctx context.Context) bool {
+	c, err := network.DialWithin(ctx, r.cfg.Target.Address, r.timing.Reply)
+	if err == nil {
+		_ = c.Close()
+		return true
+	}
+	host, _, _ := net.SplitHostPort(r.cfg.Target.Address)
+	return !neterr.Refused(err) && (host == "localhost" || net.ParseIP(host).IsLoopback())
 }
 
 // refusalPatience returns for how long a health check that has failed in this way is repeated. A target at its limit of connections turns

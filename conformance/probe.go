@@ -2,6 +2,7 @@ package conformance
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -45,6 +46,9 @@ func (r *run) probe(ctx context.Context) (failed *CaseResult, alive bool) {
 		if h := transport.Hint(dial.Address(r.cfg.Target), res.DialError); h != "" {
 			res.Reason += "; " + h
 		}
+		if l := r.cfg.launched; l != nil && l.RefusedFor > 0 {
+			res.Reason += fmt.Sprintf(" (it has refused every session for %v since it was started; if it is still loading, raise --start-timeout)", l.RefusedFor)
+		}
 		r.keepOutput(res)
 		r.health.Stop(res.Reason)
 		return &res, false
@@ -52,6 +56,10 @@ func (r *run) probe(ctx context.Context) (failed *CaseResult, alive bool) {
 	r.caps.Software, r.caps.Behaviour = r.masker.Text(r.caps.Software), evidence.Masked(CaseResult{Notes: r.caps.Behaviour}, r.masker).Notes
 	r.timing = r.measured()
 	r.health.Suspects.Settling, r.health.Recovery = r.settlingTime(), recoveryReplies*r.timing.Reply
+	r.health.Answered()
+	if r.suite.Death != "" && r.settlingTime() > 0 {
+		r.health.Unanswered = r.unanswered
+	}
 	return nil, true
 }
 

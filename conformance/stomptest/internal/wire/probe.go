@@ -116,14 +116,34 @@ func (s *T) trySessionIn(version, name string) *Conn {
 	return p
 }
 
-// probeHost connects with the host of the profile or, when there is none, with the usual ones until
-// one is accepted, and measures the round trip.
+// probeHost returns the host that the target accepts, and measures the round trip.
 func (s *T) probeHost(caps *conformance.Capabilities) (string, *Frame) {
+	last, took := s.tryHosts()
+	if last.Frame == nil {
+		s.Inconclusive("CONNECT is not answered with CONNECTED; seen: %s%s", last, s.refused(last))
+	}
+	caps.RTT = took
+	return s.Known.host, last.Frame
+}
+
+// RefusalOfSession returns the text of the ERROR with which the target answers CONNECT; empty if it opens a session.
+func RefusalOfSession(_ context.Context, t *conformance.T) string {
+	last, _ := NewT(t).tryHosts()
+	switch {
+	case last.Frame != nil:
+		return ""
+	case last.Error == nil:
+		t.Inconclusive("CONNECT is not answered; seen: %s", last)
+	}
+	return last.Objection()
+}
+
+// tryHosts connects with the host of the profile or, when there is none, with the usual ones until one is accepted.
+func (s *T) tryHosts() (last Reply, took time.Duration) {
 	hosts := []string{s.Host()}
 	if s.Section().Host == "" {
 		hosts = append(hosts, "/", "localhost")
 	}
-	var last Reply
 	for _, host := range hosts {
 		p := s.Open("probe")
 		start := time.Now()
@@ -131,16 +151,11 @@ func (s *T) probeHost(caps *conformance.Capabilities) (string, *Frame) {
 		p.Send(s.ConnectFrame("1.0,1.1,1.2"))
 		last = p.Await(Is("CONNECTED"), s.Timing().Reply)
 		p.Close()
-		if last.Frame != nil {
-			caps.RTT = time.Since(start)
-			return host, last.Frame
-		}
-		if last.Timed {
+		if took = time.Since(start); last.Frame != nil || last.Timed {
 			break
 		}
 	}
-	s.Inconclusive("CONNECT is not answered with CONNECTED; seen: %s%s", last, s.refused(last))
-	return "", nil
+	return last, took
 }
 
 // refused returns what to look at when no session was opened.
@@ -167,4 +182,25 @@ func Alive(_ context.Context, t *conformance.T) {
 		p.Sync()
 	}
 	p.Close()
+}
+
+// workerThreads is as many as a broker is taken to have. It gives each the next connection in turn, and a deadlock may stop only one.
+const workerThreads = 32
+
+// Responds is Alive for each thread of a broker, but content with the answer to a SUBSCRIBE: a broker whose memory or disk is full may
+// hold every SEND back.
+func Responds(_ context.Context, t *conformance.T) {
+	s := NewT(t)
+	for range workerThreads {
+		s.Connect("client").Close()
+	}
+	sender, subscriber := s.Connect("sender"), s.Connect("subscriber")
+	if s.Known.noneLeft || !s.Receipts("SUBSCRIBE") || !s.Has(Acks) {
+		return
+	}
+	// Without an ACK the subscription takes nothing away.
+	subscriber.Send(NewFrame("SUBSCRIBE", "id", "responds", "destination", s.syncSink(), "ack", "client", "receipt", "responds"))
+	if sender.Barrier().Timed && subscriber.Await(AnyFrame, s.Timing().Quiet).Timed {
+		s.Inconclusive("it opens sessions, and answers neither SEND nor SUBSCRIBE")
+	}
 }
