@@ -54,12 +54,12 @@ func TestAWatchedApplicationIsToldWhatBreaks(t *testing.T) {
 	only := []string{"--only", "feature/{version-*,binary-body,selector-*/*,browsing/*,queues/*,receipt-disconnect/*}", "--only", "limit/header-value"}
 	plain := watched(t, "SUBSCRIBE\nid:1\ndestination:/queue/payroll\nbrowser:false\n\n", "SEND\ndestination:/queue/payroll\ntenant:acme\ncontent-length:2\n\n\xff\xfe")
 	status, text := command(t, append([]string{"features", "stomp", "ref", "--app", plain, "-o", t.TempDir()}, only...)...)
-	if status != conformance.ExitHeld || !strings.Contains(text, ", nothing breaks") || !strings.Contains(text, "own: SEND tenant.") {
+	if status != conformance.ExitHeld || !strings.Contains(text, ", the estimate finds no difference") || strings.Contains(text, "nothing breaks") || !strings.Contains(text, "own: SEND tenant.") {
 		t.Errorf("exit %d: %s", status, text)
 	}
 	demanding := watched(t, "SUBSCRIBE\nid:1\ndestination:/queue/payroll\nselector:salary > 90000\n\n")
 	status, text = command(t, append([]string{"features", "stomp", "ref", "--app", plain, "--app", demanding, "-o", t.TempDir()}, only...)...)
-	if status != conformance.ExitBroken || !strings.Contains(text, "1 thing breaks\n  BREAKS Selectors that compare numbers") {
+	if status != conformance.ExitBroken || !strings.Contains(text, "1 thing may break\n  risk   Selectors that compare numbers") {
 		t.Errorf("exit %d: %s", status, text)
 	}
 	for _, dir := range []string{plain, demanding} {

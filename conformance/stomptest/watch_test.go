@@ -255,7 +255,9 @@ func pump(b *testing.B, address string, messages int) time.Duration {
 		}
 		return c, frames
 	}
-	consumer, frames := open("SUBSCRIBE\nid:s\ndestination:/queue/q\nreceipt:r\n\n\x00")
+	// The broker may not have noticed yet that the consumer of an earlier call has left.
+	queue := fmt.Sprint("/queue/q", time.Now().UnixNano())
+	consumer, frames := open("SUBSCRIBE\nid:s\ndestination:" + queue + "\nreceipt:r\n\n\x00")
 	defer consumer.Close()
 	producer, _ := open("BEGIN\ntransaction:t\nreceipt:r\n\n\x00")
 	defer producer.Close()
@@ -263,7 +265,7 @@ func pump(b *testing.B, address string, messages int) time.Duration {
 	go func() {
 		var out []byte
 		for i := range messages {
-			out = fmt.Appendf(out, "SEND\ndestination:/queue/q\ncontent-type:text/plain\nx-n:%d\ncontent-length:128\n\n%0128d\x00", i, i)
+			out = fmt.Appendf(out, "SEND\ndestination:%s\ncontent-type:text/plain\nx-n:%d\ncontent-length:128\n\n%0128d\x00", queue, i, i)
 			if (i+1)%batch == 0 {
 				inFlight <- struct{}{}
 				_, _ = producer.Write(out)
@@ -282,6 +284,36 @@ func pump(b *testing.B, address string, messages int) time.Duration {
 	return time.Since(began)
 }
 
+func liveHeap() float64 {
+	var stats runtime.MemStats
+	runtime.GC()
+	runtime.ReadMemStats(&stats)
+	return float64(stats.HeapAlloc)
+}
+
+// BenchmarkWatchRecording reports the rate of messages through a watch that records as a share of that through one that does not, and
+// the heap after ten times the traffic as a multiple of that before.
+func BenchmarkWatchRecording(b *testing.B) {
+	const messages = 100_000
+	cfg := conformance.Config{Target: target(b, "tcp://"+startReference(b).Address)}
+	var ratios []float64
+	watch(b, cfg, func(ctx context.Context, watching string) error {
+		_, err := conformance.Watch(ctx, Watcher(), cfg, conformance.WatchOptions{Record: b.TempDir(), During: func(_ context.Context, recording string) error {
+			var first float64
+			for round := range 20 * b.N {
+				if ratios = append(ratios, pump(b, watching, messages).Seconds()/pump(b, recording, messages).Seconds()); round == 1 {
+					first = liveHeap()
+				}
+			}
+			b.ReportMetric(liveHeap()/first, "heap-growth")
+			return nil
+		}})
+		return err
+	})
+	slices.Sort(ratios)
+	b.ReportMetric(ratios[len(ratios)/2], "of-watch")
+}
+
 // BenchmarkWatch reports the rate of messages through a watch as a share of that through a plain TCP relay, and the heap of a watch
 // after ten times the traffic as a multiple of that before.
 func BenchmarkWatch(b *testing.B) {
@@ -298,12 +330,6 @@ func BenchmarkWatch(b *testing.B) {
 		_ = server.Close()
 		back.Wait()
 	})
-	heap := func() float64 {
-		var stats runtime.MemStats
-		runtime.GC()
-		runtime.ReadMemStats(&stats)
-		return float64(stats.HeapAlloc)
-	}
 	var relayed, watched time.Duration
 	rounds := 0
 	res, said := watch(b, conformance.Config{Target: target(b, "tcp://"+ref.Address)}, func(_ context.Context, address string) error {
@@ -312,10 +338,10 @@ func BenchmarkWatch(b *testing.B) {
 			relayed += pump(b, plain, messages)
 			watched += pump(b, address, messages)
 			if rounds == 0 {
-				first = heap()
+				first = liveHeap()
 			}
 		}
-		b.ReportMetric(heap()/first, "heap-growth")
+		b.ReportMetric(liveHeap()/first, "heap-growth")
 		return nil
 	})
 	i := slices.IndexFunc(res.Cases, func(c conformance.CaseResult) bool { return c.ID == "stomp/watch/server/send-003" })

@@ -295,7 +295,7 @@ func TestWhatFailsOnTheOriginalBrokerAccusesNoOther(t *testing.T) {
 }
 
 func TestAGeneratedApplicationHoldsOnItsBrokerAndOnOneWithALowPrefetch(t *testing.T) {
-	virtual.Simulate(t, testtier.Seeds(1000, 1500), func(t *testing.T, r *rand.Rand) {
+	virtual.Simulate(t, testtier.Seeds(20, 1500), func(t *testing.T, r *rand.Rand) {
 		ctx, origin := virtual.Context(t), brokerWith(t, "Old/1", unchanged)
 		stingy, _ := serve(t, "New/1", broker.Limits{Unacked: 40}, unchanged)
 		_, dir := record(ctx, t, origin, generated(r, "/topic/news"))

@@ -201,7 +201,7 @@ func (v *view) doubt(m *message) (why omission, doubtful bool) {
 			if v.overtookSend(s, m) {
 				return raced, true
 			}
-		case len(m.deliveries) == 0 && v.leftTooSoon(s, m):
+		case v.leftTooSoon(s, m) && (len(m.deliveries) == 0 || v.acksLaterMessage(s, m, s.end())):
 			return raced, true
 		case v.shouldHaveGot(s, m) && m.released().at.Sub(s.at).Abs() < raceWindow:
 			return raced, true
@@ -280,9 +280,15 @@ func (v *view) returnsByChance(m *message) bool {
 
 func (v *view) mayBeCovered(left *delivery) bool {
 	return left.settlement == nil && slices.ContainsFunc(append(v.rivals(left.subscription), left.subscription), func(s *subscription) bool {
-		return s.mode == "client" && slices.ContainsFunc(v.got[s], func(d *delivery) bool {
-			return d.settlement != nil && d.settlement.number < left.subscription.end().number && d.message.released().number > left.message.released().number
-		})
+		return v.acksLaterMessage(s, left.message, left.subscription.end())
+	})
+}
+
+// acksLaterMessage reports whether a subscription has sent, before a moment, an ACK that would cover m if it had come in the order of sending.
+func (v *view) acksLaterMessage(s *subscription, m *message, before moment) bool {
+	isTaken := len(m.deliveries) > 0 && m.isConsumed() && m.deliveries[len(m.deliveries)-1].number < before.number
+	return s.mode == "client" && !isTaken && slices.ContainsFunc(v.got[s], func(d *delivery) bool {
+		return d.settlement != nil && d.settlement.number < before.number && d.message.released().number > m.released().number
 	})
 }
 
@@ -313,9 +319,9 @@ func (v *view) shouldHaveGot(s *subscription, m *message) bool {
 		return false
 	}
 	if v.frames[s].Get("selector") != "" {
-		return v.gotOneLike(s, m) && !mayWithhold(m.frame())
+		return v.gotOneLike(s, m) && !mayWithhold(v.sent(m))
 	}
-	return !mayWithhold(m.frame()) && (!mayWithhold(v.frames[s]) || m.backlog == nil && v.gotOneLike(s, m))
+	return !mayWithhold(v.sent(m)) && (!mayWithhold(v.frames[s]) || m.backlog == nil && v.gotOneLike(s, m))
 }
 
 // isFiltered reports whether the selectors explain why nobody has got a message.
@@ -366,6 +372,6 @@ func (v *view) endsInSilence(s *subscription) bool {
 		if !v.reaches(m, s) || m.deliveryOn(s) != nil || m.released().number > end.number || len(m.deliveries) == 0 {
 			return false
 		}
-		return (holds || v.leftTooSoon(s, m)) && (m.first.number > end.number || !v.compete(s, m.first.subscription))
+		return (holds || v.leftTooSoon(s, m)) && (m.deliveries[len(m.deliveries)-1].number > end.number || !m.isConsumed() || !v.compete(s, m.first.subscription))
 	})
 }

@@ -56,14 +56,6 @@ func (w *writer) connect(c *connection) scenario.Frame {
 	return f
 }
 
-// sent returns the SEND of a message, as it was or as an unwatched producer may have written it.
-func (w *writer) sent(m *message) *codec.Frame {
-	if m.fromOutside() {
-		return w.outsideSend(m)
-	}
-	return m.send.frame()
-}
-
 func (w *writer) send(m *message) scenario.Frame {
 	sent := w.sent(m)
 	f := w.frame(sent, m.send.at)

@@ -223,10 +223,12 @@ func (r *Recorder) match(s *subscription, f *codec.Frame, hash uint64) (best *me
 	c := r.byBody[hash]
 	redelivered := f.Get("redelivered") == "true"
 	if c.first == c.last {
-		if c.first == nil || c.first.likelihood(s, f, redelivered) == 0 {
-			return nil
+		m := c.first
+		isPlain := m != nil && m.destination == s.destination && len(m.deliveries) == 0 && m.transaction == nil && !m.partial
+		if isPlain || m != nil && m.likelihood(s, f, redelivered) > 0 {
+			return m
 		}
-		return c.first
+		return nil
 	}
 	c.undelivered = c.nextUndelivered()
 	r.byBody[hash] = c

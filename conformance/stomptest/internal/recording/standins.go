@@ -22,6 +22,14 @@ var (
 	outlasts      = regexp.MustCompile(`(?i)durable|persistent|(queue|subscription|subscriber)[-_.]?name`)
 )
 
+// sent returns the SEND of a message, as it was or as an unwatched producer may have written it.
+func (v *view) sent(m *message) *codec.Frame {
+	if m.fromOutside() {
+		return v.outsideSend(m)
+	}
+	return m.send.frame()
+}
+
 // outsideSend returns the SEND from which a MESSAGE of an unwatched producer may stem.
 func (v *view) outsideSend(m *message) *codec.Frame {
 	s, got := m.first.subscription, m.first.frame()
