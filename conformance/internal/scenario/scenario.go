@@ -85,6 +85,22 @@ type Step struct {
 	Time     Duration // of Wait, or how long Expect looks
 	Capture  string
 	Rule     Rule
+
+	// These are set only in a scenario that is made of a case's own frames, and no file has them. The Capture of a SEND then names
+	// the message that it leads to.
+	Packing Packing
+	Marked  bool   // the failure concerns this frame
+	Focus   string // and this header of it
+}
+
+// A Packing is how a frame was put on the wire.
+type Packing struct {
+	Version  string
+	Invalid  []byte   // the bytes of a frame that our encoder could not write again
+	EOLs     string   // before it
+	LineEnds []string // repeated over its lines; nil: LF
+	Cuts     []int    // offsets at which a new packet begins; -1 is the middle
+	Packed   bool     // it may share a packet with the frame before it
 }
 
 // A Quantity says which frames of a connection an expectation looks at.
@@ -201,7 +217,12 @@ func (t Text) Expand(value func(name string) string) string {
 }
 
 // String returns the text with its names in braces.
-func (t Text) String() string { return t.Expand(func(name string) string { return "{" + name + "}" }) }
+func (t Text) String() string {
+	if len(t) == 1 && t[0].Name == "" {
+		return t[0].Literal // a large body is not copied
+	}
+	return t.Expand(func(name string) string { return "{" + name + "}" })
+}
 
 // KindOf returns a name without the digits that tell several of a kind apart.
 func KindOf(name string) string { return strings.TrimRight(name, "0123456789") }
@@ -212,8 +233,11 @@ func namesTime(name string) bool {
 
 // Offset returns the time that a name such as now+2s adds to the present.
 func Offset(name string) (d time.Duration, valid bool) {
+	if !namesTime(name) {
+		return 0, false
+	}
 	d, err := time.ParseDuration(strings.TrimPrefix(name, "now"))
-	return d, namesTime(name) && err == nil
+	return d, err == nil
 }
 
 // FromNow returns the text whose [Offset] is d.

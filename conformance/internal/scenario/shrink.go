@@ -20,11 +20,11 @@ func (s Shrinker) Drop(steps func(Step) bool) bool { return s.Keep(s.Tidy(s.Leas
 // DropGroups drops as many groups of steps as it can. groupOf names the group of a step, and returns "" for one that has to stay.
 func (s Shrinker) DropGroups(groupOf func(Step) string) {
 	var groups []string
-	byLine := map[int]string{}
+	byLine, known := map[int]string{}, map[string]bool{"": true}
 	for _, st := range s.Least.Steps {
 		group := groupOf(st)
-		if byLine[st.Line] = group; group != "" && !slices.Contains(groups, group) {
-			groups = append(groups, group)
+		if byLine[st.Line] = group; !known[group] {
+			groups, known[group] = append(groups, group), true
 		}
 	}
 	shrink.List(groups, func(some []string) bool {
@@ -64,7 +64,11 @@ func DroppingHeaders(optional func(*Step, Header) bool, names ...string) func(*S
 	return func(st *Step) {
 		for _, f := range st.Frames() {
 			f.Headers = slices.DeleteFunc(slices.Clone(f.Headers), func(h Header) bool {
-				return slices.Contains(names, h.Name.String()) && optional(st, h)
+				dropped := slices.Contains(names, h.Name.String()) && optional(st, h)
+				if dropped && h.Name.String() == st.Focus {
+					st.Focus = ""
+				}
+				return dropped
 			})
 		}
 	}

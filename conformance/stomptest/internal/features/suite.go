@@ -67,7 +67,10 @@ func Suite(o Options) (*conformance.Suite, error) {
 	slices.SortStableFunc(cases, func(a, b conformance.Case) int { return cmp.Compare(a.Lasts, b.Lasts) })
 	suite := server.Suite().WithCases(cases...)
 	suite.Laws, suite.Secrets = append(slices.Clip(suite.Laws), law), secrets
-	suite.Probe, suite.Generators, suite.SelfTest = wire.ProbeBriefly, nil, nil
+	suite.Generators, suite.SelfTest = nil, nil
+	suite.Probe = func(_ context.Context, t *conformance.T) conformance.Capabilities {
+		return wire.ProbeBriefly(t, scripted.Experiment)
+	}
 	return suite, nil
 }
 

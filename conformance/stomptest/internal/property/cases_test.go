@@ -1,6 +1,7 @@
 package property
 
 import (
+	"context"
 	"encoding/json"
 	"math/rand/v2"
 	"slices"
@@ -14,6 +15,7 @@ import (
 	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/stomptest/internal/reference"
+	"github.com/assay/assay/conformance/stomptest/internal/scripted"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
@@ -209,7 +211,10 @@ func TestStoredInputsBecomeSessions(t *testing.T) {
 // replayOn repeats steps on the reference.
 func replayOn(t *testing.T, steps, id string) conformance.CaseResult {
 	t.Helper()
-	suite := &conformance.Suite{Name: "stomp", Protocol: "stomp", Cases: Cases(), Reference: reference.Start, Probe: wire.Probe, Invariants: wire.Invariants}
+	suite := &conformance.Suite{Name: "stomp", Protocol: "stomp", Cases: Cases(), Reference: reference.Start, Invariants: wire.Invariants}
+	suite.Probe = func(_ context.Context, t *conformance.T) conformance.Capabilities {
+		return wire.Probe(t, scripted.Experiment)
+	}
 	return suitetest.One(t, suite, conformance.Config{Target: suitetest.Target(t, "ref"), Steps: json.RawMessage(steps)}, id)
 }
 

@@ -221,7 +221,9 @@ func (r *replay) settleHeld(p *conn) {
 
 // settleCovered settles what has come before a message by chance, since its ACK would cover that too.
 func (r *replay) settleCovered(last *capture) {
-	isBefore := func(f *wire.Frame) bool { return f.Number < last.Number && f.Get("subscription") == last.Get("subscription") }
+	isBefore := func(f *wire.Frame) bool {
+		return f.Number < last.Number && f.Get("subscription") == last.Get("subscription")
+	}
 	r.claimAhead([]*conn{last.on}, isBefore)
 	r.settleAhead(func(_ *scenario.Step, c *capture) bool {
 		return c.on == last.on && isBefore(c.Frame) && (c.unordered || last.unordered)

@@ -9,6 +9,7 @@ import (
 	"github.com/assay/assay/conformance/internal/vary"
 	"github.com/assay/assay/conformance/stomptest/internal/property"
 	"github.com/assay/assay/conformance/stomptest/internal/reference"
+	"github.com/assay/assay/conformance/stomptest/internal/scripted"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -71,7 +72,7 @@ func Suite() *conformance.Suite {
 }
 
 func probe(ctx context.Context, t *conformance.T) conformance.Capabilities {
-	caps := wire.Probe(ctx, t)
+	caps := wire.Probe(t, scripted.Experiment)
 	caps.State.(*wire.Behaviour).Reference = reference.Start
 	return caps
 }

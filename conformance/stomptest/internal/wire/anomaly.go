@@ -106,13 +106,13 @@ func (l *ledger) answer(s *sent) *anomaly {
 		return &anomaly{Symptom: monitor.At("CONNECT", monitor.Fault(conformance.SymptomMissing, "CONNECTED", conformance.RefusesValid, "Does not answer CONNECT")), class: unanswered, law: "STOMP-CONNECT-007", step: s, peer: p}
 	}
 	symptom := monitor.NoReceipt(s.Command)
-	symptom.Evidence = monitor.Line("receipt", s.version) + conformance.Escape([]byte(Escape(s.Get("receipt"), s.version)))
+	symptom.Evidence = monitor.Line("receipt", s.Version) + conformance.Escape([]byte(Escape(s.Get("receipt"), s.Version)))
 	return &anomaly{Symptom: symptom, class: unanswered, law: "STOMP-RECEIPT-001", step: s, peer: p}
 }
 
 func wrongID(s *sent, r *arrival) *anomaly {
 	a := &anomaly{class: wrongReceipt, law: "STOMP-RECEIPT-001", step: s, peer: s.peer}
-	a.Symptom = monitor.CompareHeader(Header{Name: "receipt-id", Value: s.Get("receipt")}, r.Frame, s.version)
+	a.Symptom = monitor.CompareHeader(Header{Name: "receipt-id", Value: s.Get("receipt")}, r.Frame, s.Version)
 	a.named = names(a.Symptom)
 	switch {
 	case a.Kind == conformance.SymptomMissing:
@@ -355,7 +355,7 @@ func (l *ledger) judgeHeader(a *arrival, name string) *anomaly {
 		return l.judge(a, "")
 	}
 	found.class, found.header, found.named, found.law = wrongHeader, name, names(found.Symptom), "STOMP-SEND-003"
-	found.Evidence = cmp.Or(found.Evidence, monitor.Line(name, a.of.version))
+	found.Evidence = cmp.Or(found.Evidence, monitor.Line(name, a.of.Version))
 	// A header of the profile may hold a secret, which nothing could mask once the target has changed it.
 	ofProfile := slices.Contains(l.s.Section().Headers.of("SEND"), Header{Name: name, Value: value})
 	if got, has := a.Lookup(name); has && !ofProfile && monitor.CompareText(monitor.HeaderValues, value, got).Kind == found.Kind {

@@ -28,6 +28,8 @@ type Behaviour struct {
 	Undelivered string
 	// Reference starts the reference broker, which says what a reproduction is to expect; nil: none is made.
 	Reference func(context.Context) (*conformance.Reference, error)
+	// Play takes the steps of an experiment; nil: none is made.
+	Play func(*Experiment)
 
 	probing                    bool // so that it is not known yet which frames the target takes
 	host, best                 string

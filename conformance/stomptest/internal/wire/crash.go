@@ -2,13 +2,14 @@ package wire
 
 import (
 	"cmp"
-	"context"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/crash"
+	"github.com/assay/assay/conformance/internal/scenario"
+	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 )
 
@@ -51,49 +52,45 @@ func (l *ledger) explainCrash(s *T, f conformance.Finding) explanation {
 	stored, _ := s.Known.found.LoadOrStore(conformance.SymptomCrash, new([]fatalFrame))
 	fatal := stored.(*[]fatalFrame) // the runner explains crashes one at a time
 	for _, k := range *fatal {
-		if k.Symptom.Crash == f.Crash && slices.ContainsFunc(l.steps, func(st *sent) bool { return st.shape() == k.shape && (st.version == k.version || !st.valid) }) {
+		if k.Symptom.Crash == f.Crash && slices.ContainsFunc(l.steps, func(st *sent) bool { return st.shape() == k.shape && (st.Version == k.version || !st.valid) }) {
 			return k.explanation
 		}
 	}
-	var sc script
+	sc := &scenario.Scenario{}
 	for _, st := range l.steps {
-		sc = append(sc, st.step)
-		sc[len(sc)-1].conn++
+		sc.Steps = append(sc.Steps, st.inScenario(st.peer.label()))
 	}
 	var least *ledger
-	deadline := time.Now().Add(s.Timing().Case)
-	kills := func(sc script) bool {
-		if !s.CanRevive() || time.Now().After(deadline) {
-			return false
+	m := shrinkerOf(sc)
+	m.Deadline = time.Now().Add(s.Timing().Case)
+	m.Play = func(sc *scenario.Scenario) triage.Outcome {
+		if l.s.Known.Play == nil || !s.CanRevive() {
+			return triage.Passes
 		}
-		played := sc.tidy().playAll(s.T)
-		if !s.Killed() {
-			return false
+		played := playAll(s.T, sc, l.s.Known.Play)
+		killed := s.Killed()
+		if killed {
+			least = played
 		}
-		least = played
-		return true
+		return triage.If(killed)
 	}
-	if len(sc) == 0 || !kills(sc.clone()) {
+	if len(sc.Steps) == 0 || !m.Keep(tidy(sc)) {
 		return explanation{Explanation: conformance.Explanation{Symptom: cmp.Or(l.onlySuspect(f.Symptom), f.Symptom)}}
 	}
-	sc = sc.shrunk(func(st step) bool { return st.Command != "CONNECT" }, kills)
+	m.DropGroups(singly(func(st scenario.Step) bool { return !st.Sends("CONNECT") }))
 	if f.Crash != "" && !s.CanRevive() {
 		return explanation{Explanation: conformance.Explanation{Symptom: f.Symptom}}
 	}
-	bare := sc.clone()
-	for i, st := range bare {
-		if st.Command != "CONNECT" {
-			bare[i].Headers = slices.DeleteFunc(st.Headers, func(h Header) bool { return !slices.Contains(commandHeaders[st.Command], h.Name) })
-		}
-	}
-	if bare.key() != sc.key() {
-		kills(bare)
-	}
-	if time.Now().After(deadline) || len(least.steps) == 0 {
+	m.Simplify(func(st *scenario.Step) {
+		st.Frame.Headers = slices.DeleteFunc(st.Frame.Headers, func(h scenario.Header) bool {
+			return !st.Sends("CONNECT") && !slices.Contains(commandHeaders[st.Frame.Command], h.Name.String())
+		})
+	})
+	if m.Late() || len(least.steps) == 0 {
 		return explanation{Explanation: conformance.Explanation{Symptom: f.Symptom}}
 	}
 	last := least.steps[len(least.steps)-1]
-	k := fatalFrame{shape: last.shape(), version: last.version}
+	k := fatalFrame{shape: last.shape(), version: last.Version}
 	k.Symptom = crashAfter(k.shape)
 	// A frame that crashes the target by itself also does so when it is malformed, or takes effect at a later COMMIT.
 	for _, st := range least.steps {
@@ -127,15 +124,4 @@ func (l *ledger) onlySuspect(seen conformance.Symptom) (symptom conformance.Symp
 		symptom = found
 	}
 	return symptom
-}
-
-// playAll plays a script to its end, or as far as the target lets it.
-func (sc script) playAll(t *conformance.T) (l *ledger) {
-	t.Try(func(_ context.Context, t *conformance.T) {
-		x := newPlayer(t, sc, t.Timing().Quiet)
-		defer func() { l = x.ledger() }()
-		x.write()
-		x.pause(t.Timing().Quiet / 3)
-	})
-	return l
 }

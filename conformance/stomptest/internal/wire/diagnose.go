@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
@@ -13,100 +12,6 @@ import (
 	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 )
-
-// OtherClients is the subject of the symptom that a target fails new sessions after what a case has done to it.
-const OtherClients = "other clients"
-
-// OfUser is the subject of the symptom that a user's own expectation does not hold. No law of STOMP explains that.
-const OfUser = "scenario"
-
-// offerExplanation has the runner come back to a case with findings, once they are confirmed.
-func (s *T) offerExplanation() {
-	ledger := sync.OnceValue(s.ledger)
-	generated := s.Generated || s.varying != nil
-	explain := func(t *conformance.T, f conformance.Finding) explanation {
-		l, x := ledger(), s.suspicions[f.Symptom]
-		if f.Symptom == LosesInBurst {
-			return explanation{Explanation: conformance.Explanation{Symptom: f.Symptom}}
-		}
-		if f.Kind == conformance.SymptomCrash {
-			return l.explainCrash(NewT(t), f)
-		}
-		// A difference that was seen in a frame stands for itself. What a case concludes may not.
-		seen := x.anomaly == nil && x.excerpt != nil || x.anomaly != nil && (x.class == wrongBody || x.class == wrongHeader || x.class == unrepeatable || x.class == malformed)
-		if a := l.disruption(); a != nil && !seen && !f.InvalidInput && (!f.Conditional || x.anomaly != nil) {
-			a.basic = true
-			x = l.suspicion(a)
-		}
-		for i := 0; i < len(l.arrivals) && f.Headline == "" && x.anomaly == nil; i++ {
-			if a := l.judge(l.arrivals[i], ""); a != nil {
-				x = l.suspicion(a) // the check saw a sound frame, and one before it was not
-			}
-		}
-		if generated && x.anomaly == nil {
-			if a := l.changeLike(f.Symptom); a != nil {
-				x = l.suspicion(a) // for an example, which a generator does not give
-			}
-		}
-		if f.Kind == conformance.SymptomMissing && f.Subject == "ERROR" && s.Known.neverErrs() {
-			f.Headline = "Ignores invalid frames: it never sends an ERROR"
-		}
-		if f.Kind == conformance.SymptomCloses && f.Subject == "ERROR" && !s.Known.errs.Load() {
-			f.Cause = monitor.NoErrorAtAll.Cause
-		}
-		if x.anomaly == nil {
-			return explanation{Explanation: conformance.Explanation{Symptom: f.Symptom, Exchange: x.excerpt}, on: x.on}
-		}
-		// Experiments would meet the target as the case has left it, and conclude that it refuses every CONNECT.
-		if x.own.Subject == OtherClients && x.class == refusal && !x.peer.connected && slices.ContainsFunc(l.steps, func(s *sent) bool { return s.peer.connected }) {
-			return explanation{Explanation: conformance.Explanation{Symptom: x.own, Exchange: x.excerpt}, on: x.on}
-		}
-		return x.explain(NewT(t), f.Law)
-	}
-	s.Explain(func(t *conformance.T, f conformance.Finding) conformance.Explanation {
-		if f.Subject == OfUser || s.shared && f.Kind != conformance.SymptomCrash {
-			return conformance.Explanation{Symptom: f.Symptom}
-		}
-		e := explain(t, f)
-		exemplified := generated && e.Symptom.Example != "" && ledger().changeLike(f.Symptom) != nil
-		alike := exemplified || f.Headline == e.Symptom.Headline
-		if generated && (f.When != "" || f.Cause != "" && alike && !e.Symptom.Always) {
-			// The generator has shrunk it already, in ways that no experiment here has.
-			basic := e.Symptom
-			e.Symptom = f.Symptom
-			if basic.Key() != f.Key() && basic.Headline != "" {
-				e.Symptom = f.After(basic)
-			}
-			if exemplified {
-				e.Symptom.Example = basic.Example
-			}
-			if exemplified && (basic.OnlyExample || !f.Conditional) {
-				e.Symptom = reworded(e.Symptom, basic)
-			}
-		}
-		e.Symptom = monitor.InVersion(e.Symptom, cmp.Or(s.Version(), s.Best()))
-		// The monitor sees a fault in exchanges that no experiment can repeat. Another case may have found what it needs.
-		if f.Monitored && e.Symptom.Cause == "" && !e.Symptom.Always {
-			e.Symptom = e.Symptom.After(e.Symptom)
-		}
-		if s.Generated && (f.Kind == conformance.SymptomMissing || f.Subject == monitor.Bodies) {
-			e.Symptom = e.Symptom.After(ledger().brokenFraming()...)
-		}
-		if e.mayFollowStoppage(ledger()) {
-			e.Symptom = e.Symptom.After(stopsWorking)
-		}
-		if e.mayBeLostInBurst(ledger()) {
-			e.Symptom = e.Symptom.After(LosesInBurst)
-		}
-		if e.Symptom.Headline != "" {
-			casecontext.From(t.Context()).Reproduce(NewT(t).reproducer(e.Symptom, e.needs, e.least, source{s.recorder, e.on}))
-		}
-		if e.Symptom == LosesInBurst {
-			e.Symptom = e.Symptom.After(monitor.PackedFrames)
-		}
-		return e.Explanation
-	})
-}
 
 // An explanation knows the exchanges that have shown its symptom.
 type explanation struct {
@@ -140,7 +45,7 @@ func (x suspicion) explain(s *T, law string) explanation {
 	if x.class == wrongBody {
 		fallback.Symptom = x.After(monitor.Twice) // a second copy of one message can look like a changed next one
 	}
-	if x.script == nil {
+	if x.played == nil {
 		return fallback
 	}
 	stored, _ := s.Known.found.LoadOrStore([3]string{x.Headline, x.Cause, s.Version()}, &diagnoses{})
@@ -149,8 +54,8 @@ func (x suspicion) explain(s *T, law string) explanation {
 	defer known.Unlock()
 	m := newMinimiser(s, x)
 	d := m.recognise(known.found)
-	// No server reads a long script at once. Where one frame in two pieces is known to fail, where it is cut would be chance.
-	long := x.script.size() > oneRead
+	// No server reads a long exchange at once. Where one frame in two pieces is known to fail, where it is cut would be chance.
+	long := sizeOf(x.played) > oneRead
 	byChance := long && s.Known.failsSplits.Load() && (x.class == refusal || x.absent())
 	if d == nil && known.failures < maxFailures && !byChance {
 		survived := casecontext.From(s.Context()).Survival()
@@ -179,7 +84,7 @@ func (x suspicion) explain(s *T, law string) explanation {
 		}
 		// How bytes fall into packets is chance, so that a fault of that kind may not come again.
 		for _, n := range append([]need{splitNeed}, spellingNeeds...) {
-			if _, had := n.Without(x.script.clone().tidy()); had {
+			if _, had := n.Without(tidy(x.played)); had {
 				fallback.Symptom = fallback.Symptom.After(conformance.Symptom{Cause: "needs " + n.family})
 			}
 		}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/stomptest/internal/codec"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 )
@@ -13,7 +14,7 @@ import (
 // A suspicion is what was known of a finding when its check failed.
 type suspicion struct {
 	*anomaly                      // nil: the check's own symptom stands
-	script   script               // the case up to then
+	played   *scenario.Scenario   // the case up to then; nil: no experiment can repeat it
 	excerpt  []conformance.Record // the connections concerned
 	own      conformance.Symptom  // what the case said that it would mean
 	on       *Conn                // that has shown it; nil: unknown
@@ -39,7 +40,7 @@ func (s *T) suspect(l *ledger, a *anomaly) conformance.Symptom {
 
 func (l *ledger) suspicion(a *anomaly) suspicion {
 	concerned := func(e *entry) bool { return e.conn == a.peer.conn || a.step != nil && e.conn == a.step.peer.conn }
-	return suspicion{a, l.script(a), l.s.recorder.journal.excerpt(concerned, a.peer.conn), l.s.meaning, a.peer.conn}
+	return suspicion{a, l.leadingTo(a), l.s.recorder.journal.excerpt(concerned, a.peer.conn), l.s.meaning, a.peer.conn}
 }
 
 // WhyMissed returns why the frame that p last waited for did not come: by the exchange, by the case, or at least by its kind.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/scenario"
 )
 
 // A form is an optional header without which a faulty target does not deliver. The probe finds out whether it needs one, and cases then
@@ -34,9 +35,9 @@ func (s *T) formHeaders(f *Frame) (headers []Header) {
 }
 
 func (f form) need() need {
-	return need{when: f.command + " has no " + f.Name + " header", family: "no " + f.Name, laws: []string{f.law, "SUBSCRIBE-005"}, remove: func(st *step) {
-		if _, present := st.Lookup(f.Name); st.Command == f.command && !present {
-			st.With(f.Name, f.Value)
+	return need{when: f.command + " has no " + f.Name + " header", family: "no " + f.Name, laws: []string{f.law, "SUBSCRIBE-005"}, remove: func(st *scenario.Step) {
+		if st.Sends(f.command) && st.Frame.Value(f.Name) == nil {
+			addHeader(st, f.Name, f.Value)
 		}
 	}}
 }

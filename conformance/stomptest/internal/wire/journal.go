@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/scenario"
 )
 
 // Bounds of a journal. At either it forgets the connection that reaches it.
@@ -59,20 +60,11 @@ func (e entry) size() int {
 
 // A step is one frame of a client with the way in which it was written, or its leaving.
 type step struct {
-	Frame   // no Command: the client leaves, or wrote something that is no frame
-	id      int
-	conn    int
-	version string
-
+	Frame // no Command: the client leaves, or wrote something that is no frame
+	scenario.Packing
+	id            int
 	leaves, reset bool
-	invalid       []byte   // the bytes of a frame that our encoder could not write again
-	eols          string   // before it
-	lineEnds      []string // repeated over its lines; nil: LF
-	cuts          []int    // offsets at which a new packet begins; -1 is the middle
-	packed        bool     // it may share a packet with the frame before it
-	settles       int      // the id of the SEND whose message an ACK or NACK names
-	target        bool     // the symptom concerns this frame
-	focus         string   // and this header of it
+	settles       int // the id of the SEND whose message an ACK or NACK names
 }
 
 // A splitter cuts the writes of one connection into steps.
@@ -98,19 +90,19 @@ func (sp *splitter) split(e entry, follows bool) (steps []step) {
 		sp.held, sp.reader.Version = append(sp.held, piece...), e.version
 		for _, f := range sp.reader.Feed(piece, e.at) {
 			raw := bytes.TrimLeft(sp.held, "\r\n")
-			st := step{Frame: *f, version: e.version, eols: string(sp.held[:len(sp.held)-len(raw)]), packed: sp.packed}
+			st := step{Frame: *f, Packing: scenario.Packing{Version: e.version, EOLs: string(sp.held[:len(sp.held)-len(raw)]), Packed: sp.packed}}
 			for _, at := range sp.cuts {
-				st.cuts = append(st.cuts, at-len(st.eols))
+				st.Cuts = append(st.Cuts, at-len(st.EOLs))
 			}
 			head := raw[:max(0, len(raw)-len(f.Body)-1)]
 			if e.version == "1.2" && bytes.Contains(head, []byte("\r\n")) {
 				for line := range bytes.Lines(head) {
-					st.lineEnds = append(st.lineEnds, string(line[len(bytes.TrimSuffix(line[:len(line)-1], []byte("\r"))):]))
+					st.LineEnds = append(st.LineEnds, string(line[len(bytes.TrimSuffix(line[:len(line)-1], []byte("\r"))):]))
 				}
 				head = bytes.ReplaceAll(head, []byte("\r\n"), []byte("\n"))
 			}
 			if len(f.Faults) > 0 || bytes.IndexByte(head, 0) >= 0 || e.version == "1.2" && bytes.IndexByte(head, '\r') >= 0 {
-				st.invalid = raw
+				st.Invalid = raw
 			}
 			steps, sp.held, sp.cuts, sp.packed = append(steps, st), nil, nil, true
 		}
@@ -118,27 +110,27 @@ func (sp *splitter) split(e entry, follows bool) (steps []step) {
 	return steps
 }
 
-// pieces returns the step's bytes, one piece for each packet.
-func (st *step) pieces() (out [][]byte) {
-	raw := st.invalid
+// Packets returns the bytes of a frame as they were once written, one piece for each packet.
+func Packets(f *Frame, how scenario.Packing) (out [][]byte) {
+	raw := how.Invalid
 	if raw == nil {
-		head := (&Frame{Command: st.Command, Headers: st.Headers}).Encode(st.version)
+		head := (&Frame{Command: f.Command, Headers: f.Headers}).Encode(how.Version)
 		i := 0
 		for line := range bytes.Lines(head[:len(head)-1]) {
-			if len(st.lineEnds) > 0 {
-				line = append(slices.Clone(line[:len(line)-1]), st.lineEnds[i%len(st.lineEnds)]...)
+			if len(how.LineEnds) > 0 {
+				line = append(slices.Clone(line[:len(line)-1]), how.LineEnds[i%len(how.LineEnds)]...)
 			}
 			raw, i = append(raw, line...), i+1
 		}
-		raw = append(append(raw, st.Body...), 0)
+		raw = append(append(raw, f.Body...), 0)
 	}
-	raw = append([]byte(st.eols), raw...)
+	raw = append([]byte(how.EOLs), raw...)
 	from := 0
-	for _, at := range st.cuts {
+	for _, at := range how.Cuts {
 		if at < 0 {
-			at = (len(raw) - len(st.eols)) / 2
+			at = (len(raw) - len(how.EOLs)) / 2
 		}
-		at += len(st.eols)
+		at += len(how.EOLs)
 		if at > from && at < len(raw) {
 			out, from = append(out, raw[from:at]), at
 		}

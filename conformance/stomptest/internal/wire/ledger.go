@@ -107,7 +107,7 @@ func (s *T) ledgerSoFar() *ledger {
 }
 
 func (l *ledger) wrote(p *peer, st step, entry int) {
-	st.id, st.conn = len(l.steps)+1, p.index
+	st.id = len(l.steps) + 1
 	s := &sent{step: st, peer: p, entry: entry}
 	if st.leaves {
 		p.leave()
@@ -137,14 +137,14 @@ func (l *ledger) wrote(p *peer, st step, entry int) {
 // legal reports whether a frame is valid by itself, and in its place in the session.
 func (l *ledger) legal(s *sent) bool {
 	if len(s.peer.sent) == 0 {
-		s.version = cmp.Or(s.Get("accept-version"), "1.0")
-		plain := l.s.ConnectFrame(s.version).Without("accept-version")
-		return s.Command == "CONNECT" && s.invalid == nil && s.eols == "" && s.lineEnds == nil && slices.Contains(l.s.Known.Versions, s.version) &&
+		s.Version = cmp.Or(s.Get("accept-version"), "1.0")
+		plain := l.s.ConnectFrame(s.Version).Without("accept-version")
+		return s.Command == "CONNECT" && s.Invalid == nil && s.EOLs == "" && s.LineEnds == nil && slices.Contains(l.s.Known.Versions, s.Version) &&
 			!slices.ContainsFunc(plain.Headers, func(h Header) bool { return s.Get(h.Name) != h.Value })
 	}
 	_, known := commandHeaders[s.Command]
-	return known && !s.peer.leaving && s.invalid == nil && (s.version == "1.2" || !strings.Contains(s.eols, "\r")) &&
-		(len(s.Body) == 0 || s.Command == "SEND" || s.version == "1.0") && strings.Trim(s.Get("content-length"), "0123456789") == ""
+	return known && !s.peer.leaving && s.Invalid == nil && (s.Version == "1.2" || !strings.Contains(s.EOLs, "\r")) &&
+		(len(s.Body) == 0 || s.Command == "SEND" || s.Version == "1.0") && strings.Trim(s.Get("content-length"), "0123456789") == ""
 }
 
 func (l *ledger) received(p *peer, f *Frame) {

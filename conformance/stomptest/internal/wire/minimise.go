@@ -5,13 +5,14 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/internal/triage"
 )
 
-// A minimiser removes from a script what its anomaly does not need, and notes what it could not remove.
+// A minimiser tells the shrinker of scenarios what to try without, and notes what an anomaly cannot do without.
 type minimiser struct {
 	*T
-	*triage.Shrinker[script]
+	scenario.Shrinker
 	class class
 	kind  conformance.SymptomKind
 	wait  time.Duration
@@ -20,62 +21,44 @@ type minimiser struct {
 
 func newMinimiser(s *T, x suspicion) *minimiser {
 	m := &minimiser{T: s, class: x.class, kind: x.Kind, wait: s.Timing().Quiet + 4*s.Known.perFrame}
-	m.Shrinker = &triage.Shrinker[script]{Least: x.script.clone().tidy(), Deadline: time.Now().Add(s.Timing().Case)}
+	m.Shrinker = shrinkerOf(tidy(x.played))
+	m.Shrinker.Deadline = time.Now().Add(s.Timing().Case)
 	return m
 }
 
 // play does not count a pause of the target against the time for the search.
-func (m *minimiser) play(sc script, hasty bool) (triage.Outcome, *diagnosis) {
+func (m *minimiser) play(sc *scenario.Scenario, hasty bool) (triage.Outcome, *diagnosis) {
 	wait := m.wait
 	if !hasty {
 		wait = max(wait, m.Timing().Reply/2)
 	}
-	a, exchange, lost := sc.play(m.T.T, m.class, wait)
-	m.Deadline = m.Deadline.Add(lost)
+	a, exchange, lost := experiment(m.T.T, sc, m.class, wait)
+	m.Shrinker.Deadline = m.Shrinker.Deadline.Add(lost)
 	return triage.If(a != nil && a.class == m.class && (m.class != malformed || a.Kind == m.kind)), &diagnosis{anomaly: a, exchange: exchange}
 }
 
-// edited returns the script after change has seen each step; nil if that changes nothing.
-func (sc script) edited(change func(*step)) script {
-	before := sc.key()
-	sc = sc.clone()
-	for i := range sc {
-		if !sc[i].leaves && sc[i].invalid == nil {
-			change(&sc[i])
-		}
-	}
-	sc = slices.DeleteFunc(sc, func(st step) bool { return st.id == 0 }).tidy()
-	if sc.key() == before {
-		return nil
-	}
-	return sc
-}
-
-// simplify keeps an edit if the anomaly stays, and reports whether the script is without what it removes.
-func (m *minimiser) simplify(change func(*step)) bool {
-	sc := m.Least.edited(change)
-	return sc == nil || m.Keep(sc)
-}
+// simplify keeps an edit if the anomaly stays, and reports whether the scenario is without what it removes.
+func (m *minimiser) simplify(change func(*scenario.Step)) bool { return m.Simplify(ofFrames(change)) }
 
 // try removes each feature in turn, and notes as needs those without which the anomaly is lost. It reports whether there are none.
 func (m *minimiser) try(features ...need) bool {
-	needed := triage.Remove(m.Shrinker, features...)
+	needed := triage.Remove(m.Shrinker.Shrinker, features...)
 	for _, n := range needed {
 		m.needs = append(slices.DeleteFunc(m.needs, func(o need) bool { return o.family == n.refines }), n)
 	}
 	return needed == nil
 }
 
-// recognise returns the diagnosis that also explains this script: it has what that one needs, and without it the anomaly goes.
+// recognise returns the diagnosis that also explains this scenario: it has what that one needs, and without it the anomaly goes.
 func (m *minimiser) recognise(known []*diagnosis) *diagnosis {
 	for _, d := range known {
-		if slices.ContainsFunc(d.needs, func(n need) bool { return n.remove == nil || m.Least.edited(n.remove) == nil }) {
+		if slices.ContainsFunc(d.needs, func(n need) bool { return n.remove == nil || changed(m.Least, n.remove) == nil }) {
 			continue
 		}
 		if len(d.needs) == 0 {
 			return d
 		}
-		if outcome, _ := m.play(m.Least.edited(d.needs[0].remove), true); outcome == triage.Passes {
+		if outcome, _ := m.play(changed(m.Least, d.needs[0].remove), true); outcome == triage.Passes {
 			return d
 		}
 	}
@@ -85,9 +68,9 @@ func (m *minimiser) recognise(known []*diagnosis) *diagnosis {
 // minimise returns nil if the anomaly does not come again, or not reliably.
 func (m *minimiser) minimise() *diagnosis {
 	came := false
-	failure := triage.Failure[script, need, *diagnosis]{Input: m.Least, Play: m.play, Key: script.key, Confirmed: true}
-	failure.Shrink = func(s *triage.Shrinker[script]) []need {
-		m.Shrinker, m.needs = s, nil
+	failure := triage.Failure[*scenario.Scenario, need, *diagnosis]{Input: m.Least, Play: m.play, Key: bytesOf, Confirmed: true}
+	failure.Shrink = func(s *triage.Shrinker[*scenario.Scenario]) []need {
+		m.Shrinker.Shrinker, m.needs = s, nil
 		if came = m.dropSteps(); came {
 			m.dropFeatures()
 			m.dropSteps()
@@ -96,7 +79,7 @@ func (m *minimiser) minimise() *diagnosis {
 	}
 	// A busy target can be late with what is owed, which looks like the anomaly. The search is then made again more slowly.
 	for _, m.wait = range []time.Duration{m.wait, 4 * m.wait} {
-		failure.Budget = time.Until(m.Deadline)
+		failure.Budget = time.Until(m.Shrinker.Deadline)
 		learnt := failure.Triage()
 		if !came || m.Late() {
 			return nil
@@ -114,16 +97,19 @@ func (m *minimiser) minimise() *diagnosis {
 
 // dropSteps reports whether the anomaly came at all.
 func (m *minimiser) dropSteps() bool {
-	optional := func(st step) bool { return st.Command != "CONNECT" && (!st.target || m.class == refusal) }
-	target := m.Least.target()
+	optional := func(st scenario.Step) bool {
+		return st.Frame.Command != "CONNECT" && (!st.Marked || m.class == refusal)
+	}
+	target := marked(m.Least)
 	// Most anomalies need one frame and a subscriber.
-	least := m.Least.without(func(st step) bool {
-		return optional(st) && !st.target && (target == nil || st.Command != "SUBSCRIBE" || st.conn != 0 || st.Get("destination") != target.Get("destination"))
-	})
-	if !m.Keep(least.tidy()) && !m.Keep(m.Least) {
+	others := func(st scenario.Step) bool {
+		subscribes := target != nil && st.Sends("SUBSCRIBE") && st.Of == witness && st.Frame.Get("destination") == target.Frame.Get("destination")
+		return optional(st) && !st.Marked && !subscribes
+	}
+	if !m.Drop(others) && !m.Keep(m.Least) {
 		return false
 	}
-	m.Least = m.Least.shrunk(optional, m.Keep)
+	m.DropGroups(singly(optional))
 	return true
 }
 
@@ -133,10 +119,12 @@ func (m *minimiser) blameEarlierFrame(d *diagnosis) {
 	if d.unconfirmedBefore() == nil || !m.Receipts("SEND") {
 		return
 	}
-	sc := m.Least.clone()
-	st := sc.target()
 	plain := NewFrame("SEND", "destination", m.syncSink(), "receipt", "later").Carrying("later")
-	*st = step{Frame: *plain, id: st.id, conn: st.conn, version: st.version, target: true}
+	sc := m.Least.Edited(func(st *scenario.Step) {
+		if st.Marked {
+			*st = scenario.Step{Line: st.Line, Of: st.Of, Frame: literalFrame(plain), Packing: scenario.Packing{Version: st.Packing.Version}, Marked: true}
+		}
+	})
 	if outcome, other := m.play(sc, true); outcome == triage.Fails {
 		other.Symptom, other.needs, other.stopsAt = d.Symptom, d.needs, other.unconfirmedBefore()
 		*d = *other

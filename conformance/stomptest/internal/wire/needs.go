@@ -6,18 +6,18 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/assay/assay/conformance/internal/shrink"
+	"github.com/assay/assay/conformance/internal/scenario"
 )
 
 // A need is a feature of an exchange without which an anomaly does not show.
 type need struct {
-	when    string      // as a clause of the headline
-	family  string      // needs that one fault would share
-	laws    []string    // starts of the ids of the laws about it, without STOMP-; the first is a whole one
-	remove  func(*step) // takes it out of a step; an id of 0 drops the step
-	refines string      // the family that it says more exactly
-	follows string      // the family of a more basic fault that would need it too
-	quotes  string      // the name of the part whose text it quotes, for want of a class
+	when    string               // as a clause of the headline
+	family  string               // needs that one fault would share
+	laws    []string             // starts of the ids of the laws about it, without STOMP-; the first is a whole one
+	remove  func(*scenario.Step) // takes it out of a step; a Line of 0 drops the step
+	refines string               // the family that it says more exactly
+	follows string               // the family of a more basic fault that would need it too
+	quotes  string               // the name of the part whose text it quotes, for want of a class
 
 	since11      bool // its first law does not hold for 1.0
 	spelling     bool // it is in how frames are written, not in what they say
@@ -26,22 +26,22 @@ type need struct {
 	weak         bool // it is worth naming only if nothing else is
 }
 
-func (n need) Without(sc script) (script, bool) {
+func (n need) Without(sc *scenario.Scenario) (*scenario.Scenario, bool) {
 	if n.remove == nil {
 		return sc, false
 	}
-	less := sc.edited(n.remove)
+	less := changed(sc, n.remove)
 	return less, less != nil
 }
 
 // in reports whether a step has the feature.
-func (n need) in(st step) bool {
-	if n.remove == nil || st.leaves || st.invalid != nil {
-		return n.family == st.Command
+func (n need) in(st scenario.Step) bool {
+	if n.remove == nil || !editable(st) {
+		return n.family == st.Frame.Command
 	}
-	without := script{st}.clone()
-	n.remove(&without[0])
-	return without[0].id == 0 || without.key() != script{st}.key()
+	with := &scenario.Scenario{Steps: []scenario.Step{st}}
+	without := with.Edited(n.remove)
+	return without.Steps[0].Line == 0 || bytesOf(without) != bytesOf(with)
 }
 
 // commandLaws are those that a refusal of the command breaks.
@@ -52,62 +52,69 @@ var commandLaws = map[string][]string{
 }
 
 var spellingNeeds = []need{
-	{when: "frames arrive in one packet", family: "packed", laws: []string{"FRAME-012", "NEGOTIATE-006", "DISCONNECT-003"}, remove: func(st *step) { st.packed = false }},
-	{when: "an EOL stands between two frames", family: "EOL", laws: []string{"FRAME-010", "WS-004"}, remove: func(st *step) { st.eols = "" }},
-	{when: "a CR LF stands between two frames", family: "CR LF", refines: "EOL", laws: []string{"FRAME-006"}, remove: func(st *step) { st.eols = strings.ReplaceAll(st.eols, "\r", "") }},
-	{when: "several EOLs stand between two frames", family: "EOL", refines: "EOL", laws: []string{"FRAME-010"}, remove: func(st *step) { st.eols = st.eols[:strings.IndexByte(st.eols, '\n')+1] }},
-	{when: "lines end with CR LF", family: "CR LF", laws: []string{"FRAME-006"}, remove: func(st *step) { st.lineEnds = nil }},
-	{when: "lines end with both LF and CR LF", family: "CR LF", refines: "CR LF", laws: []string{"FRAME-006"}, remove: func(st *step) {
-		if st.lineEnds != nil {
-			st.lineEnds = []string{"\r\n"}
+	{when: "frames arrive in one packet", family: "packed", laws: []string{"FRAME-012", "NEGOTIATE-006", "DISCONNECT-003"}, remove: func(st *scenario.Step) { st.Packing.Packed = false }},
+	{when: "an EOL stands between two frames", family: "EOL", laws: []string{"FRAME-010", "WS-004"}, remove: func(st *scenario.Step) { st.Packing.EOLs = "" }},
+	{when: "a CR LF stands between two frames", family: "CR LF", refines: "EOL", laws: []string{"FRAME-006"}, remove: func(st *scenario.Step) { st.Packing.EOLs = strings.ReplaceAll(st.Packing.EOLs, "\r", "") }},
+	{when: "several EOLs stand between two frames", family: "EOL", refines: "EOL", laws: []string{"FRAME-010"}, remove: func(st *scenario.Step) {
+		st.Packing.EOLs = st.Packing.EOLs[:strings.IndexByte(st.Packing.EOLs, '\n')+1]
+	}},
+	{when: "lines end with CR LF", family: "CR LF", laws: []string{"FRAME-006"}, remove: func(st *scenario.Step) { st.Packing.LineEnds = nil }},
+	{when: "lines end with both LF and CR LF", family: "CR LF", refines: "CR LF", laws: []string{"FRAME-006"}, remove: func(st *scenario.Step) {
+		if st.Packing.LineEnds != nil {
+			st.Packing.LineEnds = []string{"\r\n"}
 		}
 	}},
 }
 
 const severalMessages = "several messages" // the family of that need
 
-var splitNeed = need{when: "a frame is split across packets", family: "split", laws: []string{"FRAME-012", "WS-001"}, spelling: true, remove: func(st *step) { st.cuts = nil }}
+var splitNeed = need{when: "a frame is split across packets", family: "split", laws: []string{"FRAME-012", "WS-001"}, spelling: true, remove: func(st *scenario.Step) { st.Packing.Cuts = nil }}
 
-var repeatNeed = need{when: "a header is repeated", family: "repeated header", laws: []string{"SEND-004", "HDR-009", "HDR-01"}, remove: func(st *step) {
+var repeatNeed = need{when: "a header is repeated", family: "repeated header", laws: []string{"SEND-004", "HDR-009", "HDR-01"}, remove: func(st *scenario.Step) {
 	seen := map[string]bool{}
-	st.Headers = slices.DeleteFunc(st.Headers, func(h Header) bool { defer func() { seen[h.Name] = true }(); return seen[h.Name] })
+	st.Frame.Headers = slices.DeleteFunc(st.Frame.Headers, func(h scenario.Header) bool {
+		repeated := seen[h.Name.String()]
+		seen[h.Name.String()] = true
+		return repeated
+	})
 }}
 
 var sessionNeeds = []need{
-	{when: "it is in a transaction", family: "transaction", laws: []string{"TX"}, remove: func(st *step) {
-		st.Without("transaction")
-		if st.Command == "BEGIN" || st.Command == "COMMIT" || st.Command == "ABORT" {
-			st.id = 0
+	{when: "it is in a transaction", family: "transaction", laws: []string{"TX"}, remove: func(st *scenario.Step) {
+		st.Frame.Remove("transaction")
+		if st.Frame.Command == "BEGIN" || st.Frame.Command == "COMMIT" || st.Frame.Command == "ABORT" {
+			st.Line = 0
 		}
 	}},
 	{when: "the ack mode is client-individual", family: "ack mode", laws: []string{"SUBSCRIBE-004", "SUBSCRIBE-007"}, remove: ackMode("client-individual", "client")},
 	{when: "the ack mode is client", family: "ack mode", laws: []string{"SUBSCRIBE-004", "SUBSCRIBE-005", "SUBSCRIBE-006"}, impliedByAck: true, remove: ackMode("client", "auto")},
-	{when: "CONNECT has no accept-version", family: "no accept-version", laws: []string{"NEGOTIATE-002"}, remove: func(st *step) {
-		if st.Command == "CONNECT" && st.Get("accept-version") == "" {
-			st.With("accept-version", st.version)
+	{when: "CONNECT has no accept-version", family: "no accept-version", laws: []string{"NEGOTIATE-002"}, remove: func(st *scenario.Step) {
+		if st.Frame.Command == "CONNECT" && st.Frame.Get("accept-version") == "" {
+			addHeader(st, "accept-version", st.Packing.Version)
 		}
 	}},
-	{when: "SUBSCRIBE has no id", family: "no id", laws: []string{"NEGOTIATE-002", "UNSUBSCRIBE-002"}, remove: func(st *step) {
-		if st.Command == "SUBSCRIBE" && st.Get("id") == "" {
-			st.With("id", strconv.Itoa(st.id))
+	{when: "SUBSCRIBE has no id", family: "no id", laws: []string{"NEGOTIATE-002", "UNSUBSCRIBE-002"}, remove: func(st *scenario.Step) {
+		if st.Frame.Command == "SUBSCRIBE" && st.Frame.Get("id") == "" {
+			addHeader(st, "id", strconv.Itoa(st.Line))
 		}
 	}},
 }
 
-func ackMode(from, to string) func(*step) {
-	return func(st *step) {
-		if st.Command == "SUBSCRIBE" && st.Get("ack") == from {
-			st.Without("ack").With("ack", to)
+func ackMode(from, to string) func(*scenario.Step) {
+	return func(st *scenario.Step) {
+		if st.Frame.Command == "SUBSCRIBE" && st.Frame.Get("ack") == from {
+			st.Frame.Remove("ack")
+			addHeader(st, "ack", to)
 		}
 	}
 }
 
-// dropFeatures tries each feature of the script's frames.
+// dropFeatures tries each feature of the scenario's frames.
 func (m *minimiser) dropFeatures() {
 	// Offsets lose their meaning when a frame changes, so only a failure at any offset is minimised further.
-	anywhere := m.try(splitNeed) || m.simplify(func(st *step) {
-		if st.cuts != nil {
-			st.cuts = []int{-1}
+	anywhere := m.try(splitNeed) || m.simplify(func(st *scenario.Step) {
+		if st.Packing.Cuts != nil {
+			st.Packing.Cuts = []int{-1}
 		}
 	})
 	for _, n := range spellingNeeds {
@@ -121,25 +128,25 @@ func (m *minimiser) dropFeatures() {
 		m.try(f.need())
 	}
 	for _, n := range sessionNeeds {
-		settles := slices.ContainsFunc(m.Least, func(st step) bool { return st.settles != 0 })
+		settles := slices.ContainsFunc(m.Least.Steps, func(st scenario.Step) bool { return st.Frame.Settles != "" })
 		n.session = true
 		if !settles || !n.impliedByAck {
 			m.try(n)
 		}
 	}
-	version := m.Least[len(m.Least)-1].version
-	if target := m.Least.target(); target != nil {
-		version = target.version
+	version := m.Least.Steps[len(m.Least.Steps)-1].Packing.Version
+	if target := marked(m.Least); target != nil {
+		version = target.Packing.Version
 	}
-	m.try(need{when: "sender and subscriber speak different STOMP versions", family: "versions", laws: []string{"SEND-004", "ESC", "HDR-003"}, weak: true, remove: func(st *step) {
-		if st.Command == "CONNECT" && st.version != version {
-			st.Headers = m.ConnectFrame(version).Headers
+	m.try(need{when: "sender and subscriber speak different STOMP versions", family: "versions", laws: []string{"SEND-004", "ESC", "HDR-003"}, weak: true, remove: func(st *scenario.Step) {
+		if st.Frame.Command == "CONNECT" && st.Packing.Version != version {
+			st.Frame.Headers = literalFrame(m.ConnectFrame(version)).Headers
 		}
-		st.version = version
+		st.Packing.Version = version
 	}})
-	m.try(need{when: "it has a body", family: "body", laws: []string{"BODY-002"}, remove: func(st *step) {
-		if st.Command != "SEND" {
-			setBody(&st.Frame, "")
+	m.try(need{when: "it has a body", family: "body", laws: []string{"BODY-002"}, remove: func(st *scenario.Step) {
+		if st.Frame.Command != "SEND" {
+			changeBody(st, "")
 		}
 	}})
 	m.dropBodies()
@@ -156,58 +163,44 @@ func (m *minimiser) size(part string) string {
 }
 
 // optional reports whether a frame is valid without a header.
-func (m *minimiser) optional(st *step, h Header) bool {
+func (m *minimiser) optional(st *scenario.Step, h Header) bool {
 	switch {
-	case slices.Contains(m.Section().Headers.of(st.Command), h):
+	case slices.Contains(m.Section().Headers.of(st.Frame.Command), h):
 		return false
-	case slices.ContainsFunc(m.Known.forms, func(f form) bool { return f.command == st.Command && f.Name == h.Name }):
+	case slices.ContainsFunc(m.Known.forms, func(f form) bool { return f.command == st.Frame.Command && f.Name == h.Name }):
 		return false
-	case st.Command == "CONNECT":
-		return !slices.Contains(m.ConnectFrame(st.version).Headers, h)
+	case st.Frame.Command == "CONNECT":
+		return !slices.Contains(m.ConnectFrame(st.Packing.Version).Headers, h)
 	case h.Name == "content-length":
-		return !slices.Contains(st.Body, 0)
+		return !strings.Contains(st.Frame.Body.String(), "\x00")
 	}
-	return h.Name == "content-type" || !slices.Contains(commandHeaders[st.Command], h.Name) || h == Header{Name: "ack", Value: "auto"}
+	return h.Name == "content-type" || !slices.Contains(commandHeaders[st.Frame.Command], h.Name) || h == Header{Name: "ack", Value: "auto"}
 }
 
 // ownHeaders are optional, and mean something to the protocol.
 var ownHeaders = []string{"content-length", "content-type", "receipt", "heart-beat", "ack", "subscription", "message-id"}
 
 // eachHeader returns the edit that applies change to the optional headers.
-func (m *minimiser) eachHeader(change func(Header) Header) func(*step) {
-	return func(st *step) {
-		focus := st.focus
-		for i, h := range st.Headers {
-			if m.optional(st, h) {
-				st.Headers[i] = change(h)
+func (m *minimiser) eachHeader(change func(Header) Header) func(*scenario.Step) {
+	return func(st *scenario.Step) {
+		focus := st.Focus
+		for i, written := range st.Frame.Headers {
+			if h := headerOf(written); m.optional(st, h) {
+				other := change(h)
+				st.Frame.Headers[i] = literalHeader(other)
 				if h.Name == focus {
-					st.focus = st.Headers[i].Name
+					st.Focus = other.Name
 				}
 			}
 		}
-		st.Without("")
+		st.Frame.Remove("")
 	}
 }
 
 func (m *minimiser) dropHeaders() {
 	m.try(repeatNeed)
-	var names []string
-	for i, st := range m.Least {
-		for _, h := range st.Headers {
-			if m.optional(&m.Least[i], h) && !slices.Contains(names, h.Name) {
-				names = append(names, h.Name)
-			}
-		}
-	}
-	without := func(names ...string) func(*step) {
-		return m.eachHeader(func(h Header) Header {
-			if slices.Contains(names, h.Name) {
-				return Header{}
-			}
-			return h
-		})
-	}
-	names = shrink.List(names, func(some []string) bool { return m.simplify(without(some...)) })
+	optional := func(st *scenario.Step, h scenario.Header) bool { return editable(*st) && m.optional(st, headerOf(h)) }
+	names := m.DropHeaders(optional)
 	if len(names) > 3 {
 		m.needs = append(m.needs, need{when: fmt.Sprintf("a frame has %d user headers or more", len(names)), family: m.size("header list"), laws: []string{"SEND-003", "LIMIT"}, since11: true})
 		return
@@ -227,9 +220,9 @@ func (m *minimiser) dropHeaders() {
 			}
 			return h
 		})) {
-			n = need{when: "a frame has a " + name + " header", family: name, weak: true, remove: without(name), laws: ownHeaderLaws[name]}
+			n = need{when: "a frame has a " + name + " header", family: name, weak: true, remove: scenario.DroppingHeaders(optional, name), laws: ownHeaderLaws[name]}
 		}
-		if target := m.Least.target(); target == nil || target.focus != name && target.focus != alike && (name != "receipt" || m.class != unanswered && m.class != wrongReceipt) {
+		if target := marked(m.Least); target == nil || target.Focus != name && target.Focus != alike && (name != "receipt" || m.class != unanswered && m.class != wrongReceipt) {
 			m.needs = append(m.needs, n)
 		}
 	}
@@ -242,14 +235,14 @@ var ownHeaderLaws = map[string][]string{
 	"heart-beat": {"CONNECT-007", "HEARTBEAT", "WS-004"}, "subscription": {"SUBSCRIBE-010", "SUBSCRIBE-002"}, "message-id": {"SUBSCRIBE-010"},
 }
 
-// conclude returns the needs worth naming, and adds the frames that the least script has beyond the obvious ones.
+// conclude returns the needs worth naming, and adds the frames that the least scenario has beyond the obvious ones.
 func (m *minimiser) conclude(a *anomaly) []need {
 	needs, command := m.needs, a.step.Command
 	has := func(family string) bool {
 		return slices.ContainsFunc(needs, func(n need) bool { return n.family == family })
 	}
 	// A feature may have seemed needed because of the target's state, and have gone since with the frame that had it.
-	needs = slices.DeleteFunc(needs, func(n need) bool { return n.remove != nil && !slices.ContainsFunc(m.Least, n.in) })
+	needs = slices.DeleteFunc(needs, func(n need) bool { return n.remove != nil && !slices.ContainsFunc(m.Least.Steps, n.in) })
 	// What the command cannot be sent without is no news.
 	needs = slices.DeleteFunc(needs, func(n need) bool {
 		return n.family == "transaction" && slices.Equal(commandLaws[command], []string{"TX"})
@@ -258,11 +251,11 @@ func (m *minimiser) conclude(a *anomaly) []need {
 		needs = slices.DeleteFunc(needs, func(n need) bool { return n.weak })
 	}
 	counts := map[string]int{}
-	for _, st := range m.Least {
-		name := st.Command
-		if _, known := commandHeaders[name]; st.leaves {
+	for _, st := range m.Least.Steps {
+		name := st.Frame.Command
+		if _, known := commandHeaders[name]; st.Ends() {
 			name = "leaving"
-		} else if st.invalid != nil || !known && name != "CONNECT" {
+		} else if st.Packing.Invalid != nil || !known && name != "CONNECT" {
 			name = "invalid"
 		}
 		counts[name]++
@@ -298,7 +291,7 @@ func (m *minimiser) conclude(a *anomaly) []need {
 	add(counts["invalid"], "invalid frame", "an invalid frame follows")
 	// The probe has seen a plain message arrive, so a bare "does not deliver" would be untrue.
 	at := func(command string) int {
-		return slices.IndexFunc(m.Least, func(st step) bool { return st.Command == command })
+		return slices.IndexFunc(m.Least.Steps, func(st scenario.Step) bool { return st.Frame.Command == command })
 	}
 	if len(needs) == 0 && m.class == undelivered && at("SEND") >= 0 && at("SEND") < at("SUBSCRIBE") {
 		add(1, "early SEND", "it is sent before the queue has a subscriber")

@@ -10,15 +10,19 @@ import (
 	"github.com/assay/assay/conformance"
 )
 
-// Probe finds out which versions the target negotiates, and how it behaves where STOMP leaves it a choice.
-func Probe(_ context.Context, t *conformance.T) conformance.Capabilities {
+// Probe finds out which versions the target negotiates, and how it behaves where STOMP leaves it a choice. play becomes
+// [Behaviour.Play].
+func Probe(t *conformance.T, play func(*Experiment)) conformance.Capabilities {
 	s := NewT(t)
+	s.Known.Play = play
 	return s.probe(s.probeLimits, s.probeResets)
 }
 
 // ProbeBriefly is Probe for cases that neither rely on a size nor reset a connection. The experiment on resets takes seconds.
-func ProbeBriefly(_ context.Context, t *conformance.T) conformance.Capabilities {
-	return NewT(t).probe()
+func ProbeBriefly(t *conformance.T, play func(*Experiment)) conformance.Capabilities {
+	s := NewT(t)
+	s.Known.Play = play
+	return s.probe()
 }
 
 // ProbeSessions is Probe for cases that bring their own destinations. It takes milliseconds on a target that gives receipts.

@@ -144,7 +144,7 @@ func (from source) features(symptom conformance.Symptom, needs []need) map[int][
 			continue
 		}
 		for _, n := range needs {
-			if n.in(st.step) {
+			if n.in(st.inScenario("")) {
 				features[st.entry] = append(features[st.entry], n.when)
 			}
 		}

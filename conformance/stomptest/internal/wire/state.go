@@ -77,7 +77,7 @@ func (c *clientState) subscribe(s *sent) bool {
 	fresh := c.named(sub.id, sub.destination) == nil
 	c.subscriptions, s.opens = append(c.subscriptions, sub), sub
 	knownMode := slices.Contains([]string{"auto", "client", "client-individual"}, sub.mode)
-	return fresh && knownMode && sub.destination != "" && (sub.id != "" || s.version == "1.0")
+	return fresh && knownMode && sub.destination != "" && (sub.id != "" || s.Version == "1.0")
 }
 
 func (c *clientState) unsubscribe(f *Frame) (leeway, bool) {

@@ -4,30 +4,31 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/internal/vary"
 	"github.com/assay/assay/conformance/stomptest/internal/grammar"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 )
 
-// A textPlace is where the steps of a script have texts that an experiment may change.
+// A textPlace is where the steps of a scenario have texts that an experiment may change.
 type textPlace struct {
 	grammar.Part
 	subject string // of a difference in it
 	plain   string
-	each    func(change func(string) string) func(*step)
+	each    func(change func(string) string) func(*scenario.Step)
 }
 
-var bodies = textPlace{grammar.BodyText, monitor.Bodies, "hello", func(change func(string) string) func(*step) {
-	return func(st *step) {
-		if st.Command == "SEND" {
-			setBody(&st.Frame, change(string(st.Body)))
+var bodies = textPlace{grammar.BodyText, monitor.Bodies, "hello", func(change func(string) string) func(*scenario.Step) {
+	return func(st *scenario.Step) {
+		if st.Frame.Command == "SEND" {
+			changeBody(st, change(st.Frame.Body.String()))
 		}
 	}
 }}
 
 func (m *minimiser) headerNames() textPlace {
-	return textPlace{grammar.HeaderName, monitor.HeaderNames, "name", func(change func(string) string) func(*step) {
+	return textPlace{grammar.HeaderName, monitor.HeaderNames, "name", func(change func(string) string) func(*scenario.Step) {
 		return m.eachHeader(func(h Header) Header {
 			if !slices.Contains(ownHeaders, h.Name) {
 				h.Name = change(h.Name)
@@ -38,7 +39,7 @@ func (m *minimiser) headerNames() textPlace {
 }
 
 func (m *minimiser) headerValues() textPlace {
-	return textPlace{grammar.HeaderValue, monitor.HeaderValues, "value", func(change func(string) string) func(*step) {
+	return textPlace{grammar.HeaderValue, monitor.HeaderValues, "value", func(change func(string) string) func(*scenario.Step) {
 		return m.eachHeader(func(h Header) Header {
 			if h.Name == "receipt" || !slices.Contains(ownHeaders, h.Name) {
 				h.Value = change(h.Value)
@@ -48,9 +49,9 @@ func (m *minimiser) headerValues() textPlace {
 	}}
 }
 
-// in returns the different texts of a script.
-func (p textPlace) in(sc script) (texts []string) {
-	sc.edited(p.each(func(text string) string {
+// in returns the different texts of a scenario.
+func (p textPlace) in(sc *scenario.Scenario) (texts []string) {
+	changed(sc, p.each(func(text string) string {
 		if !slices.Contains(texts, text) {
 			texts = append(texts, text)
 		}
@@ -68,9 +69,9 @@ func exchanging(text, other string) func(string) string {
 	}
 }
 
-// rewrite makes a script with other texts the least one, if the anomaly stays.
-func (m *minimiser) rewrite(from script, p textPlace, change func(string) string) bool {
-	if sc := from.edited(p.each(change)); sc != nil {
+// rewrite makes a scenario with other texts the least one, if the anomaly stays.
+func (m *minimiser) rewrite(from *scenario.Scenario, p textPlace, change func(string) string) bool {
+	if sc := changed(from, p.each(change)); sc != nil {
 		return m.Keep(sc)
 	}
 	m.Least = from
@@ -150,13 +151,13 @@ func (m *minimiser) needOf(p textPlace, t grammar.Trait, text string) need {
 	if t.Literal {
 		n.quotes = p.subject
 	}
-	switch target := m.Least.target(); {
+	switch target := marked(m.Least); {
 	case t.IsWord() && p.subject == monitor.HeaderNames:
 		n.family, n.laws = "name "+strings.ToLower(text), []string{"SEND-003", "HDR-006"}
 		if text != strings.ToLower(text) {
 			n.follows = "capital" // a target that folds names meets one of its own
 		}
-	case t.Family == "escape" && target != nil && target.version == "1.0":
+	case t.Family == "escape" && target != nil && target.Packing.Version == "1.0":
 		n.when = "a STOMP 1.0" + strings.TrimPrefix(strings.Replace(t.When, "an escaped", "a", 1), "a")
 		n.family, n.laws, n.since11 = "raw character in 1.0", []string{"ESC-010", "HDR-003", "FRAME-007"}, false
 		if t.In(":") {
@@ -177,6 +178,6 @@ func (m *minimiser) sparesItsClass(d *diagnosis) bool {
 		p = m.headerValues()
 	}
 	member := monitor.UsualMember(p.subject, d.Symptom)
-	sc := m.Least.edited(p.each(exchanging(d.change.sent, member)))
+	sc := changed(m.Least, p.each(exchanging(d.change.sent, member)))
 	return member != "" && d.change.subject != "" && sc != nil && m.Test(sc) == triage.Passes
 }

@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/assay/assay/conformance/internal/scenario"
 )
 
 // The most that the probe tries, or takes for granted. A server may have limits beyond them.
@@ -39,7 +41,7 @@ func (c *clientState) accept(f *Frame) (leeway, bool) {
 		return 0, false
 	}
 	supported := c.supported(f)
-	freedom, allowed := c.follow(&sent{step: step{Frame: *f, version: c.conn.Version}})
+	freedom, allowed := c.follow(&sent{step: step{Frame: *f, Packing: scenario.Packing{Version: c.conn.Version}}})
 	return freedom, supported && allowed
 }
 
