@@ -61,7 +61,7 @@ func TestWatchReadsSTOMPInSockJS(t *testing.T) {
 		_, _, _ = c.Read(ctx)
 		return nil
 	})
-	if len(said) != 1 || !strings.Contains(said[0], "Client: Sends SEND without the destination") || !strings.HasSuffix(said[0], "app/1.0)") || res.Footer.Unread > 0 {
+	if len(said) != 2 || !strings.Contains(said[0], "Client: Sends SEND without the destination") || !strings.HasSuffix(said[0], "app/1.0)") || res.Footer.Unread > 0 {
 		t.Errorf("%q", said)
 	}
 }

@@ -95,6 +95,20 @@ func watch(tb testing.TB, cfg conformance.Config, during func(context.Context, s
 	return res, said
 }
 
+func TestWatchListsAnErrorThatBreaksNoLaw(t *testing.T) {
+	t.Parallel()
+	cfg := answering(t, connected, "ERROR\nmessage:no such destination\n\n\x00")
+	res, said := watch(t, cfg, sending(connect, "SUBSCRIBE\nid:1\ndestination:/topic/chat/room1\n\n\x00"))
+	var out bytes.Buffer
+	if err := report.Terminal(&out, report.Options{}, res); err != nil {
+		t.Fatal(err)
+	}
+	const want = `ERROR "no such destination" after SUBSCRIBE`
+	if len(said) != 1 || !strings.Contains(said[0], want) || !strings.Contains(out.String(), want) || res.Footer.Exit != conformance.ExitHeld {
+		t.Errorf("exit %d after %q\n%s", res.Footer.Exit, said, &out)
+	}
+}
+
 func TestWatchChargesEachSideAndKeepsNoData(t *testing.T) {
 	t.Parallel()
 	cfg := answering(t, connected, "ERROR\nmessage:denied: CANARY-7q2x\ncontent-length:7\n\nPRIVATE\x00")
@@ -102,10 +116,12 @@ func TestWatchChargesEachSideAndKeepsNoData(t *testing.T) {
 	res, said := watch(t, cfg, sending(connect, "SEND\nx:1\n\nPRIVATE\x00"))
 	for i := range said {
 		said[i] = regexp.MustCompile(`at [\d:]{8} UTC with the client at 127.0.0.1:\d+`).ReplaceAllString(said[i], "ORIGIN")
+		said[i] = regexp.MustCompile(`127.0.0.1:\d+`).ReplaceAllString(said[i], "ADDRESS")
 	}
 	want := []string{
 		"FAIL Client: Sends SEND without the destination header (STOMP-SEND-007, ORIGIN)",
 		"FAIL Server: Does not escape the headers that it sends (colon) (STOMP-ESC-005, ORIGIN)",
+		`the server sent ERROR "denied: ***********" after SEND (to the client at ADDRESS)`,
 	}
 	if !slices.Equal(said, want) || res.Footer.Exit != conformance.ExitBroken {
 		t.Fatalf("exit %d after %q", res.Footer.Exit, said)
@@ -206,7 +222,7 @@ func TestWatchReadsWebSocketsOverTLS(t *testing.T) {
 			}
 			return nil
 		})
-		if len(said) != 2 || !strings.Contains(said[0], "Client: Sends a binary body") || !strings.Contains(said[1], "Server: Sends a binary body") {
+		if len(said) != 3 || !strings.Contains(said[0], "Client: Sends a binary body") || !strings.Contains(said[2], "Server: Sends a binary body") {
 			t.Errorf("compression %d: %q", mode, said)
 		}
 	}

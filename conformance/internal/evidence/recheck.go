@@ -1,6 +1,7 @@
 package evidence
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"maps"
@@ -25,13 +26,13 @@ func (p *Programs) add(program *repro.Repro, outcome repro.Outcome) {
 	if p.outcomes == nil {
 		p.outcomes = map[*repro.Repro]repro.Outcome{}
 	}
-	p.outcomes[program] = outcome
+	p.outcomes[cmp.Or(program.CopyOf, program)] = outcome
 }
 
 func (p *Programs) outcome(program *repro.Repro) (outcome repro.Outcome, pending bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	outcome, pending = p.outcomes[program]
+	outcome, pending = p.outcomes[cmp.Or(program.CopyOf, program)]
 	return outcome, pending
 }
 

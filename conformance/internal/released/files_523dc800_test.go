@@ -47,7 +47,7 @@ func TestAWatchStillSaysWhatBreaksItsApplication(t *testing.T) {
 	features, app := readResult(t, unzip(t, seventh+"features.jsonl.gz")), readResult(t, unzip(t, seventh+"app.jsonl.gz"))
 	var out bytes.Buffer
 	check(t, report.Terminal(&out, report.Options{Laws: laws}, features, app))
-	if !strings.Contains(out.String(), "BREAKS Selectors that compare text") || report.Join(laws, features, app).Exit() != conformance.ExitBroken {
+	if !strings.Contains(out.String(), "risk   Selectors that compare text") || report.Join(laws, features, app).Exit() != conformance.ExitBroken {
 		t.Error(&out)
 	}
 }

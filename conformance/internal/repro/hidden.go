@@ -46,6 +46,10 @@ func (r *Repro) Hiding(find func(raw string) [][2]int) *Repro {
 			}
 		}
 	}
+	if len(tokens) == 0 {
+		return r
+	}
+	out.CopyOf = cmp.Or(r.CopyOf, r)
 	return &out
 }
 

@@ -31,6 +31,9 @@ type Repro struct {
 	Names  []Name      `json:"names,omitempty"`
 	Steps  []Step      `json:"steps,omitempty"`
 	Expect Expectation `json:"expect,omitzero"`
+
+	// CopyOf is the program from which [Repro.Hiding] has made this one. A run knows a program by it when it plays that again.
+	CopyOf *Repro `json:"-"`
 }
 
 // A Protocol says how received bytes are cut into the items that a [Match] looks at.
