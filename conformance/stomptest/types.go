@@ -21,6 +21,9 @@ import (
 //		Destinations *Destinations `yaml:"destinations"`
 //		// Paced has each write wait until the server has read the one before, so that a burst does not split a frame by chance.
 //		Paced bool `yaml:"paced"`
+//		// RealNames has a recording played under the application's own names, so that it takes the messages that wait in those queues.
+//		// No file sets it, since a profile may be somebody else's.
+//		RealNames bool `yaml:"-"`
 //	}
 type Section = wire.Section
 
