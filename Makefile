@@ -274,6 +274,9 @@ else
 ifneq ($(P),core)
 	$(LAB_TEST) -run '^TestLabKeepsItsBaselines$$/^($(if $(P),$(LAB_SUITES.$(P)),.*))$$' ./cmd/assay
 endif
+ifeq ($(filter-out stomp,$(P)),)
+	$(LAB_TEST) -run '^TestLab' ./conformance/stomptest/internal/application
+endif
 ifeq ($(filter-out core,$(P)),)
 	$(LAB_TEST) -run 'Lab|Broker|Browser|Profile|Client|Testee|Qwen|Daemon' -skip TestLabKeepsItsBaselines ./conformance/lab/... ./conformance/report ./cmd/assay
 endif

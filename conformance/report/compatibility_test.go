@@ -2,6 +2,7 @@ package report
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -146,6 +147,59 @@ func TestABrokersTextStaysTextOnThePageOfFeatures(t *testing.T) {
 					t.Errorf("%s of %d brokers has %q", f.Name, brokers, text)
 				}
 			}
+		}
+	}
+}
+
+func TestAFeatureHasOneVerdictForEachBroker(t *testing.T) {
+	partly := answer("nack", "x", works)
+	partly.Support.Partial = true
+	a := featureRun("One/1.0", answer("durable", "a", works), answer("durable", "b", ignored), answer("browse", "a", ignored), answer("browse", "b", refused), answer("nack", "x", works))
+	b := featureRun("Two/1.0", answer("durable", "a", refused), answer("durable", "b", works), answer("browse", "a", works), answer("browse", "b", works), partly)
+	want := map[string]string{
+		"durable": fmt.Sprint(StandingSpelt, " works[a] works[b]"),
+		"browse":  fmt.Sprint(StandingDiffers, " ", StatusNone, "[] works[a b]"),
+		"nack":    fmt.Sprint(StandingDiffers, " works[] works[]"),
+	}
+	for _, row := range Join(nil, a, b).Compatibility.Features {
+		got := string(row.Standing)
+		for _, v := range row.Verdicts {
+			got += fmt.Sprintf(" %s%v", v.Status, v.Spellings)
+		}
+		if got != want[row.ID] {
+			t.Errorf("%s: %s, want %s", row.ID, got, want[row.ID])
+		}
+	}
+}
+
+func TestWhatAPlayOfARecordingComesTo(t *testing.T) {
+	const hostile = "<script>alert(1)</script>\x1b[2J"
+	lost := result.Difference{Kind: result.DifferenceMissing, Headline: "Loses " + hostile, Steps: []string{hostile}, Seen: hostile}
+	advised, doubted := lost, lost
+	advised.Instead, doubted.Doubt = hostile, hostile
+	for want, c := range map[string]struct {
+		played result.Played
+		exit   int
+	}{
+		"nothing breaks in 1 recording": {result.Played{Messages: 3}, conformance.ExitHeld},
+		"Assay knows no edit":           {result.Played{Differences: []result.Difference{lost}}, conformance.ExitBroken},
+		"Write instead":                 {result.Played{Differences: []result.Difference{advised}}, conformance.ExitBroken},
+		"the answer is incomplete":      {result.Played{Differences: []result.Difference{doubted}}, conformance.ExitInconclusive},
+		"Not played":                    {result.Played{Unplayed: []string{hostile}}, conformance.ExitInconclusive},
+	} {
+		run := featureRun("Broker/1.0", conformance.CaseResult{
+			ID: "stomp/app/jobs", Verdict: conformance.Info, Feature: &result.Feature{ID: "jobs", Recording: "jobs.stomp"},
+			Support: &result.Support{Status: works, Played: &c.played},
+		})
+		var text, page bytes.Buffer
+		if err := errors.Join(Terminal(&text, Options{}, run), HTML(&page, Options{}, run)); err != nil {
+			t.Fatal(err)
+		}
+		if exit := Join(nil, run).Exit(); exit != c.exit || !strings.Contains(text.String(), want) || !strings.Contains(page.String(), want) {
+			t.Errorf("exit %d, or no %q in\n%s", exit, want, &text)
+		}
+		if strings.Contains(text.String(), "\x1b[2J") || strings.Contains(page.String(), "<script>alert") {
+			t.Errorf("%s: the broker's text is no text", want)
 		}
 	}
 }

@@ -143,7 +143,7 @@ func (c FeatureCell) like(other FeatureCell) bool {
 	if c.Limit != nil && other.Limit != nil {
 		return *c.Limit == *other.Limit || c.Limit.Fails == 0 && other.Limit.Fails == 0
 	}
-	return c.Status == other.Status && (c.Detail == other.Detail || c.Status == StatusUntested)
+	return c.Status == other.Status && c.Partial == other.Partial && (c.Detail == other.Detail || c.Status == StatusUntested)
 }
 
 // head returns the status, or the number of a limit.

@@ -86,7 +86,7 @@ func generated(r *rand.Rand, topic string) app {
 			own := rand.New(rand.NewPCG(r.Uint64(), 0))
 			running.Go(func() {
 				for range 1 + own.IntN(3) {
-					consume(w, own, destinations[own.IntN(len(destinations))], answers)
+					consume(w, own, destinations[own.IntN(len(destinations))], answers, identical)
 				}
 			})
 		}
@@ -127,9 +127,12 @@ func produce(w *world, r *rand.Rand, destinations []string, producer int, identi
 	c.disconnect()
 }
 
-func consume(w *world, r *rand.Rand, destination string, answers bool) {
+func consume(w *world, r *rand.Rand, destination string, answers, identical bool) {
 	dawdle(r)
 	c, mode := w.connect(), []string{"auto", "client", "client-individual"}[r.IntN(3)]
+	if identical {
+		mode = "auto" // nothing tells which of several equal messages a consumer has given back (docs/recordings.md#limits)
+	}
 	c.write(wire.NewFrame("SUBSCRIBE", "id", "1", "destination", destination, "ack", mode))
 	for range 1 + r.IntN(15) {
 		m := c.next()
