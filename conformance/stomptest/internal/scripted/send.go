@@ -64,6 +64,9 @@ func (x *player) send(p *conn, st *scenario.Step) {
 		if command == "SUBSCRIBE" && x.Receipts(command) {
 			p.unsynced = f
 		}
+		if command == "SUBSCRIBE" && x.undoes {
+			x.Known.Emptied(f.Get("destination"))
+		}
 	}
 }
 

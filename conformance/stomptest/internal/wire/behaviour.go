@@ -55,6 +55,7 @@ type Behaviour struct {
 
 	drainsPerConn atomic.Int32 // how many subscriptions it takes on one connection; 0: all of a drain
 	found         syncmap.Map  // by Once
+	emptied       syncmap.Map  // by Emptied
 	unrefused     syncmap.Map  // the kinds of invalid frame that got no ERROR
 	failsSplits   atomic.Bool  // an experiment has failed for nothing but a frame in two packets
 	shortIDs      atomic.Int64

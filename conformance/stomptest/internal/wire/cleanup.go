@@ -40,13 +40,18 @@ func (s *T) undoAll() (remains []string, undone bool) {
 	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(left...)))), all != nil
 }
 
+const destinationsRemain = "STOMP cannot delete destinations, so those with assay in their names and dead letters may remain."
+
+// Emptied notes that an [Undo] has taken the messages of a destination, which may refuse a SUBSCRIBE without the headers that declared it.
+func (b *Behaviour) Emptied(destination string) { b.emptied.LoadOrStore(destination, true) }
+
 // Cleanup removes what the run has left on the target, and says what may remain.
 func Cleanup(_ context.Context, t *conformance.T) string {
 	s := NewT(t)
 	remains, undone := s.undoAll()
 	text := s.takeLeftovers()
 	if undone && text == "" && !s.Section().RealNames {
-		text = fmt.Sprintf("STOMP cannot delete destinations, so empty ones with %s in their names and dead letters may remain.", strings.TrimSuffix(Prefix, "-"))
+		text = destinationsRemain
 	}
 	if remains != nil {
 		text = "The removal failed, so these may remain: " + strings.Join(remains, ", ") + ". " + text
@@ -80,7 +85,7 @@ func (s *T) takeLeftovers() string {
 		if o := p.Behind(""); o.Frame == nil && !o.Timed && len(some) > 1 {
 			// One name that the target refuses, or its limit on subscriptions, must not keep the others full.
 			batches = slices.AppendSeq(batches, slices.Chunk(some, 1))
-		} else if o.Frame == nil {
+		} else if _, emptied := s.Known.emptied.Load(some[0]); o.Frame == nil && (!emptied || len(some) > 1) {
 			unreached += len(some)
 		}
 		conns = append(conns, p)
@@ -97,6 +102,5 @@ func (s *T) takeLeftovers() string {
 	if unreached > 0 {
 		text += fmt.Sprintf(" %d destinations could not be emptied.", unreached)
 	}
-	return text + fmt.Sprintf(" STOMP cannot delete destinations, so those with %s in their names and dead letters may remain. Remove them with the broker's tools, "+
-		"or let them expire through headers.send and headers.subscribe in the profile.", s.Known.prefix())
+	return text + " " + destinationsRemain + " Remove them with the broker's tools, or let them expire through headers.send and headers.subscribe in the profile."
 }
