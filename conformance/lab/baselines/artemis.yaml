@@ -292,6 +292,7 @@ features:
   stomp/feature/delay/amq-scheduled-time: works
   stomp/feature/duplicate-detection/amq-dupl-id: works
   stomp/feature/durable/activemq-subscriptionname: works
+  stomp/feature/durable/durable-subscriber-name: works
   stomp/feature/durable/durable-subscription-name: works
   stomp/feature/expiry/expires: works
   stomp/feature/header-escapes/backslashes: works
@@ -329,6 +330,7 @@ features:
   stomp/feature/receipt-transaction/commit: works
   stomp/feature/redelivered-flag: works, redelivered:true
   stomp/feature/restart-durable/activemq-subscriptionname: works
+  stomp/feature/restart-durable/durable-subscriber-name: works
   stomp/feature/restart-durable/durable-subscription-name: works
   stomp/feature/restart-messages/persistent-true: works
   stomp/feature/selector-number/selector-convert-string-expressions-n-gt-5: works

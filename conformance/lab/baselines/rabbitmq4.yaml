@@ -371,6 +371,9 @@ features:
   stomp/feature/prefetch-one/prefetch-count-1: works
   stomp/feature/prefetch-several/prefetch-count: works
   stomp/feature/priority/priority-x-max-priority: works
+  stomp/feature/queue-expiry/x-message-ttl: works
+  stomp/feature/queue-length/x-max-length: works
+  stomp/feature/queue-length/x-max-length-bytes: works
   stomp/feature/queues/destination-type-anycast: works
   stomp/feature/queues/no-prefix: works
   stomp/feature/queues/queue: works
