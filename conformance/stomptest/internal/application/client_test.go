@@ -106,8 +106,6 @@ func (w *world) name(destination string) string { return destination + w.suffix 
 
 func (w *world) connect(headers ...string) *client { return w.open(true, headers) }
 
-func (w *world) connectOutside() *client { return w.open(false, nil) }
-
 func (w *world) open(watched bool, headers []string) *client {
 	conn, err := network.Dial(w.ctx, w.broker.Target.Address)
 	if err != nil {
