@@ -86,7 +86,7 @@ func TestQueuesAreLeftEmpty(t *testing.T) {
 		res := suitetest.Whole(t, Suite(), conformance.Config{
 			Target: suitetest.Target(t, "tcp://"+address), Selection: conformance.Selection{Only: []string{"stomp/server/{unsubscribe,subscribe}/*"}},
 		}, time.Minute)
-		if n := b.Stats().Messages; n != 0 || !strings.Contains(res.Footer.Remains, wire.Prefix) {
+		if n := b.Stats().Messages; n != 0 || !strings.Contains(res.Footer.Remains, strings.TrimSuffix(wire.Prefix, "-")+" in their names") {
 			t.Errorf("%d messages remain: %s", n, res.Footer.Remains)
 		}
 	})
