@@ -289,6 +289,9 @@ type Transcript = transcript.Transcript
 //		Names  []Name      `json:"names,omitempty"`
 //		Steps  []Step      `json:"steps,omitempty"`
 //		Expect Expectation `json:"expect,omitzero"`
+//
+//		// CopyOf is the program from which [Repro.Hiding] has made this one. A run knows a program by it when it plays that again.
+//		CopyOf *Repro `json:"-"`
 //	}
 type Repro = repro.Repro
 

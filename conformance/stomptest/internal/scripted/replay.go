@@ -96,12 +96,17 @@ func Replay(t *conformance.T, sc *scenario.Scenario, patience time.Duration) (r 
 	return r
 }
 
+// usesRealNames needs no flag on the reference broker, which has no other clients.
+func usesRealNames(s *wire.T, sc *scenario.Scenario) bool {
+	return s.Section().RealNames || s.Target().Reference() && len(sc.SharedNames()) > 0
+}
+
 // NeedsRealNames says why a recording, or the part of it at some lines, cannot be played with the run's settings; empty if all of it can.
 func NeedsRealNames(s *wire.T, sc *scenario.Scenario) (why string, lines []int) {
 	const remedy = "; if this broker is a test instance, pass --real-names"
 	shared := sc.SharedNames()
 	switch {
-	case s.Section().RealNames:
+	case usesRealNames(s, sc):
 	case !s.MakesUpNames() && slices.ContainsFunc(sc.Steps, func(st scenario.Step) bool { return st.Frame.Value("destination").Has(scenario.Fresh) }):
 		return "the profile lists destinations, so a replay cannot make up its own" + remedy, nil
 	case len(shared) > 0:
@@ -123,7 +128,7 @@ func (x *player) playRecording() {
 	}
 	x.replay = r
 	x.AsWritten()
-	if x.Section().RealNames {
+	if usesRealNames(x.T, x.scenario) {
 		x.scenario = x.scenario.WithRealNames()
 		x.Known.RealNames.Lock()
 		defer x.Known.RealNames.Unlock()
