@@ -160,12 +160,8 @@ var (
 // minWordedToken is the length from which a value without a telling name may be a token although it looks like words.
 const minWordedToken = 12
 
-// maxSearchedValue is how much of one value is searched for tokens. A body without end would otherwise cost seconds.
-const maxSearchedValue = 256 << 10
-
 // issuedAtLogin returns the words of a value that are not ordinary, and the value itself unless it is plainly something else.
 func issuedAtLogin(name, text string) []string {
-	text = text[:min(len(text), maxSearchedValue)]
 	tokens := append(findCredentials(text), slices.DeleteFunc(wordIn.FindAllString(text, -1), isPlain)...)
 	named := sensitiveHeader.MatchString(name) && !strings.Contains(text, "://") && !strings.EqualFold(text, "bearer")
 	single := (len(text) >= minWordedToken || !Ordinary(text)) && !compound.MatchString(text) && !isNumber(text)

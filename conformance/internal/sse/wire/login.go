@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"encoding/json"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -39,9 +40,15 @@ func (w *T) logIn(open Request) (string, *url.URL) {
 	return id, w.streamURL(open, st)
 }
 
+// maxSearchedText is how much of an answer that is no JSON is searched for tokens. A body without end would otherwise cost seconds.
+const maxSearchedText = 256 << 10
+
 // learn tells the masker the tokens in the answer to a login, and returns the session's id; empty if it has none.
 func (r Request) learn(masker *mask.Masker, answer *Response, body []byte) (id string) {
 	id = answer.value(r.SessionHeader, r.Session, body)
+	if !json.Valid(body) {
+		body = body[:min(len(body), maxSearchedText)]
+	}
 	tokens := append(mask.IssuedInBody(string(body)), id)
 	for _, f := range answer.fields {
 		tokens = append(tokens, mask.IssuedInHeader(f.Name, f.Value)...)
