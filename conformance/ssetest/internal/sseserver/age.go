@@ -134,10 +134,10 @@ func (h *history) try(b basic) (trial conformance.CaseResult, found *conformance
 }
 
 // learn plays the basic exchanges that have not held yet, so that they can be compared later.
-func (f *feed) learn(exchanges ...basic) {
+func (h *history) learn(exchanges ...basic) {
 	for _, b := range exchanges {
-		if b.appliesTo(f.history) && f.memory().ages.get(b).firstHeld == 0 {
-			f.try(b)
+		if b.appliesTo(h) && h.memory().ages.get(b).firstHeld == 0 {
+			h.try(b)
 		}
 	}
 }
@@ -200,48 +200,48 @@ func (h *history) reportAge(b basic, now int64, trial conformance.CaseResult, fo
 	}
 	h.Adopt(trial, found)
 	h.unmonitored = true
-	if !found.Timed || h.feed == nil {
-		newFeed(h)
+	if !found.Timed || h.trace == nil {
+		h.keepSteps()
 	}
 	if found.Timed {
-		h.feed.claim("", "", 0) // no number of plain events is known to make a server stand still
+		h.claim("", "", 0) // no number of plain events is known to make a server stand still
 	} else {
-		h.feed.recordBasic(b, int(r.failed))
+		h.recordBasic(b, int(r.failed))
 	}
 	h.OfferProgram(h.program)
 	h.Stop()
 }
 
 // recordBasic gives the script the steps that bring a new server to that age, and then those of the exchange.
-func (f *feed) recordBasic(b basic, age int) {
-	f.record(repro.FeedPublish, "", age)
-	f.record(repro.FeedSubscribe, "a", 0)
+func (h *history) recordBasic(b basic, age int) {
+	h.record(repro.FeedPublish, "", age)
+	h.record(repro.FeedSubscribe, "a", 0)
 	switch b {
 	case basicReplay:
-		f.record(repro.FeedLeave, "a", 0)
-		f.record(repro.FeedPublish, "", f.few())
-		f.record(repro.FeedResume, "a", f.few())
+		h.record(repro.FeedLeave, "a", 0)
+		h.record(repro.FeedPublish, "", h.few())
+		h.record(repro.FeedResume, "a", h.few())
 	case basicFanOut:
-		f.record(repro.FeedSubscribe, "b", 0)
-		f.record(repro.FeedPublish, "", 3)
-		f.record(repro.FeedRead, "b", 0)
-		f.record(repro.FeedExact, "b", 0)
-		f.record(repro.FeedRead, "a", 0)
+		h.record(repro.FeedSubscribe, "b", 0)
+		h.record(repro.FeedPublish, "", 3)
+		h.record(repro.FeedRead, "b", 0)
+		h.record(repro.FeedExact, "b", 0)
+		h.record(repro.FeedRead, "a", 0)
 	default:
-		f.record(repro.FeedPublish, "", 3)
-		f.record(repro.FeedRead, "a", 0)
+		h.record(repro.FeedPublish, "", 3)
+		h.record(repro.FeedRead, "a", 0)
 	}
-	f.claim(repro.FeedExact, "a", 0)
+	h.claim(repro.FeedExact, "a", 0)
 }
 
 func ageCase() conformance.Case {
-	c := newCase("age/basic-laws", "what held at the start of the run holds at its end", lawDelivery, onFeed(basicsAgain), hasPublish)
-	c.Last, c.Before = true, monitored(onFeed(func(f *feed) {
-		casecontext.From(f.Context()).Hurry() // only a pass is of use
-		f.learn(basicDelivery, basicFanOut)
+	c := newCase("age/basic-laws", "what held at the start of the run holds at its end", lawDelivery, inSteps(basicsAgain), hasPublish)
+	c.Last, c.Before = true, monitored(inSteps(func(h *history) {
+		casecontext.From(h.Context()).Hurry() // only a pass is of use
+		h.learn(basicDelivery, basicFanOut)
 		// The probe takes a promised replay on trust, and a crash at the first one belongs to a case about replay.
-		if f.HTTP().Ring == 0 {
-			f.learn(basicReplay)
+		if h.HTTP().Ring == 0 {
+			h.learn(basicReplay)
 		}
 	}))
 	return c
@@ -261,9 +261,9 @@ func replayingAge(cases []conformance.Case) []conformance.Case {
 			var recorded oldServer
 			if json.Unmarshal(t.Replaying(), &recorded) == nil && recorded.Age > 0 {
 				t.Steps(recorded)
-				monitored(onFeed(func(f *feed) {
-					f.regainAge(int(recorded.Age))
-					basicsAgain(f)
+				monitored(inSteps(func(h *history) {
+					h.regainAge(int(recorded.Age))
+					basicsAgain(h)
 				}))(ctx, t)
 				return
 			}
@@ -280,23 +280,23 @@ func replayingAge(cases []conformance.Case) []conformance.Case {
 	return cases
 }
 
-func basicsAgain(f *feed) {
-	f.resumes = true
-	trials := f.suspectAge()
+func basicsAgain(h *history) {
+	h.resumes = true
+	trials := h.suspectAge()
 	if len(trials) == 0 {
-		f.Unsupported("no plain exchange has held %d or more events ago", leastAge)
+		h.Unsupported("no plain exchange has held %d or more events ago", leastAge)
 	}
 	for _, trial := range trials {
 		switch trial.Verdict {
 		case conformance.Pass:
-			f.Step()
+			h.Step()
 		case conformance.Fail:
-			f.adoptShared(trial)
+			h.adoptShared(trial)
 		case conformance.Unsupported:
-			f.Unsupported("%s", trial.Reason)
+			h.Unsupported("%s", trial.Reason)
 		default:
-			f.T.Inconclusive("an exchange that held earlier can no longer be judged: %s", trial.Reason)
+			h.T.Inconclusive("an exchange that held earlier can no longer be judged: %s", trial.Reason)
 		}
 	}
-	f.Note("age", "%d events", f.memory().published.Load())
+	h.Note("age", "%d events", h.memory().published.Load())
 }

@@ -20,42 +20,42 @@ const (
 const whenAnotherLags = "when another subscriber falls behind"
 
 // hasRoom reports whether nothing is known against so many more streams.
-func (f *feed) hasRoom(streams int) bool {
-	limit := f.HTTP().Subscribers
-	return f.has(hasFanOut) && (limit == 0 || len(f.readers)+streams <= limit)
+func (h *history) hasRoom(streams int) bool {
+	limit := h.HTTP().Subscribers
+	return h.has(hasFanOut) && (limit == 0 || len(h.readers)+streams <= limit)
 }
 
 // joinAmongBystanders opens a stream between two others, as far as the server takes them.
-func (f *feed) joinAmongBystanders(name string) *subscriber {
-	if f.hasRoom(3) {
-		f.addBystander(older)
+func (h *history) joinAmongBystanders(name string) *subscriber {
+	if h.hasRoom(3) {
+		h.addBystander(older)
 	}
-	s := f.join(name)
-	if s != nil && f.hasRoom(1) {
-		f.addBystander(younger)
+	s := h.join(name)
+	if s != nil && h.hasRoom(1) {
+		h.addBystander(younger)
 	}
 	if s == nil || s.until(0, s.ended) {
 		// At its limit, a server refuses the newest stream or ends an older one.
-		f.judgeBystanders("when another subscriber is refused")
-		f.partAll()
-		s = f.join(name)
+		h.judgeBystanders("when another subscriber is refused")
+		h.partAll()
+		s = h.join(name)
 	}
 	return s
 }
 
 // addBystander leaves the stream to the queue model alone: the monitor would parse the same megabytes once more.
-func (f *feed) addBystander(name string) {
-	defer func(before bool) { f.unmonitored = before }(f.unmonitored)
-	f.unmonitored = true
-	if f.readers[name] == nil {
-		f.join(name)
+func (h *history) addBystander(name string) {
+	defer func(before bool) { h.unmonitored = before }(h.unmonitored)
+	h.unmonitored = true
+	if h.readers[name] == nil {
+		h.join(name)
 	}
 }
 
 // reading returns the readers that do not stall.
-func (f *feed) reading() (all []*subscriber) {
-	for _, name := range f.names() {
-		if s := f.readers[name]; !s.stalled {
+func (h *history) reading() (all []*subscriber) {
+	for _, name := range h.names() {
+		if s := h.readers[name]; !s.stalled {
 			all = append(all, s)
 		}
 	}
@@ -77,10 +77,10 @@ func keepUp(bystanders []*subscriber) {
 }
 
 // judgeBystanders has every reader catch up. when ends the headline of a failure that no simpler exchange has.
-func (f *feed) judgeBystanders(when string) {
-	defer f.circumstance(when)()
-	for _, name := range f.names() {
-		f.catchUp(name)
+func (h *history) judgeBystanders(when string) {
+	defer h.circumstance(when)()
+	for _, name := range h.names() {
+		h.catchUp(name)
 	}
 }
 
@@ -99,21 +99,21 @@ const inFlight = 4
 
 // publishTogether has several events in flight while it calls meanwhile, and returns how many were accepted. They have no order among
 // each other, so that no reader can resume across them.
-func (f *feed) publishTogether(p *wire.Publishers, meanwhile func()) (accepted int) {
-	first := f.last + 1
+func (h *history) publishTogether(p *wire.Publishers, meanwhile func()) (accepted int) {
+	first := h.last + 1
 	var texts []string
 	for range inFlight {
-		f.advance()
-		f.concurrent[f.last] = first
-		texts = append(texts, f.encode(f.token(f.last)))
+		h.advance()
+		h.concurrent[h.last] = first
+		texts = append(texts, h.encode(h.token(h.last)))
 	}
-	f.unordered = f.last
-	clear(f.seen)
+	h.unordered = h.last
+	clear(h.seen)
 	for i, status := range p.Offer(texts, meanwhile) {
-		if f.HTTP().Publish.Worked(status) {
+		if h.HTTP().Publish.Worked(status) {
 			accepted++
 		} else {
-			f.refused[first+i] = true
+			h.refused[first+i] = true
 		}
 	}
 	return accepted
@@ -127,20 +127,20 @@ const (
 
 // leaveTogether has so many new streams end at once, while events are being published to the readers that stay. It reports whether
 // the server has let that situation come about.
-func (f *feed) leaveTogether(streams int, reset bool) (reached bool) {
-	if !f.mayExhaust() || f.memory().refusesStreams.Load() {
+func (h *history) leaveTogether(streams int, reset bool) (reached bool) {
+	if !h.mayExhaust() || h.memory().refusesStreams.Load() {
 		streams = min(streams, smallCrowdSize)
 	}
-	if f.HTTP().Subscribers > 0 {
-		streams = min(streams, f.HTTP().Subscribers)
+	if h.HTTP().Subscribers > 0 {
+		streams = min(streams, h.HTTP().Subscribers)
 	}
-	f.part(younger, false)
-	f.addBystander(older)
-	crowd := f.gather(streams)
-	f.addBystander(younger)
-	f.record(repro.FeedDisperse, "", inFlight)
+	h.part(younger, false)
+	h.addBystander(older)
+	crowd := h.gather(streams)
+	h.addBystander(younger)
+	h.record(repro.FeedDisperse, "", inFlight)
 	leaving := countServed(crowd)
-	accepted := f.publishAround(func() {
+	accepted := h.publishAround(func() {
 		for i, s := range crowd {
 			if reset || i%2 == 1 {
 				s.Conn.Reset()
@@ -148,10 +148,10 @@ func (f *feed) leaveTogether(streams int, reset bool) (reached bool) {
 			s.Close()
 		}
 	})
-	f.simpler = onFeed(publishersAlone)
-	f.judgeBystanders("when other subscribers leave while events are published")
-	f.simpler = nil
-	return leaving > 1 && accepted > 0 && len(f.readers) > 0
+	h.simpler = inSteps(publishersAlone)
+	h.judgeBystanders("when other subscribers leave while events are published")
+	h.simpler = nil
+	return leaving > 1 && accepted > 0 && len(h.readers) > 0
 }
 
 // countServed includes streams without an answer if the first has none, since some servers send the head with the first event.
@@ -165,13 +165,13 @@ func countServed(streams []*subscriber) (served int) {
 }
 
 // gather opens streams that no check reads. It stops at the first that the server turns away or keeps waiting.
-func (f *feed) gather(streams int) (crowd []*subscriber) {
-	f.record(repro.FeedGather, "", streams)
+func (h *history) gather(streams int) (crowd []*subscriber) {
+	h.record(repro.FeedGather, "", streams)
 	for i := range streams {
-		s := f.open(fmt.Sprint("leaving-", i+1), "", "identity")
+		s := h.open(fmt.Sprint("leaving-", i+1), "", "identity")
 		crowd = append(crowd, s)
-		s.until(f.Timing().Quiet/60, s.answered)
-		if s.Resp.Status >= 300 || crowd[0].answered() && !s.until(f.Timing().Quiet, s.answered) {
+		s.until(h.Timing().Quiet/60, s.answered)
+		if s.Resp.Status >= 300 || crowd[0].answered() && !s.until(h.Timing().Quiet, s.answered) {
 			break
 		}
 	}
@@ -179,11 +179,11 @@ func (f *feed) gather(streams int) (crowd []*subscriber) {
 }
 
 // publishAround publishes before, during and after an action, since a server notices a closed stream only at its second write.
-func (f *feed) publishAround(action func()) (accepted int) {
-	p := &wire.Publishers{Session: f.session}
+func (h *history) publishAround(action func()) (accepted int) {
+	p := &wire.Publishers{Session: h.session}
 	defer p.Close()
 	for _, meanwhile := range []func(){func() {}, action, func() {}} {
-		accepted += f.publishTogether(p, meanwhile)
+		accepted += h.publishTogether(p, meanwhile)
 	}
 	return accepted
 }
@@ -191,11 +191,11 @@ func (f *feed) publishAround(action func()) (accepted int) {
 const whenConcurrent = "that are published at the same time"
 
 // publishersAlone is the control of leaveTogether.
-func publishersAlone(f *feed) {
-	f.join("a")
+func publishersAlone(h *history) {
+	h.join("a")
 	for range 20 {
-		f.publishAround(func() {})
-		f.judgeBystanders(whenConcurrent)
+		h.publishAround(func() {})
+		h.judgeBystanders(whenConcurrent)
 	}
 }
 

@@ -55,7 +55,7 @@ func (h *history) undelivered(b conformance.Break) {
 	}
 	h.suspectAge()
 	// A long session also hits faults that have cases of their own. It uses the same headlines, so that one baseline entry covers both.
-	incidental := h.feed != nil && h.when == "" || h.sharedCheck
+	incidental := h.trace != nil && h.when == "" || h.sharedCheck
 	b.Monitored = b.Monitored || incidental
 	if earlier, ok := h.memory().symptoms.Load(b.Symptom.Key()); ok && incidental {
 		b.Symptom = earlier.(conformance.Symptom)
@@ -123,7 +123,7 @@ func (h *history) undelivered(b conformance.Break) {
 
 func (h *history) report(b conformance.Break) {
 	if h.attaches {
-		h.feed.attachScript(b.Symptom)
+		h.attachScript(b.Symptom)
 	}
 	h.Stopped(b)
 }

@@ -15,49 +15,49 @@ import (
 
 func departureCases() []conformance.Case {
 	return []conformance.Case{
-		newCase("departure/then-silence", "clients leave, and nothing is published for a while", lawDeparture, onFeed(silenceAfterLeaving), hasPublish),
+		newCase("departure/then-silence", "clients leave, and nothing is published for a while", lawDeparture, inSteps(silenceAfterLeaving), hasPublish),
 		churnCase(),
-		newCase("departure/together", "clients leave at once while events are published to others", lawDelivery, onFeed(crowdsLeave), hasPublish, hasFanOut),
+		newCase("departure/together", "clients leave at once while events are published to others", lawDelivery, inSteps(crowdsLeave), hasPublish, hasFanOut),
 	}
 }
 
 // crowdsLeave tries several times, since the fault is mostly a race.
-func crowdsLeave(f *feed) {
+func crowdsLeave(h *history) {
 	reached := false
-	for round := 0; round < 3 || round < 8 && time.Since(f.began) < f.Timing().Quiet; round++ {
-		reached = f.leaveTogether(crowdSize, round%2 == 0) || reached
-		if time.Since(f.began) > f.Timing().Case/4 {
+	for round := 0; round < 3 || round < 8 && time.Since(h.began) < h.Timing().Quiet; round++ {
+		reached = h.leaveTogether(crowdSize, round%2 == 0) || reached
+		if time.Since(h.began) > h.Timing().Case/4 {
 			break
 		}
 	}
 	if !reached {
-		f.Unsupported("this needs two streams that leave, one that stays and events meanwhile, and the server has refused or ended some of them")
+		h.Unsupported("this needs two streams that leave, one that stays and events meanwhile, and the server has refused or ended some of them")
 	}
 }
 
 func churnCase() conformance.Case {
-	c := newCase("departure/churn", "a stream is served after many have come and gone", lawDeparture, onFeed(churn), hasPublish)
+	c := newCase("departure/churn", "a stream is served after many have come and gone", lawDeparture, inSteps(churn), hasPublish)
 	// It waits by itself for as long as a slot may be held, and is not repeated.
 	c.Lasts = 2 * wire.MaxRelease
 	return c
 }
 
 // silenceAfterLeaving lets the timers of streams that are gone run out. An event would make the server clean up first.
-func silenceAfterLeaving(f *feed) {
-	timing := f.Profile().Timing()
-	wait := min(max(2*timing.Close, time.Duration(f.HTTP().KeepAlive)+time.Second), timing.Case*4/5)
-	if f.Target().Reference() {
+func silenceAfterLeaving(h *history) {
+	timing := h.Profile().Timing()
+	wait := min(max(2*timing.Close, time.Duration(h.HTTP().KeepAlive)+time.Second), timing.Case*4/5)
+	if h.Target().Reference() {
 		wait = timing.Quiet // it has no timers, and no process of its own
 	}
-	f.join("a")
-	if f.has(hasFanOut) {
-		f.join("b")
+	h.join("a")
+	if h.has(hasFanOut) {
+		h.join("b")
 	}
-	f.part("a", false)
-	f.part("b", true)
-	f.idle(wait)
-	f.Watched(wait)
-	f.join("a") // the runner reports a target that has died
+	h.part("a", false)
+	h.part("b", true)
+	h.idle(wait)
+	h.Watched(wait)
+	h.join("a") // the runner reports a target that has died
 }
 
 // onThisMachine resolves no name: what one stands for can change.
@@ -71,63 +71,63 @@ func (h *history) isLocal() bool {
 // mayExhaust reports whether Assay may use up the server's slots.
 func (h *history) mayExhaust() bool { return h.isLocal() || casecontext.From(h.Context()).AllowRemote }
 
-func churn(f *feed) {
-	if !f.mayExhaust() {
-		f.Unsupported("this can use up the slots of a server that is not on this machine: pass --allow-remote if it is yours to test")
+func churn(h *history) {
+	if !h.mayExhaust() {
+		h.Unsupported("this can use up the slots of a server that is not on this machine: pass --allow-remote if it is yours to test")
 	}
-	limits := f.HTTP().LimitsOrDefaults()
-	f.attaches = true
-	if f.hasRoom(3) {
-		if s := f.open(older, "", "identity"); s.sync() {
-			f.record(repro.FeedSubscribe, older, 0)
-			f.keep(s)
+	limits := h.HTTP().LimitsOrDefaults()
+	h.attaches = true
+	if h.hasRoom(3) {
+		if s := h.open(older, "", "identity"); s.sync() {
+			h.record(repro.FeedSubscribe, older, 0)
+			h.keep(s)
 		} else {
 			s.Close() // the streams below show why
 		}
 	}
-	f.record(repro.FeedChurn, "", 2*limits.Streams) // a script does not have the streams of the other cases before it
+	h.record(repro.FeedChurn, "", 2*limits.Streams) // a script does not have the streams of the other cases before it
 	for n := range limits.Streams {
-		if time.Since(f.began) > min(2*f.Timing().Case, wire.MaxRelease) {
-			f.Unsupported("there was time for %d of %d streams; deadlines.case in a profile lets Assay go further", n, limits.Streams)
+		if time.Since(h.began) > min(2*h.Timing().Case, wire.MaxRelease) {
+			h.Unsupported("there was time for %d of %d streams; deadlines.case in a profile lets Assay go further", n, limits.Streams)
 		}
 		// A full server may answer 200 and send nothing, so some streams have to bring an event.
-		if _, served := f.passThrough(n%2 == 1, n%100 == 0 || n == limits.Streams-1); !served {
-			f.memory().refusesStreams.Store(true)
-			f.judgeStayer()
-			f.claim(repro.FeedServed, "", int(time.Duration(limits.Release).Milliseconds()))
-			f.awaitSlot(n, time.Duration(limits.Release))
+		if _, served := h.passThrough(n%2 == 1, n%100 == 0 || n == limits.Streams-1); !served {
+			h.memory().refusesStreams.Store(true)
+			h.judgeStayer()
+			h.claim(repro.FeedServed, "", int(time.Duration(limits.Release).Milliseconds()))
+			h.awaitSlot(n, time.Duration(limits.Release))
 		}
 	}
-	f.judgeStayer()
-	f.Note("streams", "%d came and went", limits.Streams)
+	h.judgeStayer()
+	h.Note("streams", "%d came and went", limits.Streams)
 }
 
 // judgeStayer judges and ends the stream that has stayed open during the churn. The case is not repeated, so it waits out a pause itself.
-func (f *feed) judgeStayer() {
-	s := f.readers[older]
+func (h *history) judgeStayer() {
+	s := h.readers[older]
 	if s == nil {
 		return
 	}
-	f.Outwaits = true
-	if _, accepted := f.offer("", ""); accepted {
-		live := s.sync() || s.reaches(f.last, wire.LongReply(f.T.T))
+	h.Outwaits = true
+	if _, accepted := h.offer("", ""); accepted {
+		live := s.sync() || s.reaches(h.last, wire.LongReply(h.T.T))
 		want, got := s.compare()
-		if !slices.Equal(want, got) || !live && !f.memory().refusesStreams.Load() {
-			f.judgeBystanders("after many other subscribers have come and gone")
+		if !slices.Equal(want, got) || !live && !h.memory().refusesStreams.Load() {
+			h.judgeBystanders("after many other subscribers have come and gone")
 		}
 	}
-	f.part(older, false)
+	h.part(older, false)
 }
 
 // passThrough opens a stream and ends it at once.
-func (f *feed) passThrough(reset, needsEvent bool) (s *subscriber, served bool) {
-	s = f.open("passing", "", "identity")
-	f.subscribers = nil
-	wait := f.Timing().Quiet
-	if f.lateHead {
+func (h *history) passThrough(reset, needsEvent bool) (s *subscriber, served bool) {
+	s = h.open("passing", "", "identity")
+	h.subscribers = nil
+	wait := h.Timing().Quiet
+	if h.lateHead {
 		wait = time.Millisecond
 	}
-	f.lateHead = !s.until(wait, s.answered)
+	h.lateHead = !s.until(wait, s.answered)
 	served = s.Resp.Status == http.StatusOK && !needsEvent || s.Resp.Status < 300 && s.sync()
 	if reset {
 		s.Conn.Reset()
@@ -137,42 +137,42 @@ func (f *feed) passThrough(reset, needsEvent bool) (s *subscriber, served bool) 
 }
 
 // awaitSlot returns once a stream is served again. A server may notice a departure only when it next writes, so events are published.
-func (f *feed) awaitSlot(gone int, release time.Duration) {
+func (h *history) awaitSlot(gone int, release time.Duration) {
 	var s *subscriber
-	for wait, waited := release/1024, time.Duration(0); waited < release && f.Context().Err() == nil; wait = min(2*wait, release/8) {
-		f.publish(2)
-		f.Sleep(wait)
+	for wait, waited := release/1024, time.Duration(0); waited < release && h.Context().Err() == nil; wait = min(2*wait, release/8) {
+		h.publish(2)
+		h.Sleep(wait)
 		waited += wait
 		var served bool
-		if s, served = f.passThrough(false, true); served {
+		if s, served = h.passThrough(false, true); served {
 			return
 		}
 	}
 	seen := fmt.Sprintf("%s, still %v after the last client had left", s, release)
-	if f.canRestart() {
-		defer f.restartTarget() // for the cases that follow
+	if h.canRestart() {
+		defer h.restartTarget() // for the cases that follow
 	}
 	if s.mayPassLater(release) {
-		f.Note("new streams", "%s. If that is no quota, set http.limits.release to have it judged", seen)
-		f.Chose(lawDeparture, "new streams are not served, for which a leak of slots is only one possible cause", seen)
-		f.Stop()
+		h.Note("new streams", "%s. If that is no quota, set http.limits.release to have it judged", seen)
+		h.Chose(lawDeparture, "new streams are not served, for which a leak of slots is only one possible cause", seen)
+		h.Stop()
 	}
 	symptom := conformance.Symptom{
 		Kind: conformance.SymptomRefused, Subject: "new streams", Consequence: conformance.RefusesValid,
 		Headline: "Refuses new streams after many clients have come and gone, as if their slots were never freed",
 	}.After(newStreamsSilent)
-	f.attachScript(symptom)
+	h.attachScript(symptom)
 	b := conformance.Break{
 		Law: lawDeparture, Reason: "a client that has left holds no slot", Symptom: symptom,
 		Expected: fmt.Sprintf("a stream, since none is open (this case has closed %d)", gone), Seen: seen,
 	}
-	if f.HTTP().Limits.Release > 0 {
-		f.Stopped(b)
+	if h.HTTP().Limits.Release > 0 {
+		h.Stopped(b)
 	}
 	// From outside, a leak looks the same as an hourly quota that does not say what it is.
 	b.Seen += ". A quota should answer 429 or send Retry-After; if there is none, set http.limits.release to make this a fail"
-	f.Loose(b)
-	f.Stop()
+	h.Loose(b)
+	h.Stop()
 }
 
 // mayPassLater reports a refusal that a quota, a ban, an expired login or mere slowness would explain as well.

@@ -41,14 +41,14 @@ func nextRound(n int) int {
 func isPower(n int) bool { return n&(n-1) == 0 || strings.TrimRight(strconv.Itoa(n), "0") == "1" }
 
 // age returns how many events the server has had: by its ids if they count them, otherwise as far as this run has published them.
-func (f *feed) age() int {
-	prefix, counter := f.counter(f.last)
-	prefixBefore, before := f.counter(f.last - 2)
-	switch m := f.memory(); {
-	case prefix == prefixBefore && counter == before+2 && counter >= f.last-f.restarted:
+func (h *history) age() int {
+	prefix, counter := h.counter(h.last)
+	prefixBefore, before := h.counter(h.last - 2)
+	switch m := h.memory(); {
+	case prefix == prefixBefore && counter == before+2 && counter >= h.last-h.restarted:
 		return counter
-	case f.HTTP().Open.Given():
-		return f.last
+	case h.HTTP().Open.Given():
+		return h.last
 	case m.storesEvents.Load():
 		return int(m.published.Load())
 	default:
@@ -57,11 +57,11 @@ func (f *feed) age() int {
 }
 
 // counter splits the id of event n. The number is 0 if the id is unknown or ends in something else, such as a time.
-func (f *feed) counter(n int) (prefix string, number int) {
-	if f.seen[n] == nil {
+func (h *history) counter(n int) (prefix string, number int) {
+	if h.seen[n] == nil {
 		return "", 0
 	}
-	id := f.seen[n].LastID
+	id := h.seen[n].LastID
 	prefix = strings.TrimRight(id, "0123456789")
 	parsed, err := strconv.ParseUint(id[len(prefix):], 10, 24)
 	if err != nil {
@@ -71,49 +71,49 @@ func (f *feed) counter(n int) (prefix string, number int) {
 }
 
 // growthLimit returns how many events may be added. A server on another machine may have to keep them.
-func (f *feed) growthLimit() int {
-	limit, ring := f.HTTP().LimitsOrDefaults().Events, f.memory().ring.Load()
+func (h *history) growthLimit() int {
+	limit, ring := h.HTTP().LimitsOrDefaults().Events, h.memory().ring.Load()
 	switch {
-	case !f.isLocal():
+	case !h.isLocal():
 		return limit
-	case f.Replaying() != nil:
+	case h.Replaying() != nil:
 		return 2 * maxGrowth
-	case casecontext.From(f.Context()).Search.Until.IsZero():
+	case casecontext.From(h.Context()).Search.Until.IsZero():
 		return 5 * limit
-	case f.has(hasIDs) && f.has(hasReplay) && (ring == nil || ring.beyond == ""), f.getsHistory:
+	case h.has(hasIDs) && h.has(hasReplay) && (ring == nil || ring.beyond == ""), h.getsHistory:
 		return maxKeptGrowth
 	}
 	return maxGrowth
 }
 
 // grow publishes up to that many events as fast as one reader gets them, and returns why it has stopped early, if it has.
-func (f *feed) grow(events int, until time.Time) (stopped string) {
+func (h *history) grow(events int, until time.Time) (stopped string) {
 	const between = 256 // events, after which the reader has to catch up
-	p := &wire.Publishers{Session: f.session}
+	p := &wire.Publishers{Session: h.session}
 	defer p.Close()
-	start, steps := f.last, len(f.trace.steps)
-	for end := start + events; f.last+inFlight < end && stopped == ""; {
-		if f.readers["a"] == nil {
-			f.join("a")
+	start, steps := h.last, len(h.trace.steps)
+	for end := start + events; h.last+inFlight < end && stopped == ""; {
+		if h.readers["a"] == nil {
+			h.join("a")
 		}
-		for last := min(end, f.last+between); f.last+inFlight < last && stopped == ""; {
-			if f.publishTogether(p, func() {}) == 0 {
+		for last := min(end, h.last+between); h.last+inFlight < last && stopped == ""; {
+			if h.publishTogether(p, func() {}) == 0 {
 				stopped = "the server has refused further events"
 			} else if time.Now().After(until) {
 				stopped = "a longer --for goes further"
 			}
 		}
-		f.trace.steps, f.began = f.trace.steps[:steps], time.Now()
-		f.record(repro.FeedSubscribe, "a", 0)
-		f.record(repro.FeedPublish, "", f.last-start-2) // subscribing and catching up each publish one
-		f.simpler = onFeed(publishersAlone)
-		f.catchUp("a")
-		f.simpler = nil
-		if s := f.readers["a"]; s != nil {
+		h.trace.steps, h.began = h.trace.steps[:steps], time.Now()
+		h.record(repro.FeedSubscribe, "a", 0)
+		h.record(repro.FeedPublish, "", h.last-start-2) // subscribing and catching up each publish one
+		h.simpler = inSteps(publishersAlone)
+		h.catchUp("a")
+		h.simpler = nil
+		if s := h.readers["a"]; s != nil {
 			s.forget()
 		}
 	}
-	f.part("a", false)
+	h.part("a", false)
 	return stopped
 }
 
@@ -129,74 +129,74 @@ const approach = 24
 
 // pass brings a server of that age beyond a round number of events. A reader stays throughout, another resumes at each event near the
 // number, and a server that stores its events is killed there.
-func (f *feed) pass(age, round int, until time.Time) (stopped string) {
-	f.trace.steps = nil
-	f.record(repro.FeedPublish, "", age)
-	at := f.last + round - age
-	if stopped := f.grow(round-age-approach, until); stopped != "" {
+func (h *history) pass(age, round int, until time.Time) (stopped string) {
+	h.trace.steps = nil
+	h.record(repro.FeedPublish, "", age)
+	at := h.last + round - age
+	if stopped := h.grow(round-age-approach, until); stopped != "" {
 		return stopped
 	}
-	f.memory().passedRound.Store(true)
-	f.began, f.example = time.Now(), fmt.Sprintf("near event %s", humanize.Comma(int64(round)))
-	defer f.circumstance("as the number of its events passes a round figure")()
-	resumes := f.memory().textualIDs.Load() == nil && f.memory().ages.get(basicReplay).failed == 0 && f.resumesPlainly()
-	kills := resumes && isPower(round) && f.canRestart() && f.memory().storesEvents.Load()
-	f.join("a")
-	f.burst(at - 3 - f.last)
-	f.catchUp("a")
-	if resumes && !f.hasRoom(1) {
-		f.part("a", false)
+	h.memory().passedRound.Store(true)
+	h.began, h.example = time.Now(), fmt.Sprintf("near event %s", humanize.Comma(int64(round)))
+	defer h.circumstance("as the number of its events passes a round figure")()
+	resumes := h.memory().textualIDs.Load() == nil && h.memory().ages.get(basicReplay).failed == 0 && h.resumesPlainly()
+	kills := resumes && isPower(round) && h.canRestart() && h.memory().storesEvents.Load()
+	h.join("a")
+	h.burst(at - 3 - h.last)
+	h.catchUp("a")
+	if resumes && !h.hasRoom(1) {
+		h.part("a", false)
 	}
-	for resumes && f.last < at+f.few() {
-		if kills && at-1 <= f.last && f.last <= at+1 {
-			f.restart()
+	for resumes && h.last < at+h.few() {
+		if kills && at-1 <= h.last && h.last <= at+1 {
+			h.restart()
 		}
-		f.visit(f.few())
-		if f.seen[f.last] == nil {
-			f.burst(1) // the resume has published nothing
+		h.visit(h.few())
+		if h.seen[h.last] == nil {
+			h.burst(1) // the resume has published nothing
 		}
 	}
-	f.burst(at + 3 - f.last)
-	f.catchUp("a")
-	f.part("a", false)
+	h.burst(at + 3 - h.last)
+	h.catchUp("a")
+	h.part("a", false)
 	if resumes {
-		f.visit(min(approach, max(f.few(), f.known.depth/2)))
+		h.visit(min(approach, max(h.few(), h.known.depth/2)))
 	}
-	f.example = ""
+	h.example = ""
 	return ""
 }
 
 // currentAge publishes a few events, whose ids may tell.
-func (f *feed) currentAge() int {
-	f.witness(2)
-	return f.age()
+func (h *history) currentAge() int {
+	h.publishSeen(2)
+	return h.age()
 }
 
 // recordedGrowth returns that of a replay; zero in any other run.
-func (f *feed) recordedGrowth() (g growth) {
-	if raw := f.Replaying(); raw != nil {
+func (h *history) recordedGrowth() (g growth) {
+	if raw := h.Replaying(); raw != nil {
 		if err := json.Unmarshal(raw, &g); err != nil {
-			f.T.Inconclusive("the steps of the replay cannot be read: %v", err)
+			h.T.Inconclusive("the steps of the replay cannot be read: %v", err)
 		}
 	}
 	return g
 }
 
 // regainAge brings a new server to the age at which it has failed.
-func (f *feed) regainAge(recorded int) {
-	f.learn(basics[:]...)
-	lacking := recorded - f.currentAge()
+func (h *history) regainAge(recorded int) {
+	h.learn(basics[:]...)
+	lacking := recorded - h.currentAge()
 	if lacking <= 0 {
 		return
 	}
-	if lacking > f.growthLimit() || f.grow(lacking, time.Now().Add(f.Deadline()*3/4)) != "" {
-		f.OutOfTime("the server could not be given the %d events that it had had; %s", recorded, goFurther)
+	if lacking > h.growthLimit() || h.grow(lacking, time.Now().Add(h.Deadline()*3/4)) != "" {
+		h.OutOfTime("the server could not be given the %d events that it had had; %s", recorded, goFurther)
 	}
 }
 
 // growthGenerator ages the server in its first round. Each later round repeats the basic exchanges.
 func growthGenerator() conformance.Case {
-	c := newCase("age/growth", "delivery and replay hold as the number of events passes powers of two and ten", lawDelivery, onFeed(growOld), hasPublish)
+	c := newCase("age/growth", "delivery and replay hold as the number of events passes powers of two and ten", lawDelivery, inSteps(growOld), hasPublish)
 	c.Laws, c.Explores = append(c.Laws, lawAnnounce), true
 	run := c.Run
 	c.Run = func(ctx context.Context, t *conformance.T) {
@@ -207,59 +207,59 @@ func growthGenerator() conformance.Case {
 	return c
 }
 
-func growOld(f *feed) {
-	f.generated, f.resumes = true, true
-	f.learn(basics[:]...)
-	recorded := f.recordedGrowth()
-	f.suspectAge()
+func growOld(h *history) {
+	h.generated, h.resumes = true, true
+	h.learn(basics[:]...)
+	recorded := h.recordedGrowth()
+	h.suspectAge()
 	switch {
 	case recorded.Events > 0:
-		f.passAgain(recorded.Events)
-	case f.memory().grown.Load() == nil:
-		f.memory().grown.Store(new("stopped by a finding"))
-		f.memory().grown.Store(new(f.passRounds()))
+		h.passAgain(recorded.Events)
+	case h.memory().grown.Load() == nil:
+		h.memory().grown.Store(new("stopped by a finding"))
+		h.memory().grown.Store(new(h.passRounds()))
 	}
-	f.suspectAge()
-	if grown := f.memory().grown.Load(); grown != nil {
-		f.Note("age", "%s", *grown)
-		if !f.memory().passedRound.Load() {
-			f.Unsupported("the server has passed no round number of events: %s", *grown)
+	h.suspectAge()
+	if grown := h.memory().grown.Load(); grown != nil {
+		h.Note("age", "%s", *grown)
+		if !h.memory().passedRound.Load() {
+			h.Unsupported("the server has passed no round number of events: %s", *grown)
 		}
 	}
 }
 
 // passRounds goes from one round number to the next, and says how far it has come.
-func (f *feed) passRounds() string {
-	within := f.Deadline() / 2
-	if search := casecontext.From(f.Context()).Search; !search.Until.IsZero() {
-		within = min(within, max(f.Timing().Reply, time.Until(search.End)/3))
-	} else if f.Input() != nil {
-		within = f.Timing().Reply
+func (h *history) passRounds() string {
+	within := h.Deadline() / 2
+	if search := casecontext.From(h.Context()).Search; !search.Until.IsZero() {
+		within = min(within, max(h.Timing().Reply, time.Until(search.End)/3))
+	} else if h.Input() != nil {
+		within = h.Timing().Reply
 	}
 	until := time.Now().Add(within)
 	for {
-		age := f.currentAge()
+		age := h.currentAge()
 		round := nextRound(age + approach)
-		if f.last+round-age > f.growthLimit() {
+		if h.last+round-age > h.growthLimit() {
 			return fmt.Sprintf("grown to %d events", age)
 		}
-		f.Steps(growth{round})
-		if stopped := f.pass(age, round, until); stopped != "" {
-			return fmt.Sprintf("grown to %d events; %s", f.currentAge(), stopped)
+		h.Steps(growth{round})
+		if stopped := h.pass(age, round, until); stopped != "" {
+			return fmt.Sprintf("grown to %d events; %s", h.currentAge(), stopped)
 		}
 	}
 }
 
 // passAgain repeats a finding. A server that is too old for it by now is restarted, or else brought to the next multiple.
-func (f *feed) passAgain(round int) {
-	f.Steps(growth{round})
-	age := f.currentAge()
-	if age+approach > round && f.canRestart() && !f.memory().storesEvents.Load() {
-		f.restart()
-		age = f.currentAge()
+func (h *history) passAgain(round int) {
+	h.Steps(growth{round})
+	age := h.currentAge()
+	if age+approach > round && h.canRestart() && !h.memory().storesEvents.Load() {
+		h.restart()
+		age = h.currentAge()
 	}
 	next := ((age+approach-1)/round + 1) * round
-	if next-age > f.growthLimit() || f.pass(age, next, time.Now().Add(f.Deadline()*3/4)) != "" {
-		f.Skipped("some of the %d events that the server had had; %s", round, goFurther)
+	if next-age > h.growthLimit() || h.pass(age, next, time.Now().Add(h.Deadline()*3/4)) != "" {
+		h.Skipped("some of the %d events that the server had had; %s", round, goFurther)
 	}
 }

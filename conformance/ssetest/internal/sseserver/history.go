@@ -29,8 +29,22 @@ type history struct {
 	around  map[int][2]string // the text before and behind the token of each event that has any
 	alone   map[int]string    // the text of each event that has no token
 
-	feed        *feed // nil unless the case plays steps
-	unmonitored bool  // the monitor knows nothing of restarts and evicted ids
+	trace       *trace // nil unless the case plays steps
+	unmonitored bool   // the monitor knows nothing of restarts and evicted ids
+
+	readers   map[string]*subscriber
+	seen      map[int]*wire.Event // the events whose ids are known
+	routine   []string            // the types of other events that come where there is no gap
+	resumedAt map[string]cursor   // by reader, its latest Last-Event-ID
+	counts    map[string]int
+	points    []string // of coverage
+
+	lateHead    bool // the latest stream was answered only with its first event
+	getsHistory bool // a new stream has brought earlier events
+
+	unordered  int // the last event that was published together with others
+	restarted  int // the last event before the latest restart
+	unpromised int // the last event that a restart or large events may have pushed out of the replay buffer
 
 	began       time.Time
 	subscribers []*subscriber
@@ -58,6 +72,7 @@ func newHistory(w *wire.T) *history {
 	h := &history{
 		T: w, session: w.Open(), known: known, prefix: w.Unique("assay") + "-n", refused: map[int]bool{}, concurrent: map[int]int{}, began: time.Now(),
 		monitor: monitor.New(monitor.Config{}), policy: monitor.Policy{Known: known.shown}, around: map[int][2]string{}, alone: map[int]string{},
+		readers: map[string]*subscriber{}, seen: map[int]*wire.Event{}, resumedAt: map[string]cursor{}, counts: map[string]int{},
 	}
 	h.ledger = h.monitor.Keep(&monitor.Ledger{Numbers: h.numbersIn, Bare: known.bare, Several: w.HTTP().Publish.Events > 1})
 	if w.HTTP().SendsBase64() {

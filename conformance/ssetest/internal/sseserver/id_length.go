@@ -14,7 +14,7 @@ import (
 )
 
 func idLengthCase() conformance.Case {
-	return newCase("session/longer-id", "a replay goes on where ids grow longer", lawResume, onFeed(longerID), hasPublish, hasIDs, hasReplay, hasLossless)
+	return newCase("session/longer-id", "a replay goes on where ids grow longer", lawResume, inSteps(longerID), hasPublish, hasIDs, hasReplay, hasLossless)
 }
 
 // textualIDs is the finding that a server compares ids as text. Each further digit takes ten times as many events, so the case repeats its
@@ -31,71 +31,71 @@ func untilLonger(id string) float64 {
 	return math.Pow10(len(digits)) - n
 }
 
-func longerID(f *feed) {
-	known := &f.memory().textualIDs
+func longerID(h *history) {
+	known := &h.memory().textualIDs
 	if found := known.Load(); found != nil {
-		f.trace = new(found.trace)
-		f.Stopped(found.finding)
+		h.trace = new(found.trace)
+		h.Stopped(found.finding)
 	}
-	if f.memory().longerIDsHeld.Load() {
+	if h.memory().longerIDsHeld.Load() {
 		// The next longer id is ten times as many events away, so a repeat only shows that the server still delivers.
-		f.leave()
+		h.leave()
 		return
 	}
-	short, long := f.lengthenIDs()
-	f.burst(1)
-	f.part("a", false)
+	short, long := h.lengthenIDs()
+	h.burst(1)
+	h.part("a", false)
 	var found textualIDs
 	for range 2 {
-		s, _ := f.reconnect("b", short)
+		s, _ := h.reconnect("b", short)
 		if s.complete() {
-			f.memory().longerIDsHeld.Store(true)
+			h.memory().longerIDsHeld.Store(true)
 			return
 		}
-		if s.busy() || s.newest <= s.published && !s.ended() && s.reaches(s.published, f.patience()) {
-			f.Unsupported("the server was too busy to resume a stream just when its ids grew longer")
+		if s.busy() || s.newest <= s.published && !s.ended() && s.reaches(s.published, h.patience()) {
+			h.Unsupported("the server was too busy to resume a stream just when its ids grew longer")
 		}
 		if found.finding.Law == "" {
-			found = textualIDs{trace: *f.trace, finding: conformance.Break{
+			found = textualIDs{trace: *h.trace, finding: conformance.Break{
 				Law: lawResume, Reason: "a resumed stream brings the missed events whose ids are longer than its own",
 				Expected: fmt.Sprintf("after the id %q, event %d with the id %q", short.event.LastID, long.n, long.event.LastID), Seen: s.String(),
-				Symptom: f.inItsWords(loses(conformance.SymptomMissing, "longer ids", "Does not replay events whose ids are longer than Last-Event-ID, as if it compared them as text")),
+				Symptom: h.inItsWords(loses(conformance.SymptomMissing, "longer ids", "Does not replay events whose ids are longer than Last-Event-ID, as if it compared them as text")),
 			}}
 		}
-		f.part("b", false)
+		h.part("b", false)
 		// The control: as many events are replayed where the ids have one length. Between the two tries it also rules out one long pause.
-		missed, at := f.missed, f.leave()
-		f.burst(missed)
-		if s, _ := f.reconnect("b", at); !s.complete() {
-			f.Unsupported("%d missed events are not replayed in full whatever their ids", missed)
+		missed, at := h.missed, h.leave()
+		h.burst(missed)
+		if s, _ := h.reconnect("b", at); !s.complete() {
+			h.Unsupported("%d missed events are not replayed in full whatever their ids", missed)
 		}
-		f.part("b", false)
+		h.part("b", false)
 	}
 	known.Store(&found)
-	f.trace = new(found.trace)
-	f.Stopped(found.finding)
+	h.trace = new(found.trace)
+	h.Stopped(found.finding)
 }
 
 // lengthenIDs publishes until an id is longer than the one before, and returns both.
-func (f *feed) lengthenIDs() (short, long cursor) {
+func (h *history) lengthenIDs() (short, long cursor) {
 	const otherCounters = 256 // events, for ids that count in another base
-	s := f.join("a")
-	budget, reach := otherCounters, 5*f.HTTP().LimitsOrDefaults().Events
+	s := h.join("a")
+	budget, reach := otherCounters, 5*h.HTTP().LimitsOrDefaults().Events
 	if n := untilLonger(s.events[s.newest].LastID); n <= float64(reach) {
 		budget += int(n)
 	}
-	f.record(repro.FeedLengthen, s.Name, 0)
+	h.record(repro.FeedLengthen, s.Name, 0)
 	for range budget {
 		short = s.cursor(s.newest)
-		f.publish(1)
-		if !s.reaches(f.last, f.Timing().Reply) || f.timeLeft() < 0 {
+		h.publish(1)
+		if !s.reaches(h.last, h.Timing().Reply) || h.timeLeft() < 0 {
 			break
 		}
 		if long = s.cursor(s.newest); len(long.event.LastID) > len(short.event.LastID) {
 			return short, long
 		}
 	}
-	f.unreached(f.last, budget, "the ids kept their length for %d events; a counter grows soonest on a server that has just started", f.last)
+	h.unreached(h.last, budget, "the ids kept their length for %d events; a counter grows soonest on a server that has just started", h.last)
 	return short, long
 }
 
@@ -105,9 +105,7 @@ func (h *history) idLengthsDiffer() bool {
 	for _, s := range h.subscribers {
 		events = slices.AppendSeq(events, maps.Values(s.events))
 	}
-	if h.feed != nil {
-		events = slices.AppendSeq(events, maps.Values(h.feed.seen))
-	}
+	events = slices.AppendSeq(events, maps.Values(h.seen))
 	return slices.ContainsFunc(events, func(e *wire.Event) bool { return len(e.LastID) != len(events[0].LastID) })
 }
 

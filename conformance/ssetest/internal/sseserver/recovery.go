@@ -38,9 +38,9 @@ var threeReaders = []step{{Do: stepOpen}, {Do: stepOpen, Reader: 1}, {Do: stepOp
 var howOften = []string{"once", "twice", "many times"}
 
 // reached counts what has happened to one reader, or to the server if the name is empty.
-func (f *feed) reached(name, what string) {
-	f.counts[name+what]++
-	f.points = append(f.points, fmt.Sprint(what, " ", howOften[min(f.counts[name+what], len(howOften))-1]))
+func (h *history) reached(name, what string) {
+	h.counts[name+what]++
+	h.points = append(h.points, fmt.Sprint(what, " ", howOften[min(h.counts[name+what], len(howOften))-1]))
 }
 
 func takesLong(st step) bool { return st.Do == stepOverflow || st.Do == stepRestart }

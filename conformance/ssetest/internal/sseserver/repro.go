@@ -35,8 +35,8 @@ func (h *history) program(t *conformance.T, f conformance.Finding) (*repro.Repro
 	if slices.ContainsFunc(h.subscribers, func(s *subscriber) bool { return s.Compressed() && !s.Gzipped() }) {
 		return nil, repro.Outcome{}, errFormat
 	}
-	if h.feed != nil && (h.unmonitored || f.Law == lawGap || f.Law == lawDelivery) {
-		return h.feed.script(f)
+	if h.trace != nil && (h.unmonitored || f.Law == lawGap || f.Law == lawDelivery) {
+		return h.script(f)
 	}
 	w := wire.NewT(t)
 	p := &program{Program: w.NewProgram(), h: h, session: &wire.Session{T: w, Place: h.session.Place}}

@@ -117,7 +117,7 @@ func resumeCases() []conformance.Case {
 				h.OutOfTime("publishing is too slow to fill the buffer that http.ring promises: raise deadlines.case in the profile")
 			}
 		}, wire.WebRing),
-		replay("buffer-size", "how many events are kept, and what an evicted id gets", onFeed(bufferSize), hasLossless),
+		replay("buffer-size", "how many events are kept, and what an evicted id gets", inSteps(bufferSize), hasLossless),
 		replay("unknown-id", "what an id gets that was never issued", func(h *history) {
 			h.leave()
 			h.Chose(lawResume, "the standard does not say what an unknown id gets", h.open("unknown", "assay-unknown-id", "identity").outcome())

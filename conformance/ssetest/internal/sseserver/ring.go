@@ -25,93 +25,93 @@ func (r ringSize) String() string {
 }
 
 // measureRing doubles the missed events until a replay is incomplete, and then bisects.
-func (f *feed) measureRing() (size ringSize) {
-	limit := f.HTTP().LimitsOrDefaults().Events + 1
-	for missed := min(16, limit); size.kept < limit && f.witness(missed-len(f.seen)); missed = min(2*missed, limit) {
-		r := f.visit(missed)
+func (h *history) measureRing() (size ringSize) {
+	limit := h.HTTP().LimitsOrDefaults().Events + 1
+	for missed := min(16, limit); size.kept < limit && h.publishSeen(missed-len(h.seen)); missed = min(2*missed, limit) {
+		r := h.visit(missed)
 		if !r.complete {
-			size.kept += sort.Search(missed-size.kept-1, func(i int) bool { return !f.visit(size.kept + i + 1).complete })
+			size.kept += sort.Search(missed-size.kept-1, func(i int) bool { return !h.visit(size.kept + i + 1).complete })
 			size.beyond = r.answer
-			f.suspectAge()
-			clear(f.seen) // the events of those trials lie behind the known ids, and have no numbers here
+			h.suspectAge()
+			clear(h.seen) // the events of those trials lie behind the known ids, and have no numbers here
 			break
 		}
 		size.kept, size.paged = missed, r.paged
 	}
-	f.memory().ring.Store(&size)
+	h.memory().ring.Store(&size)
 	return size
 }
 
-func bufferSize(f *feed) {
-	f.requirePlainResume()
-	size := f.measureRing()
+func bufferSize(h *history) {
+	h.requirePlainResume()
+	size := h.measureRing()
 	if size == (ringSize{}) {
-		f.OutOfTime("there was no time to measure the replay buffer")
+		h.OutOfTime("there was no time to measure the replay buffer")
 	}
-	f.Note("replay buffer", "%s", size)
-	f.Chose(lawResume, "the standard does not say how many events are kept", size.String())
+	h.Note("replay buffer", "%s", size)
+	h.Chose(lawResume, "the standard does not say how many events are kept", size.String())
 }
 
-func evictedID(f *feed) {
-	f.requirePlainResume()
-	size := f.memory().ring.Load()
+func evictedID(h *history) {
+	h.requirePlainResume()
+	size := h.memory().ring.Load()
 	if size == nil {
-		size = new(f.measureRing())
+		size = new(h.measureRing())
 	}
 	const beyond = 20
-	if size.beyond == "" || !f.witness(size.kept+beyond-len(f.seen)) {
-		f.unreached(f.last, size.kept+beyond, "%d missed events were replayed, and no older id was tried; %s", size.kept, goFurther)
+	if size.beyond == "" || !h.publishSeen(size.kept+beyond-len(h.seen)) {
+		h.unreached(h.last, size.kept+beyond, "%d missed events were replayed, and no older id was tried; %s", size.kept, goFurther)
 	}
 	// A test for a gap is often off by one.
-	far := f.visit(size.kept + beyond)
+	far := h.visit(size.kept + beyond)
 	for missed := size.kept + 2; missed >= max(1, size.kept-1); missed-- {
-		f.visit(missed)
+		h.visit(missed)
 	}
 	if far.complete {
-		f.Unsupported("the size of the replay buffer varies, and no id was evicted after %d events", size.kept+beyond)
+		h.Unsupported("the size of the replay buffer varies, and no id was evicted after %d events", size.kept+beyond)
 	}
-	f.doubtNotice(far)
+	h.doubtNotice(far)
 }
 
-func (f *feed) doubtNotice(r replay) {
+func (h *history) doubtNotice(r replay) {
 	if r.unsure {
-		f.Chose(lawAnnounce, "events were skipped, and the only notice may be a greeting; http.gap in a profile names the real one", r.answer)
+		h.Chose(lawAnnounce, "events were skipped, and the only notice may be a greeting; http.gap in a profile names the real one", r.answer)
 	}
 }
 
 // acrossRestart resumes while ids that start again would be below the old one, and again when they have passed it. The first restart
 // keeps the old id small enough for that.
-func acrossRestart(f *feed) {
-	f.requirePlainResume()
-	if !f.canRestart() {
-		f.Skipped(skippedRestart)
-		f.tryLargerID()
-		f.Unsupported(restartNeedsStart)
+func acrossRestart(h *history) {
+	h.requirePlainResume()
+	if !h.canRestart() {
+		h.Skipped(skippedRestart)
+		h.tryLargerID()
+		h.Unsupported(restartNeedsStart)
 	}
-	f.needDepth(8)
-	f.resumes = true
-	f.suspectAge() // a restart would hide that
-	f.restart()
-	f.witness(1)
-	old := f.cursorBehind(0).n
-	f.burst(1)
-	f.restart()
-	f.burst(1)
-	f.doubtNotice(f.visit(f.last - old))
-	f.burst(old)
-	f.visit(f.last - old)
+	h.needDepth(8)
+	h.resumes = true
+	h.suspectAge() // a restart would hide that
+	h.restart()
+	h.publishSeen(1)
+	old := h.cursorBehind(0).n
+	h.burst(1)
+	h.restart()
+	h.burst(1)
+	h.doubtNotice(h.visit(h.last - old))
+	h.burst(old)
+	h.visit(h.last - old)
 }
 
 // tryLargerID shows what a restart might do. It accuses nobody, since a server that stores its counter never meets such an id.
-func (f *feed) tryLargerID() {
-	id, err := strconv.ParseUint(f.leave().event.LastID, 10, 30)
+func (h *history) tryLargerID() {
+	id, err := strconv.ParseUint(h.leave().event.LastID, 10, 30)
 	if err != nil {
 		return
 	}
-	s := f.open("ahead", fmt.Sprint(id+1000), "identity")
-	if outcome := s.outcome(); !s.ended() && f.noticeOn(s) == nil {
-		f.Chose(lawAnnounce, "an id above the newest gets no notice, which loses events if ids start again after a restart; --start tests that", outcome)
-		f.Note(NoteNoRestart, restartNeedsStart)
-		f.Stop()
+	s := h.open("ahead", fmt.Sprint(id+1000), "identity")
+	if outcome := s.outcome(); !s.ended() && h.noticeOn(s) == nil {
+		h.Chose(lawAnnounce, "an id above the newest gets no notice, which loses events if ids start again after a restart; --start tests that", outcome)
+		h.Note(NoteNoRestart, restartNeedsStart)
+		h.Stop()
 	}
 }

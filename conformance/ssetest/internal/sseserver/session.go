@@ -13,18 +13,18 @@ import (
 )
 
 func sessionCases() []conformance.Case {
-	return append(gapCases(), newCase("session/mixed", "readers stall, leave and resume beside each other", lawDelivery, onFeed(func(f *feed) {
+	return append(gapCases(), newCase("session/mixed", "readers stall, leave and resume beside each other", lawDelivery, inSteps(func(h *history) {
 		// Every run plays the same steps, so that a baseline holds.
-		cuts := possible(f.T.T, []step{{Do: stepCut, Count: 2, Reset: true}, {Do: stepCut}})
-		f.play(append(cuts, drawSteps(rand.New(rand.NewPCG(1, 1)), 60)...))
+		cuts := possible(h.T.T, []step{{Do: stepCut, Count: 2, Reset: true}, {Do: stepCut}})
+		h.play(append(cuts, drawSteps(rand.New(rand.NewPCG(1, 1)), 60)...))
 	}), hasPublish))
 }
 
 func gapCases() []conformance.Case {
 	needs := []string{hasPublish, hasIDs, hasReplay, hasLossless}
 	return []conformance.Case{
-		newCase("session/evicted-id", "an id that has left the replay buffer gets a notice", lawAnnounce, onFeed(evictedID), needs...),
-		newCase("session/restart", "an id from before a restart gets the missed events or a notice", lawAnnounce, onFeed(acrossRestart), needs...),
+		newCase("session/evicted-id", "an id that has left the replay buffer gets a notice", lawAnnounce, inSteps(evictedID), needs...),
+		newCase("session/restart", "an id from before a restart gets the missed events or a notice", lawAnnounce, inSteps(acrossRestart), needs...),
 	}
 }
 
@@ -58,9 +58,9 @@ func possible(t *conformance.T, steps []step) []step {
 }
 
 func playSession(h *history, steps []step) {
-	onFeed(func(f *feed) {
-		f.play(steps)
-		casecontext.From(f.Context()).Search.Coverage.Reached(f.points...)
+	inSteps(func(h *history) {
+		h.play(steps)
+		casecontext.From(h.Context()).Search.Coverage.Reached(h.points...)
 	})(h)
 }
 

@@ -91,14 +91,11 @@ func (s *subscriber) stall(active *subscriber, total int, others ...*subscriber)
 
 // verifyOpen is verify for a stream that the case is not about, and that the server may have ended or told of a gap.
 func (s *subscriber) verifyOpen(when string) {
-	defer s.h.circumstance(when)()
-	f := s.h.feed
-	if f == nil {
-		f = &feed{history: s.h}
-	}
-	s.reaches(f.last, f.Timing().Quiet)
+	h := s.h
+	defer h.circumstance(when)()
+	s.reaches(h.last, h.Timing().Quiet)
 	live := s.sync()
-	if want, got := s.compare(); !(live && slices.Equal(want, got)) && f.awaitNotice(s) == nil && !s.ended() {
+	if want, got := s.compare(); !(live && slices.Equal(want, got)) && h.awaitNotice(s) == nil && !s.ended() {
 		s.verify(lawDelivery, inOrder)
 	}
 }

@@ -78,38 +78,38 @@ func drawSession(r *rand.Rand) []step {
 	return steps
 }
 
-func (f *feed) play(steps []step) {
+func (h *history) play(steps []step) {
 	names := readerNames
-	if limit := f.HTTP().Subscribers; !f.has(hasFanOut) {
+	if limit := h.HTTP().Subscribers; !h.has(hasFanOut) {
 		names = names[:1]
 	} else if limit > 0 {
 		names = names[:min(limit, len(names))]
 	}
-	resumes := f.resumesPlainly()
+	resumes := h.resumesPlainly()
 	for _, st := range steps {
-		if time.Since(f.began) > f.Timing().Case/2 && f.last > 0 {
-			f.Skipped("its last steps for lack of time; raise deadlines.case in the profile")
+		if time.Since(h.began) > h.Timing().Case/2 && h.last > 0 {
+			h.Skipped("its last steps for lack of time; raise deadlines.case in the profile")
 			break
 		}
-		switch why := st.impossible(f.T.T); {
+		switch why := st.impossible(h.T.T); {
 		case why != "":
-			f.Skipped("%s", why)
+			h.Skipped("%s", why)
 		case st.resumes() && !resumes:
-			f.Skipped("a resume, since the server fails even the simplest one")
+			h.Skipped("a resume, since the server fails even the simplest one")
 		default:
 			name := names[int(st.Reader)%len(names)]
-			state := f.state(name)
-			f.take(st, name)
-			f.reached(name, st.Do+" while "+state)
+			state := h.state(name)
+			h.take(st, name)
+			h.reached(name, st.Do+" while "+state)
 		}
 	}
-	for _, name := range f.names() {
-		f.catchUp(name)
+	for _, name := range h.names() {
+		h.catchUp(name)
 	}
 }
 
-func (f *feed) state(name string) string {
-	switch s := f.readers[name]; {
+func (h *history) state(name string) string {
+	switch s := h.readers[name]; {
 	case s == nil:
 		return "absent"
 	case s.stalled:
@@ -120,83 +120,83 @@ func (f *feed) state(name string) string {
 	return "live"
 }
 
-func (f *feed) take(st step, name string) {
-	switch s := f.readers[name]; {
+func (h *history) take(st step, name string) {
+	switch s := h.readers[name]; {
 	case st.Do == stepOpen && s == nil:
-		if f.join(name) == nil {
-			f.Skipped("a reader, which the server did not serve beside the others")
+		if h.join(name) == nil {
+			h.Skipped("a reader, which the server did not serve beside the others")
 		}
 	case st.Do == stepPublish:
-		if !f.burst(int(st.Count)) {
-			f.Skipped("some events for lack of time; raise deadlines.case in the profile")
+		if !h.burst(int(st.Count)) {
+			h.Skipped("some events for lack of time; raise deadlines.case in the profile")
 		}
 	case st.Do == stepStall && s != nil:
 		s.hold()
-		f.record(repro.FeedStall, name, 0)
+		h.record(repro.FeedStall, name, 0)
 	case st.Do == stepRead:
-		f.catchUp(name)
+		h.catchUp(name)
 	case st.Do == stepLeave:
-		f.part(name, st.Reset)
+		h.part(name, st.Reset)
 	case st.Do == stepResume:
-		f.part(name, st.Reset)
-		f.comeBack(name, int(st.Count))
-	case st.Do == stepRetry && f.resumedAt[name].event != nil:
-		f.part(name, st.Reset)
-		f.comeBack(name, f.last-f.resumedAt[name].n)
+		h.part(name, st.Reset)
+		h.comeBack(name, int(st.Count))
+	case st.Do == stepRetry && h.resumedAt[name].event != nil:
+		h.part(name, st.Reset)
+		h.comeBack(name, h.last-h.resumedAt[name].n)
 	case st.Do == stepCut:
-		f.part(name, false)
-		f.cutAtEachEvent(name, int(st.Count), st.Reset)
+		h.part(name, false)
+		h.cutAtEachEvent(name, int(st.Count), st.Reset)
 	case st.Do == stepCrowd:
-		f.leaveTogether(min(int(st.Count), crowdSize), st.Reset)
-		f.part(older, false)
-		f.part(younger, false)
+		h.leaveTogether(min(int(st.Count), crowdSize), st.Reset)
+		h.part(older, false)
+		h.part(younger, false)
 	case st.Do == stepIdle:
-		f.idle(f.Timing().Quiet)
+		h.idle(h.Timing().Quiet)
 	case st.Do == stepOverflow:
-		f.overflow(st)
+		h.overflow(st)
 	case st.Do == stepRestart:
-		f.restart()
+		h.restart()
 	}
 }
 
 // overflow floods one reader while the others read. It then reads on, or vanishes with its queue full.
-func (f *feed) overflow(st step) {
-	for _, name := range f.names() {
-		f.catchUp(name)
+func (h *history) overflow(st step) {
+	for _, name := range h.names() {
+		h.catchUp(name)
 	}
-	names := f.names()
+	names := h.names()
 	if len(names) == 0 {
 		return
 	}
 	var slow []*subscriber
 	for i := range min(1+int(st.Others), len(names)) {
-		slow = append(slow, f.readers[names[(int(st.Reader)+i)%len(names)]])
+		slow = append(slow, h.readers[names[(int(st.Reader)+i)%len(names)]])
 	}
-	if f.hasRoom(1) {
-		f.addBystander(younger)
+	if h.hasRoom(1) {
+		h.addBystander(younger)
 	}
 	for _, s := range slow[1:] {
-		f.take(step{Do: stepStall}, s.Name)
+		h.take(step{Do: stepStall}, s.Name)
 	}
 	if slow[0].until(0, slow[0].ended) {
-		f.Skipped("an overflow of a stream that the server has ended")
+		h.Skipped("an overflow of a stream that the server has ended")
 	} else if st.Full {
-		f.flood(slow[0], fillsBuffers, f.HTTP().LimitsOrDefaults().Events)
+		h.flood(slow[0], fillsBuffers, h.HTTP().LimitsOrDefaults().Events)
 	} else {
-		f.flood(slow[0], fillsBuffers, int(st.Count))
+		h.flood(slow[0], fillsBuffers, int(st.Count))
 	}
 	for _, s := range slow {
 		if st.Reset {
-			f.part(s.Name, true)
+			h.part(s.Name, true)
 		} else {
 			s.release() // all at once, since the publisher may wait for each of them
 		}
 	}
 	for _, s := range slow {
 		if !st.Reset {
-			f.drain(s)
+			h.drain(s)
 		}
 	}
-	f.judgeBystanders(whenAnotherLags)
-	f.part(younger, false)
+	h.judgeBystanders(whenAnotherLags)
+	h.part(younger, false)
 }

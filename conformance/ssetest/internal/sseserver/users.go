@@ -9,69 +9,69 @@ import (
 	"github.com/assay/assay/conformance/internal/repro"
 )
 
-func twoUsers(first *feed) {
-	second := newFeed(newHistory(first.AsOther()))
-	second.unmonitored, second.trace = true, first.trace
+func twoUsers(first *history) {
+	second := newHistory(first.AsOther())
+	second.unmonitored, second.Heavy, second.trace = true, true, first.trace
 	first.trace.users = append(first.trace.users, second.session)
-	users := []*feed{first, second}
-	each := func(do func(f, other *feed, name string)) {
-		for i, f := range users {
-			f.record(repro.FeedUser, "", i+1)
-			do(f, users[1-i], readerNames[i])
+	users := []*history{first, second}
+	each := func(do func(h, other *history, name string)) {
+		for i, h := range users {
+			h.record(repro.FeedUser, "", i+1)
+			do(h, users[1-i], readerNames[i])
 		}
 	}
-	began := map[*feed]cursor{}
-	each(func(f, _ *feed, name string) {
-		s := f.join(name)
-		began[f] = s.cursor(s.newest)
+	began := map[*history]cursor{}
+	each(func(h, _ *history, name string) {
+		s := h.join(name)
+		began[h] = s.cursor(s.newest)
 	})
-	each(func(f, _ *feed, _ string) { f.burst(2) })
-	each(func(f, other *feed, name string) {
-		f.record(repro.FeedRead, name, 0)
-		f.expectOwnEvents(f.readers[name], other, "on a live stream")
+	each(func(h, _ *history, _ string) { h.burst(2) })
+	each(func(h, other *history, name string) {
+		h.record(repro.FeedRead, name, 0)
+		h.expectOwnEvents(h.readers[name], other, "on a live stream")
 	})
-	each(func(f, other *feed, name string) { f.expectOwnEvents(f.join(name), other, "on a new stream") })
+	each(func(h, other *history, name string) { h.expectOwnEvents(h.join(name), other, "on a new stream") })
 	if !first.has(hasIDs) || !first.has(hasReplay) {
 		return
 	}
-	each(func(f, other *feed, name string) {
-		f.record(repro.FeedResume, name, f.last-began[f].n)
-		f.expectOwnEvents(f.open(name, began[f].event.LastID, "identity"), other, "in a replay")
-		f.record(repro.FeedBorrow, name, 0)
-		f.expectOwnEvents(f.open(name, began[other].event.LastID, "identity"), other, "after an id of that user")
+	each(func(h, other *history, name string) {
+		h.record(repro.FeedResume, name, h.last-began[h].n)
+		h.expectOwnEvents(h.open(name, began[h].event.LastID, "identity"), other, "in a replay")
+		h.record(repro.FeedBorrow, name, 0)
+		h.expectOwnEvents(h.open(name, began[other].event.LastID, "identity"), other, "after an id of that user")
 		// A server that cannot place an id may fall back on all that it has.
 		for _, id := range []string{"0", "unknown"} {
-			f.trace.add(repro.FeedStep{Do: repro.FeedInvent, Reader: name, Text: id})
-			f.expectOwnEvents(f.open(name, id, "identity"), other, "after an id that it never issued")
+			h.trace.add(repro.FeedStep{Do: repro.FeedInvent, Reader: name, Text: id})
+			h.expectOwnEvents(h.open(name, id, "identity"), other, "after an id that it never issued")
 		}
 	})
 }
 
 // expectOwnEvents has the other user publish once more, reads a stream up to a new event of its own user, and closes it.
-func (f *feed) expectOwnEvents(s *subscriber, other *feed, where string) {
+func (h *history) expectOwnEvents(s *subscriber, other *history, where string) {
 	if s == nil {
-		f.Unsupported("the server has ended a stream at once")
+		h.Unsupported("the server has ended a stream at once")
 	}
-	f.Step()
-	s.until(f.Timing().Quiet/10, s.answered)
-	for _, user := range []*feed{other, f} {
-		f.record(repro.FeedUser, "", 1+slices.Index(f.trace.users, user.session))
+	h.Step()
+	s.until(h.Timing().Quiet/10, s.answered)
+	for _, user := range []*history{other, h} {
+		h.record(repro.FeedUser, "", 1+slices.Index(h.trace.users, user.session))
 		user.burst(1)
 	}
-	f.record(repro.FeedRead, s.Name, 0)
-	s.reaches(f.last, f.Timing().Quiet+f.known.delay)
+	h.record(repro.FeedRead, s.Name, 0)
+	s.reaches(h.last, h.Timing().Quiet+h.known.delay)
 	if s.request.After == "" && !s.sync() && !s.ended() {
-		f.OutOfTime("a user's own event did not arrive in time: %s", s)
+		h.OutOfTime("a user's own event did not arrive in time: %s", s)
 	}
 	for _, e := range s.Events {
 		if strings.Contains(e.Data(), other.prefix) {
-			f.claim(repro.FeedPrivate, s.Name, 0)
-			f.Stopped(conformance.Break{
+			h.claim(repro.FeedPrivate, s.Name, 0)
+			h.Stopped(conformance.Break{
 				Law: lawPrivate, Reason: "a user gets no event that was published for another", Expected: "only the user's own events", Seen: fmt.Sprintf("%.200q", e.Raw),
 				Symptom: loses(conformance.SymptomUnexpected, "events of another user", "Sends a user the events of another user").For(where),
 			})
 		}
 	}
-	f.readers[s.Name] = s
-	f.part(s.Name, false)
+	h.readers[s.Name] = s
+	h.part(s.Name, false)
 }

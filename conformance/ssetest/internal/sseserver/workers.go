@@ -15,7 +15,7 @@ const workersID = "deployment/workers"
 
 // workersCase does not need hasPublish, which the probe takes away if it sees this fault.
 func workersCase() conformance.Case {
-	return newCase(workersID, "a stream gets events whichever worker took them", lawDelivery, onFeed(workers), hasEvents, hasFanOut, hasLossless)
+	return newCase(workersID, "a stream gets events whichever worker took them", lawDelivery, inSteps(workers), hasEvents, hasFanOut, hasLossless)
 }
 
 func unshared(seen string) conformance.Break {
@@ -47,10 +47,11 @@ func (h *history) probeWorkers(lone *subscriber, caps *conformance.Capabilities)
 // suspectWorkers is a control of lost events. The probe may have met only one worker, since the others start later or were idle.
 func (h *history) suspectWorkers() {
 	if h.memory().split.Load() == nil {
-		h.control(onFeed(func(c *feed) { c.detectSplit(c.subscribePlain("alone")) }))
+		h.control(inSteps(func(c *history) { c.detectSplit(c.subscribePlain("alone")) }))
 	}
 	if seen := h.memory().split.Load(); seen != nil && h.generated {
-		newFeed(h).reportSplit(*seen)
+		h.keepSteps()
+		h.reportSplit(*seen)
 	}
 	h.requireSharedEvents()
 }
@@ -127,33 +128,33 @@ func split(streams []*subscriber) string {
 	return fmt.Sprintf("%d streams in %d groups with no event in common: one got %.50s, another %.50s", len(streams), len(groups), monitor.Spans(groups[0]), monitor.Spans(groups[1]))
 }
 
-func workers(f *feed) {
-	if !f.canPublish() {
-		f.Unsupported(needsPublish)
+func workers(h *history) {
+	if !h.canPublish() {
+		h.Unsupported(needsPublish)
 	}
-	rounds, known := 1, f.memory().split.Load() != nil
+	rounds, known := 1, h.memory().split.Load() != nil
 	if known {
 		rounds = 6
 	}
-	seen := f.findSplit(rounds)
-	switch served := slices.DeleteFunc(slices.Clone(f.subscribers), func(s *subscriber) bool { return s.newest == 0 }); {
+	seen := h.findSplit(rounds)
+	switch served := slices.DeleteFunc(slices.Clone(h.subscribers), func(s *subscriber) bool { return s.newest == 0 }); {
 	case seen == "" && known:
-		f.Inconclusive("earlier streams had no event in common, as if workers did not share them, but that did not happen again")
+		h.Inconclusive("earlier streams had no event in common, as if workers did not share them, but that did not happen again")
 	case seen == "" && len(served) < 2:
-		f.Unsupported("events arrived on fewer than two streams")
+		h.Unsupported("events arrived on fewer than two streams")
 	case seen == "":
 		return
-	case !known && !f.subscribePlain("alone").skips():
-		f.Unsupported("streams take turns, and one alone gets every event; see delivery/every-subscriber")
+	case !known && !h.subscribePlain("alone").skips():
+		h.Unsupported("streams take turns, and one alone gets every event; see delivery/every-subscriber")
 	}
-	f.reportSplit(seen)
+	h.reportSplit(seen)
 }
 
 // reportSplit gives the script the plainest steps that lose an event.
-func (f *feed) reportSplit(seen string) {
-	f.record(repro.FeedSubscribe, "a", 0)
-	f.record(repro.FeedPublish, "", 48)
-	f.record(repro.FeedRead, "a", 0)
-	f.claim(repro.FeedExact, "a", 0)
-	f.Stopped(unshared(seen))
+func (h *history) reportSplit(seen string) {
+	h.record(repro.FeedSubscribe, "a", 0)
+	h.record(repro.FeedPublish, "", 48)
+	h.record(repro.FeedRead, "a", 0)
+	h.claim(repro.FeedExact, "a", 0)
+	h.Stopped(unshared(seen))
 }

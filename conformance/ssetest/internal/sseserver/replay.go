@@ -24,9 +24,9 @@ type replay struct {
 }
 
 // cursorBehind returns the newest known id that at least so many events have followed, or else the oldest.
-func (f *feed) cursorBehind(missed int) (at cursor) {
-	for n := f.last; n > f.unordered && (at.event == nil || f.last-at.n < missed); n-- {
-		if e := f.seen[n]; e != nil {
+func (h *history) cursorBehind(missed int) (at cursor) {
+	for n := h.last; n > h.unordered && (at.event == nil || h.last-at.n < missed); n-- {
+		if e := h.seen[n]; e != nil {
 			at = cursor{n, e}
 		}
 	}
@@ -34,23 +34,23 @@ func (f *feed) cursorBehind(missed int) (at cursor) {
 }
 
 // reconnect resumes a stream, and reads it until a new event shows that the replay is over.
-func (f *feed) reconnect(name string, at cursor) (s *subscriber, live bool) {
-	f.record(repro.FeedResume, name, f.last-at.n)
-	f.resumedAt[name] = at
-	return f.reconnectAt(name, at)
+func (h *history) reconnect(name string, at cursor) (s *subscriber, live bool) {
+	h.record(repro.FeedResume, name, h.last-at.n)
+	h.resumedAt[name] = at
+	return h.reconnectAt(name, at)
 }
 
-func (f *feed) reconnectAt(name string, at cursor) (s *subscriber, live bool) {
-	f.claim(repro.FeedExact, name, 0)
-	s = f.resume(at)
-	s.Name, f.readers[name] = name, s
+func (h *history) reconnectAt(name string, at cursor) (s *subscriber, live bool) {
+	h.claim(repro.FeedExact, name, 0)
+	s = h.resume(at)
+	s.Name, h.readers[name] = name, s
 	// A new event could push the oldest out of the buffer, so the server gets a moment first.
-	s.until(f.Timing().Quiet, s.answered)
-	if s.Resp.Status >= 300 && (len(f.readers) > 1 || s.Resp.Status == f.HTTP().Gap.Status) {
-		s.Read(f.Timing().Quiet)
+	s.until(h.Timing().Quiet, s.answered)
+	if s.Resp.Status >= 300 && (len(h.readers) > 1 || s.Resp.Status == h.HTTP().Gap.Status) {
+		s.Read(h.Timing().Quiet)
 		return s, false
 	}
-	s.reaches(f.last, f.Timing().Quiet/10+f.known.delay)
+	s.reaches(h.last, h.Timing().Quiet/10+h.known.delay)
 	return s, s.sync()
 }
 
@@ -65,9 +65,9 @@ func (s *subscriber) complete() bool {
 }
 
 // promises reports whether the server is known to keep what has followed an id. A buffer that was only measured may have an age limit.
-func (f *feed) promises(at cursor) bool {
-	recent := f.HTTP().Ring > 0 || time.Since(at.event.At) < f.Profile().Timing().Quiet
-	return recent && at.n > f.unpromised && f.last-at.n < f.known.depth-2
+func (h *history) promises(at cursor) bool {
+	recent := h.HTTP().Ring > 0 || time.Since(at.event.At) < h.Profile().Timing().Quiet
+	return recent && at.n > h.unpromised && h.last-at.n < h.known.depth-2
 }
 
 // replayViolation has the buffer model judge a resumed stream. Not every event's id is known, so its number stands for it.
@@ -95,30 +95,30 @@ func (s *subscriber) replayViolation(promised, announced bool) *partlaw.Violatio
 }
 
 // comeBack has a reader resume, and judges what it gets.
-func (f *feed) comeBack(name string, missed int) replay {
-	at := f.cursorBehind(missed)
+func (h *history) comeBack(name string, missed int) replay {
+	at := h.cursorBehind(missed)
 	if at.event == nil {
 		return replay{}
 	}
-	s, live := f.reconnect(name, at)
-	if status := s.Resp.Status; status != f.HTTP().Gap.Status && (s.busy() && status != http.StatusConflict || len(f.readers) > 1 && status >= 400) {
-		f.Skipped("a resume, which the server refused with %d", status)
-		f.part(name, false)
+	s, live := h.reconnect(name, at)
+	if status := s.Resp.Status; status != h.HTTP().Gap.Status && (s.busy() && status != http.StatusConflict || len(h.readers) > 1 && status >= 400) {
+		h.Skipped("a resume, which the server refused with %d", status)
+		h.part(name, false)
 		return replay{}
 	}
-	f.Step()
+	h.Step()
 	r, announced := replay{tried: true, complete: s.complete(), paged: s.pages > 0, answer: "no notice"}, false
 	if !r.complete {
-		f.requireComparableIDs()
-		announced = f.announcement(s, &r)
+		h.requireComparableIDs()
+		announced = h.announcement(s, &r)
 	}
-	promised, earlierProcess := f.promises(at) && !s.ended(), at.n <= f.restarted
+	promised, earlierProcess := h.promises(at) && !s.ended(), at.n <= h.restarted
 	if s.replayViolation(promised, announced || earlierProcess) != nil {
 		want, got := s.compare()
-		f.undelivered(conformance.Break{Law: lawResume, Reason: exactly, Expected: monitor.Spans(want), Seen: monitor.Spans(got), Symptom: s.difference(want, got)})
+		h.undelivered(conformance.Break{Law: lawResume, Reason: exactly, Expected: monitor.Spans(want), Seen: monitor.Spans(got), Symptom: s.difference(want, got)})
 	}
-	if earlierProcess && r.complete && at.n < f.restarted {
-		f.memory().storesEvents.Store(true)
+	if earlierProcess && r.complete && at.n < h.restarted {
+		h.memory().storesEvents.Store(true)
 	}
 	silent := !live && !s.ended()
 	switch {
@@ -126,29 +126,29 @@ func (f *feed) comeBack(name string, missed int) replay {
 	case silent && (promised || r.complete && !earlierProcess):
 		s.verify(lawResume, exactly)
 	case silent || !r.complete:
-		f.silentGap(s, silent)
+		h.silentGap(s, silent)
 	}
-	if r.complete && live && f.missed >= f.few() && f.memory().ages.get(basicReplay).firstHeld > 0 {
-		f.held(basicReplay)
+	if r.complete && live && h.missed >= h.few() && h.memory().ages.get(basicReplay).firstHeld > 0 {
+		h.held(basicReplay)
 	}
-	f.keep(s)
+	h.keep(s)
 	if !live {
-		f.part(name, false)
+		h.part(name, false)
 	}
 	return r
 }
 
 // announcement reports whether anything may have told the reader of its gap, and describes it.
-func (f *feed) announcement(s *subscriber, r *replay) bool {
-	notice := f.noticeOn(s)
-	if f.judgesGap(s) {
-		notice = f.awaitNotice(s)
+func (h *history) announcement(s *subscriber, r *replay) bool {
+	notice := h.noticeOn(s)
+	if h.judgesGap(s) {
+		notice = h.awaitNotice(s)
 	}
 	switch {
 	case s.answered() && s.Resp.Status != http.StatusOK:
 		r.answer = fmt.Sprint("status ", s.Resp.Status)
 	case notice != nil:
-		r.answer, r.unsure = fmt.Sprintf("an event of type %.60q", notice.Kind()), slices.Contains(f.routine, notice.Kind()) && !s.ended()
+		r.answer, r.unsure = fmt.Sprintf("an event of type %.60q", notice.Kind()), slices.Contains(h.routine, notice.Kind()) && !s.ended()
 	case s.ended():
 		r.answer = "the end of the stream"
 	default:
@@ -163,59 +163,59 @@ const (
 )
 
 // judgesGap is false where a restart and an eviction could both be the cause, and for a gap that a campaign has reported.
-func (f *feed) judgesGap(s *subscriber) bool {
+func (h *history) judgesGap(s *subscriber) bool {
 	reason := afterEviction
-	if s.after <= f.restarted {
+	if s.after <= h.restarted {
 		reason = afterRestart
-		if s.published-s.after > f.known.depth || f.unpromised > f.restarted {
+		if s.published-s.after > h.known.depth || h.unpromised > h.restarted {
 			return false
 		}
 	}
-	return f.cites(lawAnnounce) && !(f.generated && f.Replaying() == nil && f.Reported(lawAnnounce, reason))
+	return h.cites(lawAnnounce) && !(h.generated && h.Replaying() == nil && h.Reported(lawAnnounce, reason))
 }
 
 // silentGap ends the case over a replay that lacks events without notice. silent says that no new event has come either.
-func (f *feed) silentGap(s *subscriber, silent bool) {
-	if !f.judgesGap(s) {
+func (h *history) silentGap(s *subscriber, silent bool) {
+	if !h.judgesGap(s) {
 		return
 	}
 	if silent {
 		// The control: a server that is merely slow keeps a new stream waiting too.
-		if !f.has(hasFanOut) {
+		if !h.has(hasFanOut) {
 			s.Close()
 		}
-		if !f.open("control", "", "identity").sync() || s.reaches(s.published+1, f.Timing().Quiet) {
-			f.OutOfTime("no new event reached the resumed stream in time; the server may be slow")
+		if !h.open("control", "", "identity").sync() || s.reaches(s.published+1, h.Timing().Quiet) {
+			h.OutOfTime("no new event reached the resumed stream in time; the server may be slow")
 		}
 	}
-	f.suspectAge()
-	evicted := f.inItsWords(loses(conformance.SymptomMissing, "gap notice", "Skips events without notice when Last-Event-ID is older than its replay buffer"))
+	h.suspectAge()
+	evicted := h.inItsWords(loses(conformance.SymptomMissing, "gap notice", "Skips events without notice when Last-Event-ID is older than its replay buffer"))
 	b := conformance.Break{
 		Law: lawAnnounce, Reason: afterEviction, Symptom: evicted, Timed: silent,
 		Expected: fmt.Sprintf("events from %d, a notice, a refusal or a close", s.after+1), Seen: s.String(),
 	}
-	if s.after <= f.restarted {
+	if s.after <= h.restarted {
 		b.Reason = afterRestart
-		b.Symptom = f.inItsWords(loses(conformance.SymptomMissing, "restart notice", "Skips events without notice when Last-Event-ID is from before a restart"))
-		if s.events[f.restarted+1] != nil {
+		b.Symptom = h.inItsWords(loses(conformance.SymptomMissing, "restart notice", "Skips events without notice when Last-Event-ID is from before a restart"))
+		if s.events[h.restarted+1] != nil {
 			b.Symptom = b.Symptom.After(evicted) // it has sent all that it has, as for any id that is too old
 		}
 	}
-	f.claim(repro.FeedNotice, s.Name, 0)
-	if f.promisesNotice() {
-		f.Promised(b)
-		f.Stop()
+	h.claim(repro.FeedNotice, s.Name, 0)
+	if h.promisesNotice() {
+		h.Promised(b)
+		h.Stop()
 	}
-	f.Stopped(b)
+	h.Stopped(b)
 }
 
 // visit resumes and leaves again. It ends the case if the server takes no stream.
-func (f *feed) visit(missed int) replay {
-	r := f.comeBack("b", missed)
+func (h *history) visit(missed int) replay {
+	r := h.comeBack("b", missed)
 	if !r.tried {
-		f.Unsupported("the server takes no further stream for now")
+		h.Unsupported("the server takes no further stream for now")
 	}
-	f.part("b", false)
+	h.part("b", false)
 	return r
 }
 

@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/conformance/internal/sse/wire"
 )
 
-// A trace is what a feed has played, and the expectation that it is checking.
+// A trace is what a case of steps has played, and the expectation that it is checking.
 type trace struct {
 	users []*wire.Session
 	steps []repro.FeedStep
@@ -29,49 +29,49 @@ func (t *trace) repeatCrowd() {
 	}
 }
 
-func (f *feed) record(action repro.FeedAction, reader string, n int) {
-	f.trace.add(repro.FeedStep{Do: action, Reader: reader, N: n})
+func (h *history) record(action repro.FeedAction, reader string, n int) {
+	h.trace.add(repro.FeedStep{Do: action, Reader: reader, N: n})
 }
 
-func (f *feed) claim(action repro.FeedAction, reader string, n int) {
-	f.trace.claim = repro.FeedStep{Do: action, Reader: reader, N: n}
+func (h *history) claim(action repro.FeedAction, reader string, n int) {
+	h.trace.claim = repro.FeedStep{Do: action, Reader: reader, N: n}
 }
 
 // scriptSteps returns the steps and their claim. A short session with a flood comes twice, since the attempt that has confirmed the
 // finding was not the server's first overflow.
-func (f *feed) scriptSteps() []repro.FeedStep {
+func (h *history) scriptSteps() []repro.FeedStep {
 	const short = 40
-	once := append(slices.Clone(f.trace.steps), f.trace.claim)
+	once := append(slices.Clone(h.trace.steps), h.trace.claim)
 	if len(once) > short || !slices.ContainsFunc(once, func(s repro.FeedStep) bool { return s.Size > 0 }) {
 		return once
 	}
 	var leave []repro.FeedStep
-	for _, name := range f.names() {
+	for _, name := range h.names() {
 		leave = append(leave, repro.FeedStep{Do: repro.FeedLeave, Reader: name})
 	}
 	return slices.Concat(once, leave, once)
 }
 
 // script returns the program of the steps so far. Its exchange has them in words, since the bytes may be those of thousands of requests.
-func (f *feed) script(finding conformance.Finding) (*repro.Repro, repro.Outcome, error) {
+func (h *history) script(finding conformance.Finding) (*repro.Repro, repro.Outcome, error) {
 	var outcome repro.Outcome
 	if finding.Kind == conformance.SymptomCrash {
-		f.claim(repro.FeedServed, "", int(f.Profile().Timing().Reply.Milliseconds()))
-		f.trace.repeatCrowd()
+		h.claim(repro.FeedServed, "", int(h.Profile().Timing().Reply.Milliseconds()))
+		h.trace.repeatCrowd()
 	}
 	switch {
-	case f.HTTP().Base64 != "" || slices.ContainsFunc(f.subscribers, (*subscriber).Compressed):
+	case h.HTTP().Base64 != "" || slices.ContainsFunc(h.subscribers, (*subscriber).Compressed):
 		return nil, outcome, errFormat
-	case len(f.trace.steps) == 0, f.trace.claim.Do == "", f.trace.claim.Do == repro.FeedExact && (f.HTTP().Lossy || f.HTTP().Publish.Events > 1):
+	case len(h.trace.steps) == 0, h.trace.claim.Do == "", h.trace.claim.Do == repro.FeedExact && (h.HTTP().Lossy || h.HTTP().Publish.Events > 1):
 		return nil, outcome, wire.ErrNoProgram
 	}
-	f.Replica = ""
-	p := f.NewProgram()
-	p.Feed = &repro.Feed{Steps: f.scriptSteps(), ID: f.HTTP().ID}
-	if f.promisesNotice() {
-		p.Feed.Routine = f.routine
+	h.Replica = ""
+	p := h.NewProgram()
+	p.Feed = &repro.Feed{Steps: h.scriptSteps(), ID: h.HTTP().ID}
+	if h.promisesNotice() {
+		p.Feed.Routine = h.routine
 	}
-	for _, user := range f.trace.users {
+	for _, user := range h.trace.users {
 		client, err := p.FeedClient(user)
 		if err != nil {
 			return nil, outcome, err
@@ -86,15 +86,15 @@ func (f *feed) script(finding conformance.Finding) (*repro.Repro, repro.Outcome,
 }
 
 // attachScript is for a case that the runner does not explain.
-func (f *feed) attachScript(s conformance.Symptom) {
-	program, outcome, err := f.script(conformance.Finding{Symptom: s})
+func (h *history) attachScript(s conformance.Symptom) {
+	program, outcome, err := h.script(conformance.Finding{Symptom: s})
 	if err != nil {
 		program = &repro.Repro{None: err.Error()}
 	}
-	casecontext.From(f.Context()).Attach(s.Headline, program)
+	casecontext.From(h.Context()).Attach(s.Headline, program)
 	var records []conformance.Record
 	for _, r := range outcome.Exchange {
 		records = append(records, conformance.Record{Dir: r.Dir, Text: r.Raw})
 	}
-	f.Exhibit(s.Headline, records)
+	h.Exhibit(s.Headline, records)
 }

@@ -48,70 +48,70 @@ func (s *subscriber) queued(last int) (queuemodel.Observed, *partlaw.Violation) 
 
 // flood stalls a reader, fills its socket buffers with large events, and publishes small ones, which can only go into the server's queue.
 // It reports whether the publisher had to wait.
-func (f *feed) flood(s *subscriber, octets, small int) (blocked bool) {
-	before := f.last
-	f.record(repro.FeedStall, s.Name, 0)
-	others := slices.DeleteFunc(f.reading(), func(other *subscriber) bool { return other == s })
+func (h *history) flood(s *subscriber, octets, small int) (blocked bool) {
+	before := h.last
+	h.record(repro.FeedStall, s.Name, 0)
+	others := slices.DeleteFunc(h.reading(), func(other *subscriber) bool { return other == s })
 	blocked = !s.stall(nil, octets, others...)
-	f.trace.add(repro.FeedStep{Do: repro.FeedPublish, N: f.last - before, Size: f.largest})
-	f.unpromised = f.last
-	for i := 0; i < small && !blocked && f.timeLeft() > 0; i++ {
-		answer, accepted := f.offer("", "")
+	h.trace.add(repro.FeedStep{Do: repro.FeedPublish, N: h.last - before, Size: h.largest})
+	h.unpromised = h.last
+	for i := 0; i < small && !blocked && h.timeLeft() > 0; i++ {
+		answer, accepted := h.offer("", "")
 		blocked = answer.Resp.End == wire.BodyOpen
 		if !accepted {
 			break
 		}
 		keepUp(others)
 	}
-	f.record(repro.FeedPublish, "", f.last-f.unpromised)
+	h.record(repro.FeedPublish, "", h.last-h.unpromised)
 	return blocked
 }
 
 // drain has a flooded reader read on, and judges it.
-func (f *feed) drain(s *subscriber) queuemodel.Observed {
-	last := f.last
-	f.record(repro.FeedRead, s.Name, 0)
-	f.claim(repro.FeedNotice, s.Name, 0)
+func (h *history) drain(s *subscriber) queuemodel.Observed {
+	last := h.last
+	h.record(repro.FeedRead, s.Name, 0)
+	h.claim(repro.FeedNotice, s.Name, 0)
 	s.release()
-	s.reaches(last, f.Timing().Quiet)
+	s.reaches(last, h.Timing().Quiet)
 	live := s.sync()
 	observed, violation := s.queued(last)
 	want, got := s.compare()
 	switch {
 	case violation != nil:
-		f.claim(repro.FeedExact, s.Name, 0)
-		f.undelivered(conformance.Break{Law: lawDelivery, Reason: inOrder, Expected: monitor.Spans(want), Seen: monitor.Spans(got), Symptom: s.difference(want, got)})
+		h.claim(repro.FeedExact, s.Name, 0)
+		h.undelivered(conformance.Break{Law: lawDelivery, Reason: inOrder, Expected: monitor.Spans(want), Seen: monitor.Spans(got), Symptom: s.difference(want, got)})
 	case observed.Dropped > 0 && live:
-		f.noteDrops(observed)
-		if notice := f.awaitNotice(s); notice == nil && !s.ended() {
-			f.when = whenItLags
-			f.undelivered(conformance.Break{Law: lawGap, Reason: noSkipping, Expected: monitor.Spans(want), Seen: monitor.Spans(got), Symptom: eventdiff.Lost()})
-		} else if notice != nil && !f.isNamedNotice(notice) {
-			f.Chose(lawGap, "events were dropped, and another event may be the notice", fmt.Sprintf("%q", notice.Raw))
+		h.noteDrops(observed)
+		if notice := h.awaitNotice(s); notice == nil && !s.ended() {
+			h.when = whenItLags
+			h.undelivered(conformance.Break{Law: lawGap, Reason: noSkipping, Expected: monitor.Spans(want), Seen: monitor.Spans(got), Symptom: eventdiff.Lost()})
+		} else if notice != nil && !h.isNamedNotice(notice) {
+			h.Chose(lawGap, "events were dropped, and another event may be the notice", fmt.Sprintf("%q", notice.Raw))
 		}
-	case !live && !s.ended() && f.noticeOn(s) != nil && f.isNamedNotice(f.noticeOn(s)):
+	case !live && !s.ended() && h.noticeOn(s) != nil && h.isNamedNotice(h.noticeOn(s)):
 		observed.Policy = queuemodel.Evict
-		f.part(s.Name, false)
+		h.part(s.Name, false)
 		return observed
 	case !live && !s.ended():
-		f.when = "after a subscriber has fallen behind"
+		h.when = "after a subscriber has fallen behind"
 		s.verify(lawGap, noSkipping)
-		f.when = ""
+		h.when = ""
 	}
-	f.keep(s)
+	h.keep(s)
 	if observed.Policy == queuemodel.Evict || observed.Dropped > 0 {
-		f.reached(s.Name, "full queue")
+		h.reached(s.Name, "full queue")
 	}
 	return observed
 }
 
 const queueNote = "subscriber queue"
 
-func (f *feed) noteDrops(o queuemodel.Observed) {
+func (h *history) noteDrops(o queuemodel.Observed) {
 	if o.Policy == queuemodel.DropOldest {
-		f.Note(queueNote, "drops older events when it is full, and kept the newest %d", o.AfterGap)
+		h.Note(queueNote, "drops older events when it is full, and kept the newest %d", o.AfterGap)
 	} else {
-		f.Note(queueNote, "drops new events once %d are unread, counting those in socket buffers", o.Held)
+		h.Note(queueNote, "drops new events once %d are unread, counting those in socket buffers", o.Held)
 	}
 }
 
@@ -120,54 +120,54 @@ func overflowCase() conformance.Case {
 }
 
 func noSilentGap(h *history) {
-	f := newFeed(h)
-	s := f.joinAmongBystanders("a")
-	limit := f.HTTP().LimitsOrDefaults().Events
-	blocked := f.flood(s, stallTotal, limit)
-	unread := f.last - s.after
-	published, needed := f.last, f.unpromised+limit
-	observed := f.drain(s)
-	f.judgeBystanders(whenAnotherLags)
-	if f.readers[s.Name] != nil && time.Since(f.began) < f.Timing().Case/4 {
-		f.floodAgain(s, observed.Dropped > 0)
+	h.keepSteps()
+	s := h.joinAmongBystanders("a")
+	limit := h.HTTP().LimitsOrDefaults().Events
+	blocked := h.flood(s, stallTotal, limit)
+	unread := h.last - s.after
+	published, needed := h.last, h.unpromised+limit
+	observed := h.drain(s)
+	h.judgeBystanders(whenAnotherLags)
+	if h.readers[s.Name] != nil && time.Since(h.began) < h.Timing().Case/4 {
+		h.floodAgain(s, observed.Dropped > 0)
 	}
-	f.partAll()
+	h.partAll()
 	switch {
 	case observed.Policy == queuemodel.Evict:
-		f.Note(queueNote, "ends the stream at %s unread events, counting those in socket buffers", f.bracketEviction(observed.Held, unread))
+		h.Note(queueNote, "ends the stream at %s unread events, counting those in socket buffers", h.bracketEviction(observed.Held, unread))
 	case observed.Dropped > 0:
 	case blocked:
-		f.Note(queueNote, "holds up the publisher once %d events are unread, counting those in socket buffers", observed.Held)
+		h.Note(queueNote, "holds up the publisher once %d events are unread, counting those in socket buffers", observed.Held)
 	default:
-		f.Note(queueNote, "not full at %d unread events", observed.Held)
-		f.unreached(published, needed, "all of %d unread events arrived, so no queue has overflowed; %s", observed.Held, goFurther)
+		h.Note(queueNote, "not full at %d unread events", observed.Held)
+		h.unreached(published, needed, "all of %d unread events arrived, so no queue has overflowed; %s", observed.Held, goFurther)
 	}
 }
 
 // floodAgain fills the buffers of a stream that has recovered once. Small events and bystanders matter only where the queue has a limit.
-func (f *feed) floodAgain(s *subscriber, limited bool) {
-	small := f.HTTP().LimitsOrDefaults().Events
+func (h *history) floodAgain(s *subscriber, limited bool) {
+	small := h.HTTP().LimitsOrDefaults().Events
 	if !limited {
 		small = 0
-		f.part(older, false)
-		f.part(younger, false)
+		h.part(older, false)
+		h.part(younger, false)
 	}
 	s.Monitor = nil // it has judged as many megabytes already
-	f.flood(s, stallTotal, small)
-	f.drain(s)
-	f.judgeBystanders(whenAnotherLags)
+	h.flood(s, stallTotal, small)
+	h.drain(s)
+	h.judgeBystanders(whenAnotherLags)
 }
 
 // bracketEviction doubles the unread events until the stream is ended. What arrived before the end is only a lower bound, since a server
 // may discard the queue.
-func (f *feed) bracketEviction(survived, evicted int) string {
-	for n := max(2*survived, 64); n < evicted && time.Since(f.began) < f.Timing().Case/4; n *= 2 {
+func (h *history) bracketEviction(survived, evicted int) string {
+	for n := max(2*survived, 64); n < evicted && time.Since(h.began) < h.Timing().Case/4; n *= 2 {
 		var ended bool
 		var held int
-		trial := f.T.T.Try(monitored(onFeed(func(c *feed) {
+		trial := h.T.T.Try(monitored(inSteps(func(c *history) {
 			c.isControl = true
-			s, large := c.joinAmongBystanders("a"), min(n, stallTotal/f.largest)
-			c.flood(s, large*f.largest, n-large)
+			s, large := c.joinAmongBystanders("a"), min(n, stallTotal/h.largest)
+			c.flood(s, large*h.largest, n-large)
 			c.record(repro.FeedPublish, "", evicted-n) // the socket buffers of a script may hold more
 			observed := c.drain(s)
 			c.judgeBystanders(whenAnotherLags)
@@ -175,9 +175,9 @@ func (f *feed) bracketEviction(survived, evicted int) string {
 		})))
 		switch {
 		case trial.Verdict == conformance.Fail:
-			f.adoptShared(trial)
+			h.adoptShared(trial)
 		case trial.Verdict != conformance.Pass:
-			f.Note("a further overflow", "%s: %s", trial.Verdict, trial.Reason)
+			h.Note("a further overflow", "%s: %s", trial.Verdict, trial.Reason)
 		case ended:
 			evicted = n
 		default:

@@ -15,40 +15,17 @@ import (
 	"github.com/assay/assay/conformance/internal/sse/wire"
 )
 
-// A feed is a history with named readers, which keeps its steps for a script.
-type feed struct {
-	*history
-	trace   *trace
-	readers map[string]*subscriber
-	seen    map[int]*wire.Event // the events whose ids are known
-	routine []string            // the types of other events that come where there is no gap
-
-	lateHead    bool // the latest stream was answered only with its first event
-	getsHistory bool // a new stream has brought earlier events
-
-	resumedAt map[string]cursor // by reader, its latest Last-Event-ID
-	counts    map[string]int
-	points    []string // of coverage
-
-	unordered  int // the last event that was published together with others
-	restarted  int // the last event before the latest restart
-	unpromised int // the last event that a restart or large events may have pushed out of the replay buffer
-}
-
-func newFeed(h *history) *feed {
-	h.feed = &feed{history: h, trace: &trace{users: []*wire.Session{h.session}}, readers: map[string]*subscriber{}, seen: map[int]*wire.Event{}}
-	h.feed.resumedAt, h.feed.counts = map[string]cursor{}, map[string]int{}
-	h.Heavy = true
-	return h.feed
-}
-
-// onFeed makes a case of steps.
-func onFeed(run func(*feed)) func(*history) {
+// inSteps makes a case of named readers, whose steps are kept for a script.
+func inSteps(run func(*history)) func(*history) {
 	return func(h *history) {
 		h.unmonitored = true
-		run(newFeed(h))
+		h.keepSteps()
+		run(h)
 	}
 }
+
+// keepSteps begins a new script.
+func (h *history) keepSteps() { h.trace, h.Heavy = &trace{users: []*wire.Session{h.session}}, true }
 
 // A memory is what the cases of one run have learnt of the target.
 type memory struct {
@@ -94,120 +71,120 @@ func (h *history) unreached(steps, all int, format string, args ...any) {
 func (s *subscriber) answered() bool { return s.Resp.Status != 0 }
 
 // join opens a live stream. It returns nil if the server refuses one beside those that are open, as it may.
-func (f *feed) join(name string) *subscriber {
-	s := f.open(name, "", "identity")
-	s.until(f.Timing().Quiet/10, s.answered)
-	crowded := len(f.readers) > 0
+func (h *history) join(name string) *subscriber {
+	s := h.open(name, "", "identity")
+	s.until(h.Timing().Quiet/10, s.answered)
+	crowded := len(h.readers) > 0
 	if crowded && s.Resp.Status >= 400 || !s.sync() {
 		s.Close()
 		switch {
 		case crowded:
 			return nil
-		case s.busy() || f.memory().refusesStreams.Load():
-			f.Unsupported("the server takes no further stream for now: %s", s)
+		case s.busy() || h.memory().refusesStreams.Load():
+			h.Unsupported("the server takes no further stream for now: %s", s)
 		}
-		f.Inconclusive("no published event arrived on the new stream %s: %s", name, s)
+		h.Inconclusive("no published event arrived on the new stream %s: %s", name, s)
 	}
-	f.getsHistory = f.getsHistory || len(s.Events) > 100
+	h.getsHistory = h.getsHistory || len(s.Events) > 100
 	for _, e := range s.Events {
-		if !f.isPublished(e) && !f.isNamedNotice(e) && !slices.Contains(f.routine, e.Kind()) {
-			f.routine = append(f.routine, e.Kind())
+		if !h.isPublished(e) && !h.isNamedNotice(e) && !slices.Contains(h.routine, e.Kind()) {
+			h.routine = append(h.routine, e.Kind())
 		}
 	}
-	f.record(repro.FeedSubscribe, name, 0)
-	f.keep(s)
+	h.record(repro.FeedSubscribe, name, 0)
+	h.keep(s)
 	return s
 }
 
 // keep notes the ids that a reader has seen. It is owed the events from now on, unless its stream has ended.
-func (f *feed) keep(s *subscriber) {
+func (h *history) keep(s *subscriber) {
 	s.settle()
 	for n, e := range s.events {
-		if f.seen[n] == nil && e.LastID != "" && !f.refused[n] && n > f.unordered {
-			f.seen[n] = e
+		if h.seen[n] == nil && e.LastID != "" && !h.refused[n] && n > h.unordered {
+			h.seen[n] = e
 		}
 	}
-	f.readers[s.Name] = s
+	h.readers[s.Name] = s
 	if s.ended() {
-		f.part(s.Name, false)
+		h.part(s.Name, false)
 	}
 }
 
 // burst publishes small events, and reports whether there was time for all.
-func (f *feed) burst(count int) bool {
+func (h *history) burst(count int) bool {
 	n := 0
-	for ; n < count && (n < 16 || f.timeLeft() > 0); n++ {
-		f.publish(1)
+	for ; n < count && (n < 16 || h.timeLeft() > 0); n++ {
+		h.publish(1)
 	}
-	f.record(repro.FeedPublish, "", n)
+	h.record(repro.FeedPublish, "", n)
 	return n >= count
 }
 
 // catchUp has a reader read all that it is owed. The server may have ended its stream.
-func (f *feed) catchUp(name string) {
-	s := f.readers[name]
+func (h *history) catchUp(name string) {
+	s := h.readers[name]
 	if s == nil {
 		return
 	}
 	s.release()
-	f.record(repro.FeedRead, name, 0)
-	f.claim(repro.FeedExact, name, 0)
-	s.reaches(f.last, f.Timing().Quiet)
+	h.record(repro.FeedRead, name, 0)
+	h.claim(repro.FeedExact, name, 0)
+	s.reaches(h.last, h.Timing().Quiet)
 	live := s.sync()
 	if want, got := s.compare(); !slices.Equal(want, got) || !live && !s.ended() {
-		if _, violation := s.queued(f.last); violation != nil || f.awaitNotice(s) == nil {
+		if _, violation := s.queued(h.last); violation != nil || h.awaitNotice(s) == nil {
 			s.verify(lawDelivery, inOrder)
 		}
 	}
-	f.keep(s)
+	h.keep(s)
 }
 
 // part ends a reader's stream.
-func (f *feed) part(name string, reset bool) {
+func (h *history) part(name string, reset bool) {
 	switch {
-	case f.readers[name] == nil:
+	case h.readers[name] == nil:
 		return
 	case reset:
-		f.record(repro.FeedReset, name, 0)
+		h.record(repro.FeedReset, name, 0)
 	default:
-		f.record(repro.FeedLeave, name, 0)
+		h.record(repro.FeedLeave, name, 0)
 	}
-	f.drop(name, reset)
+	h.drop(name, reset)
 }
 
 // drop is part without a step in the script. It frees the reader's events: a long session replays many times more than it publishes.
-func (f *feed) drop(name string, reset bool) {
-	s := f.readers[name]
+func (h *history) drop(name string, reset bool) {
+	s := h.readers[name]
 	if reset {
 		s.Conn.Reset()
 	}
 	s.Close()
-	if f.unmonitored {
+	if h.unmonitored {
 		s.Events, s.Next, s.events, s.cutAfter = nil, 0, nil, nil
 	}
-	delete(f.readers, name)
+	delete(h.readers, name)
 }
 
-func (f *feed) partAll() {
-	for _, name := range f.names() {
-		f.part(name, false)
+func (h *history) partAll() {
+	for _, name := range h.names() {
+		h.part(name, false)
 	}
 }
 
-func (f *feed) names() []string { return slices.Sorted(maps.Keys(f.readers)) }
+func (h *history) names() []string { return slices.Sorted(maps.Keys(h.readers)) }
 
-// witness publishes events to one reader, so that their ids are known. It reports whether there was time for all.
-func (f *feed) witness(count int) bool {
-	f.join("a")
-	all := f.burst(count)
-	f.catchUp("a")
-	f.part("a", false)
+// publishSeen publishes events to one reader, so that their ids are known. It reports whether there was time for all.
+func (h *history) publishSeen(count int) bool {
+	h.join("a")
+	all := h.burst(count)
+	h.catchUp("a")
+	h.part("a", false)
 	return all
 }
 
-func (f *feed) idle(d time.Duration) {
-	f.record(repro.FeedIdle, "", int(d.Milliseconds()))
-	f.Sleep(d)
+func (h *history) idle(d time.Duration) {
+	h.record(repro.FeedIdle, "", int(d.Milliseconds()))
+	h.Sleep(d)
 }
 
 func (h *history) canRestart() bool { return casecontext.From(h.Context()).Target.Kill != nil }
@@ -231,40 +208,40 @@ func (h *history) restartTarget() {
 	}
 }
 
-func (f *feed) restart() {
-	f.partAll()
-	f.restartTarget()
-	f.restarted, f.unpromised = f.last, f.last
-	f.record(repro.FeedRestart, "", 0)
-	if f.HTTP().Open.Given() {
-		if answer, accepted := f.offer("", ""); !accepted {
-			f.Unsupported("a session does not outlast a restart: %s", answer.Answer())
+func (h *history) restart() {
+	h.partAll()
+	h.restartTarget()
+	h.restarted, h.unpromised = h.last, h.last
+	h.record(repro.FeedRestart, "", 0)
+	if h.HTTP().Open.Given() {
+		if answer, accepted := h.offer("", ""); !accepted {
+			h.Unsupported("a session does not outlast a restart: %s", answer.Answer())
 		}
-		f.record(repro.FeedPublish, "", 1)
+		h.record(repro.FeedPublish, "", 1)
 	}
 }
 
 // isPublished reports whether an event holds a text of any case.
-func (f *feed) isPublished(e *wire.Event) bool { return publishedText.MatchString(e.Data()) }
+func (h *history) isPublished(e *wire.Event) bool { return publishedText.MatchString(e.Data()) }
 
 var publishedText = regexp.MustCompile(marker + `[\w-]+-n\d+x`)
 
-func (f *feed) isNamedNotice(e *wire.Event) bool {
-	name := f.HTTP().Gap.Event
+func (h *history) isNamedNotice(e *wire.Event) bool {
+	name := h.HTTP().Gap.Event
 	return name != "" && (e.Kind() == name || slices.Contains(e.EventLines, name))
 }
 
-func (f *feed) promisesNotice() bool { return f.HTTP().Gap != wire.Gap{} }
+func (h *history) promisesNotice() bool { return h.HTTP().Gap != wire.Gap{} }
 
 // noticeOn returns an event that may announce a gap in what a reader is owed. Only where the profile says how gaps are announced is it
 // known that an event which every stream gets does not.
-func (f *feed) noticeOn(s *subscriber) (notice *wire.Event) {
+func (h *history) noticeOn(s *subscriber) (notice *wire.Event) {
 	for _, e := range s.Events[slices.Index(s.Events, s.events[s.after])+1:] {
 		switch {
-		case f.isNamedNotice(e):
+		case h.isNamedNotice(e):
 			return e
-		case f.isPublished(e) || keepAlive.MatchString(e.Kind()):
-		case !slices.Contains(f.routine, e.Kind()), notice == nil && !f.promisesNotice():
+		case h.isPublished(e) || keepAlive.MatchString(e.Kind()):
+		case !slices.Contains(h.routine, e.Kind()), notice == nil && !h.promisesNotice():
 			notice = e
 		}
 	}
@@ -272,7 +249,7 @@ func (f *feed) noticeOn(s *subscriber) (notice *wire.Event) {
 }
 
 // awaitNotice allows for a notice or a close that follows the events.
-func (f *feed) awaitNotice(s *subscriber) *wire.Event {
-	s.until(f.Timing().Quiet, func() bool { return f.noticeOn(s) != nil })
-	return f.noticeOn(s)
+func (h *history) awaitNotice(s *subscriber) *wire.Event {
+	s.until(h.Timing().Quiet, func() bool { return h.noticeOn(s) != nil })
+	return h.noticeOn(s)
 }
