@@ -172,6 +172,7 @@ func newT(ctx context.Context, env *environment, a attempt) *T {
 		Target:        env.cfg.targetProcess(),
 		Client:        t.clientProcess,
 		OnAdapterExit: func(handle func(string)) { t.onAdapterExit = handle },
+		Restarts:      env.health.Restarts,
 		Restart:       func() bool { return env.restart != nil && env.restart() },
 		SetOutput:     func(output string) { t.output = output },
 		MaskOutput:    func(hide func(string) string) { env.maskOutput = hide },

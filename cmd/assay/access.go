@@ -23,6 +23,7 @@ import (
 type access struct {
 	Header        []string `help:"Header of each HTTP request or WebSocket handshake; may be repeated." placeholder:"'NAME: VALUE'" sep:"none"`
 	Data          string   `help:"Start each event stream with a POST of this body." placeholder:"BODY"`
+	Publish       string   `help:"sse-server: shell command that makes the feed send an event, in place of http.publish. It gets the text on standard input and as \"$$ASSAY_TEXT\"." placeholder:"'COMMAND'" json:",omitzero"`
 	Origin        string   `help:"Origin of the WebSocket handshake." placeholder:"URL"`
 	Subprotocol   []string `help:"WebSocket subprotocols to offer (default: those of STOMP)." placeholder:"NAME"`
 	ConnectHeader []string `help:"Extra header of each STOMP CONNECT; may be repeated." placeholder:"NAME:VALUE" sep:"none"`
@@ -57,6 +58,11 @@ func (a access) profile(name string, suite *conformance.Suite) (conformance.Prof
 	}
 	if a.Data != "" {
 		web.HTTP.Stream.Method, web.HTTP.Stream.Body = "POST", a.Data
+	}
+	if web.HTTP.Command = a.Publish; a.Publish != "" {
+		if err := checkPublishCommand(a.Publish, suite); err != nil {
+			return p, err
+		}
 	}
 	headers := &p.WebSocket.Header
 	if slices.Contains(suite.Schemes, "http") {
@@ -107,7 +113,7 @@ func (a access) over(earlier access) access {
 	}
 	return access{
 		Header: slices.Concat(earlier.Header, a.Header), ConnectHeader: slices.Concat(earlier.ConnectHeader, a.ConnectHeader),
-		Data: cmp.Or(a.Data, earlier.Data), Origin: cmp.Or(a.Origin, earlier.Origin), Subprotocol: a.Subprotocol,
+		Data: cmp.Or(a.Data, earlier.Data), Publish: cmp.Or(a.Publish, earlier.Publish), Origin: cmp.Or(a.Origin, earlier.Origin), Subprotocol: a.Subprotocol,
 		Login: cmp.Or(a.Login, earlier.Login), Passcode: cmp.Or(a.Passcode, earlier.Passcode),
 		CA: cmp.Or(a.CA, earlier.CA), Cert: cmp.Or(a.Cert, earlier.Cert), Key: cmp.Or(a.Key, earlier.Key),
 		RealNames: a.RealNames || earlier.RealNames, Delivery: a.Delivery.over(earlier.Delivery),
@@ -191,6 +197,7 @@ func (a access) words() (words []string) {
 	if a.Passcode != "" {
 		add("--passcode", "***")
 	}
+	add("--publish", a.Publish) // the runner masks it
 	add("--login", a.Login)
 	add("--origin", a.Origin)
 	add("--subprotocol", strings.Join(a.Subprotocol, ","))

@@ -32,14 +32,14 @@ func (p *terminal) brief(t *Target) {
 		p.line(p.paint(red, calibrationShort(h)))
 	}
 	for _, n := range h.Behaviour {
-		if slices.Contains([]string{"order", "redelivery", "form", "resets", "replay", "expected", "http", "size limit", "WebSocket", "hello", "testee", "traffic", "not judged"}, n.Key) ||
+		if slices.Contains([]string{"order", "redelivery", "form", "resets", "replay", "expected", "http", "size limit", "WebSocket", "hello", "testee", "traffic", "not judged", "feed"}, n.Key) ||
 			h.Watched {
 			p.clipped(n.Key + ": " + n.Value)
 		}
 	}
 	for _, c := range t.Cases {
 		for _, n := range c.Notes {
-			if len(c.Timeline) > 0 || slices.Contains([]string{"idle stream", "replay buffer", "subscriber queue", "new streams"}, n.Key) {
+			if len(c.Timeline) > 0 || slices.Contains([]string{"idle stream", "replay buffer", "subscriber queue", "new streams", "replay", "feed", "an id above the newest"}, n.Key) {
 				p.line(n.Key + ": " + n.Value)
 			}
 		}

@@ -66,6 +66,8 @@ type Values struct {
 	// OnAdapterExit sets a function that is called with the last error of an adapter whose process has exited. If it returns, the case
 	// ends as inconclusive.
 	OnAdapterExit func(func(lastError string))
+	// Restarts returns how often the runner has restarted the target after a death.
+	Restarts func() int
 	// Restart brings back a target that has died, and reports whether it has done so. Only a probe may call it.
 	Restart func() bool
 	// MaskOutput has the target's output pass through hide too, for secrets that the suite learns as it runs. Only a probe may call it.

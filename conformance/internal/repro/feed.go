@@ -4,12 +4,20 @@ import (
 	_ "embed"
 	"fmt"
 	"strings"
+	"text/template"
 )
 
 //go:embed feed.py.tmpl
 var feedText string
 
-var feedTemplate = parse(feedText)
+//go:embed witness.py.tmpl
+var witnessText string
+
+var feedTemplate = func() *template.Template {
+	t := parse(feedText)
+	template.Must(t.New("witness").Parse(witnessText))
+	return t
+}()
 
 const maxFeedLines = 400
 
@@ -21,6 +29,8 @@ type Feed struct {
 	ID string `json:"id,omitempty"`
 	// Routine are the types of events that announce no gap, besides keep-alives.
 	Routine []string `json:"routine,omitempty"`
+	// Witness, if not empty, says that the feed makes its own events, and by which fields they are known: "id", "data" or "id,data".
+	Witness string `json:"witness,omitempty"`
 }
 
 // A FeedClient has the requests of one user.
@@ -63,6 +73,13 @@ const (
 	FeedPrivate   FeedAction = "expect_own_events"
 )
 
+// The actions of a feed with a witness.
+const (
+	FeedSameEvents FeedAction = "expect_same_events"
+	FeedResumes    FeedAction = "expect_exact_replays"
+	FeedOldID      FeedAction = "expect_replay_or_notice"
+)
+
 // feedActions have the arguments of each function, and the step in words.
 var feedActions = map[FeedAction]struct{ arguments, words string }{
 	FeedSubscribe: {"{reader}", "{reader} subscribes"},
@@ -87,6 +104,10 @@ var feedActions = map[FeedAction]struct{ arguments, words string }{
 	FeedNotice:    {"{reader}", "{reader} is owed each event, or a notice"},
 	FeedServed:    {"millis={n}", "a new stream is asked for"},
 	FeedPrivate:   {"{reader}", "{reader} is owed no event of the other user"},
+
+	FeedSameEvents: {"events={n}", "readers come and go, and are owed the next {n} events of the witness"},
+	FeedResumes:    {"missed={n}, tries={size}", "readers resume, {n} behind the witness, and are owed each event once, in order"},
+	FeedOldID:      {"missed={n}", "a reader resumes, {n} behind the witness, and is owed each event, or a notice"},
 }
 
 // FeedTarget is the Text of a [FeedReplica] that returns to the target.
@@ -108,7 +129,7 @@ func (s FeedStep) fill(template string, quote func(string) string) string {
 // String returns the step in words.
 func (s FeedStep) String() string {
 	words := feedActions[s.Do].words
-	if s.Size > 0 {
+	if s.Size > 0 && s.Do == FeedPublish {
 		words += ", of {size} bytes"
 	}
 	return s.fill(words, func(text string) string { return text })
@@ -122,6 +143,10 @@ func (f *Feed) python(h Heading, names []Name) (string, error) {
 		Uses           map[string]bool
 	}{script: script{Heading: h.commented(), Title: textLiteral(h.Headline)}, ID: textLiteral(f.ID), Uses: map[string]bool{"id": f.ID != ""}}
 	data.names(names)
+	for field := range strings.SplitSeq(f.Witness, ",") {
+		data.Uses["witness_"+field] = true
+	}
+	data.Uses["witness"] = f.Witness != ""
 	for _, kind := range f.Routine {
 		data.Routine = append(data.Routine, textLiteral(kind))
 	}

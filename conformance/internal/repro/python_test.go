@@ -204,9 +204,20 @@ func TestFeedScript(t *testing.T) {
 	const attack = "\"'\\\r\n\u2028import evil"
 	request := TextOf("GET / HTTP/1.1\r\n{http_cookie}\r\n")
 	feed := &Feed{ID: attack, Routine: []string{attack}, Clients: []FeedClient{{Open: request, Stream: request, Resume: request, Publish: request, Session: attack}}}
+	witnessed := &Feed{ID: attack, Clients: feed.Clients, Witness: "id,data"}
 	for _, action := range slices.Sorted(maps.Keys(feedActions)) {
-		feed.Steps = append(feed.Steps, FeedStep{Do: action, Reader: "a", N: 1, Text: attack})
+		step := FeedStep{Do: action, Reader: "a", N: 1, Text: attack}
+		if action == FeedSameEvents || action == FeedResumes || action == FeedOldID {
+			witnessed.Steps = append(witnessed.Steps, step)
+		} else {
+			feed.Steps = append(feed.Steps, step)
+		}
 	}
+	withWitness, err := (&Repro{Feed: witnessed}).Python(Heading{File: "witness.py", Headline: "Loses events", Law: "SSE-DELIVERY-003"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	golden(t, "sse_witness.py", withWitness)
 	r := Repro{Feed: feed, Names: []Name{FromEnvironment("HTTP", "Cookie")}}
 	script, err := r.Python(Heading{File: "feed.py", Headline: "Loses events", Law: "SSE-DELIVERY-003"})
 	if err != nil {

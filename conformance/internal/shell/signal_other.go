@@ -5,6 +5,7 @@ package shell
 import (
 	"errors"
 	"fmt"
+	"os/exec"
 	"runtime"
 )
 
@@ -12,3 +13,5 @@ import (
 func Signal(*Process, Request) error {
 	return fmt.Errorf("signals on %s: %w", runtime.GOOS, errors.ErrUnsupported)
 }
+
+func killWithChildren(*exec.Cmd) {}

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"net/http"
-	"net/url"
 	"reflect"
 	"strings"
 	"time"
@@ -60,10 +59,11 @@ type Identity struct {
 // AsOther returns the profile of the second user.
 func (p HTTP) AsOther() HTTP {
 	other := p.Other
-	for _, r := range []*Request{&p.Stream, &p.Open, &p.Init, &p.Shut} {
+	for _, r := range []*Request{&p.Stream, &p.Open, &p.Init, &p.Shut, &p.Subscribe} {
 		r.Header = other.replacing(r.Header)
 	}
 	p.Header, p.Publish, p.Burst, p.Other = other.replacing(p.Header), other.Publish, Request{}, Identity{}
+	p.Command = ""
 	if other.Events != "" {
 		p.Events, p.Stream.Path = other.Events, ""
 	}
@@ -96,8 +96,7 @@ func (p HTTP) validateFeed() error {
 		return fmt.Errorf("http: limits: release %v is outside 0 to %v", release, MaxRelease)
 	}
 	for i, replica := range p.Replicas {
-		u, err := url.Parse(replica)
-		if err != nil || defaultPorts[u.Scheme] == "" || u.Hostname() == "" || strings.TrimSuffix(replica, "/") != u.Scheme+"://"+u.Host {
+		if !isOrigin(replica) {
 			return fmt.Errorf("http: replicas: entry %d is no origin such as http://127.0.0.1:8001; paths and credentials are those of the target", i+1)
 		}
 	}

@@ -3,7 +3,9 @@ package wire
 import (
 	"cmp"
 	"encoding/json"
+	"net"
 	"net/url"
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -56,6 +58,26 @@ var defaultPorts = map[string]string{"http": "80", "https": "443"}
 
 func origin(u *url.URL) string {
 	return u.Scheme + "://" + strings.ToLower(u.Hostname()) + ":" + cmp.Or(u.Port(), defaultPorts[u.Scheme])
+}
+
+func isOrigin(text string) bool {
+	u, err := url.Parse(text)
+	return err == nil && defaultPorts[u.Scheme] != "" && u.Hostname() != "" && strings.TrimSuffix(text, "/") == u.Scheme+"://"+u.Host
+}
+
+var leadingOrigin = regexp.MustCompile(`^\w+://[^/?#]*`)
+
+// Origin returns the scheme, host and port of a request whose path is a whole URL; empty for a request to the target.
+func (r Request) Origin() string { return leadingOrigin.FindString(r.Path) }
+
+// OnThisMachine resolves no name: what one stands for can change.
+func OnThisMachine(host string) bool { return host == "localhost" || net.ParseIP(host).IsLoopback() }
+
+// MayContact reports whether requests may go to an origin that a profile names. The profile may be somebody else's.
+func (w *T) MayContact(origin string) bool {
+	own, _, _ := net.SplitHostPort(w.Target().Address)
+	u, _ := url.Parse(origin) // the profile has been validated
+	return u.Hostname() == own || OnThisMachine(u.Hostname()) || casecontext.From(w.Context()).AllowRemote
 }
 
 // streamURL reads the URL from the answer to open. It has to be on the target's origin, since credentials are sent to it.

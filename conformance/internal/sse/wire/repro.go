@@ -21,6 +21,8 @@ var (
 	ErrNoProgram  = errors.New("no single event, or its absence, shows this kind of fault")
 	ErrNotAgain   = errors.New("the fault did not show when the plainest exchange for it was played")
 	ErrSessionURL = errors.New("a script cannot follow the URL that http.open gives")
+	errSource     = errors.New("a script sends all its requests to the target, and runs no command")
+	errSubscribe  = errors.New("a script cannot send http.subscribe")
 	errHTTP2      = errors.New("the target speaks only HTTP/2, which Python's standard library does not")
 	errLogin      = errors.New("a script would hold the values of http.open, which may be secrets")
 )
@@ -32,13 +34,26 @@ func (w *T) OfferProgram(program func(*conformance.T, conformance.Finding) (*rep
 			f.Symptom = w.Diagnose(t, f)
 		}
 		casecontext.From(t.Context()).Reproduce(func() (*repro.Repro, repro.Outcome, error) {
-			if w.HTTP2 {
-				return nil, repro.Outcome{}, errHTTP2
+			if err := w.unscriptable(); err != nil {
+				return nil, repro.Outcome{}, err
 			}
 			return program(t, f)
 		})
 		return conformance.Explanation{Symptom: f.Symptom}
 	})
+}
+
+// unscriptable returns why no script can talk to the target, if none can.
+func (w *T) unscriptable() error {
+	switch p := w.HTTP(); {
+	case w.HTTP2:
+		return errHTTP2
+	case p.Command != "" || p.Publish.Origin() != "":
+		return errSource
+	case p.Subscribe.Given():
+		return errSubscribe
+	}
+	return nil
 }
 
 // A Program is a reproduction over HTTP that is being written.
@@ -105,8 +120,8 @@ func (p *Program) FeedClient(session *Session) (c repro.FeedClient, err error) {
 	w, user := session.T, ""
 	profile := w.HTTP()
 	switch {
-	case w.HTTP2:
-		return c, errHTTP2
+	case w.unscriptable() != nil:
+		return c, w.unscriptable()
 	case profile.Open.GivesURL():
 		return c, ErrSessionURL
 	case mask.InLogin(profile.Open.Path, profile.Open.Body) != nil:
@@ -129,7 +144,9 @@ func (p *Program) FeedClient(session *Session) (c repro.FeedClient, err error) {
 	}
 	c.Stream = text(x.AskingText(StreamRequest{}))
 	c.Resume = text(x.AskingText(StreamRequest{After: "xCURSORx", Resume: profile.Resume}))
-	c.Publish = text(w.encode(x.publishing("xTEXTx", "id", "xIDx"), closing))
+	if profile.Publish.Given() {
+		c.Publish = text(w.encode(x.publishing("xTEXTx", "id", "xIDx"), closing))
+	}
 	return c, nil
 }
 

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"net/http"
@@ -35,7 +36,8 @@ type HTTP struct {
 	Init Request `yaml:"init"`
 	// Open creates a separate session for each case. Without it, all cases share one stream.
 	Open Request `yaml:"open"`
-	// Publish makes the target emit events, at least one of which contains {text}.
+	// Publish makes the target emit events, at least one of which contains {text}. Its path, like that of Burst, may be a whole URL
+	// on another origin, to which Header is not sent.
 	Publish Request `yaml:"publish"`
 	// Burst makes the target emit {count} events or a few more, as fast as it can, with {text} in their data.
 	Burst Request `yaml:"burst"`
@@ -76,6 +78,14 @@ type HTTP struct {
 	Other Identity `yaml:"other"`
 	// Replicas are the origins of further instances that serve the same feed, such as "http://127.0.0.1:8001".
 	Replicas []string `yaml:"replicas"`
+	// Subscribe is sent for each stream once its first event has come. {first.NAME} is that member of the event's JSON data, and {first}
+	// the whole data.
+	Subscribe Request `yaml:"subscribe"`
+	// Unordered says that the target promises no order of events.
+	Unordered bool `yaml:"unordered"`
+	// Command is a shell command that makes the target emit an event, in place of Publish. It gets the text on standard input and in the
+	// variable ASSAY_TEXT. No file sets it, since a profile may be somebody else's.
+	Command string `yaml:"-"`
 }
 
 // Bounds of what a profile may state. A smaller event has no room for the text by which it is recognised.
@@ -131,7 +141,10 @@ func (p HTTP) validate() error {
 	for _, f := range []struct {
 		name string
 		r    Request
-	}{{"stream", p.Stream}, {"init", p.Init}, {"open", p.Open}, {"publish", p.Publish}, {"burst", p.Burst}, {"shut", p.Shut}} {
+	}{{"stream", p.Stream}, {"init", p.Init}, {"open", p.Open}, {"publish", p.Publish}, {"burst", p.Burst}, {"shut", p.Shut}, {"subscribe", p.Subscribe}} {
+		if f.r.Origin() != "" && f.name != "publish" && f.name != "burst" {
+			return fmt.Errorf("http: %s: the path does not begin with /; only publish and burst may go to another origin", f.name)
+		}
 		if err := f.r.validate(); err != nil {
 			return fmt.Errorf("http: %s: %w", f.name, err)
 		}
@@ -182,7 +195,9 @@ func (r Request) validate() error {
 		return nil
 	case !slices.Contains([]string{http.MethodGet, http.MethodPost, http.MethodPut, http.MethodPatch, http.MethodDelete}, r.Method):
 		return fmt.Errorf("method %q is none of GET, POST, PUT, PATCH, DELETE", r.Method)
-	case !strings.HasPrefix(r.Path, "/") && !strings.HasPrefix(r.Path, sessionURL):
+	case r.Origin() != "" && !isOrigin(r.Origin()):
+		return errors.New("the path is no URL such as http://127.0.0.1:5561/publish; put credentials under header")
+	case !strings.HasPrefix(r.Path, "/") && !strings.HasPrefix(r.Path, sessionURL) && r.Origin() == "":
 		return fmt.Errorf("path %q does not begin with /", r.Path)
 	case r.Status != 0 && (r.Status < 200 || r.Status > 299):
 		return fmt.Errorf("status %d is outside 200 to 299", r.Status)
@@ -226,10 +241,10 @@ func (p HTTP) LoginAdvice() string {
 func (p Section) Secrets() []string {
 	h := p.HTTP
 	all := slices.Concat(mask.Configured(h.Header), mask.InRequest(h.Events, ""), mask.InRequest(h.Capabilities, ""), mask.InRequest(h.Resume, ""))
-	for _, r := range []Request{h.Stream, h.Init, h.Open, h.Publish, h.Burst, h.Shut} {
+	for _, r := range []Request{h.Stream, h.Init, h.Open, h.Publish, h.Burst, h.Shut, h.Subscribe} {
 		all = slices.Concat(all, mask.Configured(r.Header), mask.InRequest(r.Path, r.Body))
 	}
-	all = append(all, mask.InLogin(h.Open.Path, h.Open.Body)...)
+	all = slices.Concat(all, mask.InLogin(h.Open.Path, h.Open.Body), mask.InCommand(h.Command))
 	if h.Other.Publish.Given() {
 		all = append(all, Section{h.AsOther()}.Secrets()...)
 	}

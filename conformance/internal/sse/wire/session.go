@@ -273,7 +273,7 @@ func wanted(r Request) string {
 
 // Try sends a request; the error says that no connection could be opened.
 func (w *T) Try(name string, r Request) (*Stream, error) {
-	if w.HTTP2 {
+	if w.HTTP2 && r.Origin() == "" {
 		return w.send(name, r, nil)
 	}
 	return w.send(name, r, closing)
@@ -291,6 +291,14 @@ var oneLine = strings.NewReplacer("\r", " ", "\n", " ").Replace
 
 // send writes one request on a connection of its own. Fields replace the profile's headers of the same name.
 func (w *T) send(name string, r Request, fields []Field) (*Stream, error) {
+	if origin := r.Origin(); origin != "" {
+		if !w.MayContact(origin) {
+			w.Blocked("prerequisite", "the profile sends requests to %s, which is neither the target's host nor this machine: pass --allow-remote if it is yours", origin)
+		}
+		// What the probe has learnt of the target's version of HTTP says nothing of another origin.
+		defer func(replica string, http2 bool) { w.Replica, w.HTTP2 = replica, http2 }(w.Replica, w.HTTP2)
+		w.Replica, w.HTTP2 = origin, false
+	}
 	return w.SendRaw(name, w.encode(r, fields))
 }
 
@@ -310,7 +318,12 @@ func (w *T) encode(r Request, fields []Field) string {
 	if w.HTTP2 {
 		version = "HTTP/2.0"
 	}
-	fmt.Fprintf(&b, "%s %s %s\r\nHost: %s\r\n", r.Method, r.Path, version, oneLine(cmp.Or(header["Host"], w.host())))
+	host := w.host()
+	if origin := r.Origin(); origin != "" {
+		_, host, _ = strings.Cut(origin, "://")
+		r.Path = "/" + strings.TrimPrefix(r.Path[len(origin):], "/")
+	}
+	fmt.Fprintf(&b, "%s %s %s\r\nHost: %s\r\n", r.Method, r.Path, version, oneLine(cmp.Or(header["Host"], host)))
 	delete(header, "Host")
 	for _, f := range fields {
 		delete(header, http.CanonicalHeaderKey(f.Name))

@@ -41,7 +41,7 @@ func (r Request) Fill(pairs ...string) Request {
 	return r
 }
 
-var placeholder = regexp.MustCompile(`\{[a-z]+\}`)
+var placeholder = regexp.MustCompile(`\{[a-z]+(\.[\w.$-]+)?\}`)
 
 // isJSON reports whether a template is a JSON document with strings in it.
 func isJSON(template string) bool {
@@ -72,6 +72,9 @@ func (r Request) WithDefaults(common map[string]string) Request { return r.withH
 
 // withHeaders adds the common headers that r does not set itself. Without a session, those that name one are left out.
 func (r Request) withHeaders(common map[string]string, session bool) Request {
+	if r.Origin() != "" {
+		common = nil // they hold the target's credentials
+	}
 	header := map[string]string{}
 	for _, from := range []map[string]string{common, r.Header} {
 		for name, value := range from {

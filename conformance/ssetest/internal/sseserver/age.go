@@ -14,7 +14,6 @@ import (
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/repro"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
-	"github.com/assay/assay/conformance/internal/sse/wire"
 )
 
 // A basic is a plain exchange that is repeated as the server grows older.
@@ -91,8 +90,8 @@ func plainDelivery(h *history, names ...string) {
 			Symptom: symptom,
 		})
 	}
-	if answer, _ := h.offer("", ""); answer.Resp.Status == 0 && answer.Resp.End == wire.BodyOpen {
-		stopped(publishUnanswered, answer.Answer())
+	if o := h.offer("", ""); o.unanswered {
+		stopped(publishUnanswered, o.answer)
 	}
 	var streams []*subscriber
 	for i, name := range names {

@@ -7,7 +7,6 @@ import (
 
 	"github.com/assay/assay/conformance/internal/repro"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
-	"github.com/assay/assay/conformance/internal/sse/wire"
 )
 
 // A bystander is a healthy reader beside one that overflows, is refused or leaves. A server that changes its list of readers while it
@@ -99,7 +98,7 @@ const inFlight = 4
 
 // publishTogether has several events in flight while it calls meanwhile, and returns how many were accepted. They have no order among
 // each other, so that no reader can resume across them.
-func (h *history) publishTogether(p *wire.Publishers, meanwhile func()) (accepted int) {
+func (h *history) publishTogether(meanwhile func()) (accepted int) {
 	first := h.last + 1
 	var texts []string
 	for range inFlight {
@@ -109,8 +108,8 @@ func (h *history) publishTogether(p *wire.Publishers, meanwhile func()) (accepte
 	}
 	h.unordered = h.last
 	clear(h.seen)
-	for i, status := range p.Offer(texts, meanwhile) {
-		if h.HTTP().Publish.Worked(status) {
+	for i, taken := range h.source.offerTogether(texts, meanwhile) {
+		if taken {
 			accepted++
 		} else {
 			h.refused[first+i] = true
@@ -180,10 +179,9 @@ func (h *history) gather(streams int) (crowd []*subscriber) {
 
 // publishAround publishes before, during and after an action, since a server notices a closed stream only at its second write.
 func (h *history) publishAround(action func()) (accepted int) {
-	p := &wire.Publishers{Session: h.session}
-	defer p.Close()
+	defer h.source.release()
 	for _, meanwhile := range []func(){func() {}, action, func() {}} {
-		accepted += h.publishTogether(p, meanwhile)
+		accepted += h.publishTogether(meanwhile)
 	}
 	return accepted
 }
@@ -199,10 +197,10 @@ func publishersAlone(h *history) {
 	}
 }
 
-// arrived adds event n to what the stream has brought, in the order of numbers among events that were published together.
+// arrived adds event n to what the stream has brought, in the order of numbers among events that have no order.
 func (s *subscriber) arrived(n int) {
 	at, group := len(s.got), s.h.concurrent[n]
-	for group > 0 && at > 0 && s.got[at-1] > n && s.h.concurrent[s.got[at-1]] == group {
+	for at > 0 && s.got[at-1] > n && (group > 0 && s.h.concurrent[s.got[at-1]] == group || s.h.HTTP().Unordered) {
 		at--
 	}
 	s.got = slices.Insert(s.got, at, n)

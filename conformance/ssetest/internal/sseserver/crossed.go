@@ -78,8 +78,8 @@ func checkValues(h *history, values []string) {
 
 // publishValue publishes a value by itself, around a token, and as the other fields. It returns how many of these were accepted.
 func (h *history) publishValue(value string, fields []publishedField) (accepted int) {
-	count := func(_ any, ok bool) {
-		if ok {
+	count := func(o outcome) {
+		if o.accepted {
 			accepted++
 		}
 	}
@@ -131,7 +131,7 @@ func (h *history) resumeFromValue(k crossed.Kind) {
 		return
 	}
 	s, id := h.subscribe("first"), h.uniqueID(strings.TrimSpace(k.Texts[0]))
-	_, accepted := h.offer("", "", "id", id)
+	accepted := h.offer("", "", "id", id).accepted
 	n := h.last
 	if !accepted || !s.reaches(n, h.patience()) || s.events[n] == nil || s.events[n].LastID != id {
 		return

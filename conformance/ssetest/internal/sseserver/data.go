@@ -97,12 +97,11 @@ func (h *history) deliver(law, before, after string, fields ...string) (*subscri
 		h.reader = h.subscribe("stream")
 	}
 	s := h.reader
-	answer, accepted := h.offer(before, after, fields...)
-	if !accepted {
-		if answer.Resp.End == wire.BodyOpen {
+	if o := h.offer(before, after, fields...); !o.accepted {
+		if o.overdue {
 			h.OutOfTime("the request to publish was not answered in time")
 		}
-		h.choseOnce(law, "a server may refuse to publish a text", answer.Answer())
+		h.choseOnce(law, "a server may refuse to publish a text", o.answer)
 		return nil, 0
 	}
 	n := h.last

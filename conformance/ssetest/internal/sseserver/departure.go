@@ -60,12 +60,9 @@ func silenceAfterLeaving(h *history) {
 	h.join("a") // the runner reports a target that has died
 }
 
-// onThisMachine resolves no name: what one stands for can change.
-func onThisMachine(host string) bool { return host == "localhost" || net.ParseIP(host).IsLoopback() }
-
 func (h *history) isLocal() bool {
 	host, _, _ := net.SplitHostPort(h.Target().Address)
-	return h.Target().Reference() || onThisMachine(host) || h.canRestart()
+	return h.Target().Reference() || wire.OnThisMachine(host) || h.canRestart()
 }
 
 // mayExhaust reports whether Assay may use up the server's slots.
@@ -109,7 +106,7 @@ func (h *history) judgeStayer() {
 		return
 	}
 	h.Outwaits = true
-	if _, accepted := h.offer("", ""); accepted {
+	if h.offer("", "").accepted {
 		live := s.sync() || s.reaches(h.last, wire.LongReply(h.T.T))
 		want, got := s.compare()
 		if !slices.Equal(want, got) || !live && !h.memory().refusesStreams.Load() {

@@ -3,12 +3,9 @@ package sseserver
 import (
 	"cmp"
 	"fmt"
-	"net"
-	"net/url"
 	"slices"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/repro"
 )
 
@@ -27,11 +24,9 @@ func (h *history) at(origin string) {
 
 func replicas(h *history) {
 	defer func() { h.Replica = "" }()
-	own, _, _ := net.SplitHostPort(h.Target().Address)
 	resumes := h.resumesPlainly() && h.known.depth >= 8
 	for _, replica := range h.HTTP().Replicas {
-		u, _ := url.Parse(replica) // the profile has been validated
-		if host := u.Hostname(); host != own && !onThisMachine(host) && !casecontext.From(h.Context()).AllowRemote {
+		if !h.MayContact(replica) {
 			h.Unsupported("the replica %s is on another host, which would get the target's credentials: pass --allow-remote if it is yours", replica)
 		}
 		h.crossOver("", replica, resumes)

@@ -45,8 +45,25 @@ func twoWorkers(after int) http.Handler {
 	})
 }
 
+// ticks begins the traits of a ticker, which is judged from its URL alone.
+const ticks = "ticks, "
+
+func deployTicker(t *testing.T, traits string, cfg *conformance.Config) {
+	f, stop := &ticker{traits: strings.Split(traits, ", ")}, make(chan struct{})
+	f.crash = serveRestartable(t, f, f.restart, cfg)
+	if !f.is("restarts") {
+		cfg.Kill, cfg.Revive, cfg.Pause = nil, nil, nil
+	}
+	t.Cleanup(func() { close(stop) })
+	go f.run(stop)
+}
+
 // deploy serves an app with the traits, separated by commas, as a target that Assay can restart. Some traits are those of its profile.
 func deploy(t *testing.T, traits string, cfg *conformance.Config) {
+	if strings.HasPrefix(traits, ticks) {
+		deployTicker(t, traits, cfg)
+		return
+	}
 	h, p := &app{traits: strings.Split(traits, ", ")}, appProfile
 	handler, replica := http.Handler(h), http.Handler(h)
 	switch {
@@ -71,15 +88,20 @@ func deploy(t *testing.T, traits string, cfg *conformance.Config) {
 	}
 	t.Cleanup(stop)
 	p.Lossy, p.Replicas = h.is("coalesces"), []string{"http://" + second}
+	h.crash = serveRestartable(t, handler, h.restart, cfg)
+	cfg.Profile.Sections = []conformance.Section{wire.Section{HTTP: p}}
+}
 
+func serveRestartable(t *testing.T, handler http.Handler, restart func(), cfg *conformance.Config) (kill func()) {
 	var server atomic.Pointer[http.Server]
 	server.Store(&http.Server{})
 	address := "127.0.0.1:0"
-	cfg.Kill = func() { server.Load().Close() }
+	kill = func() { server.Load().Close() }
+	cfg.Kill = kill
 	cfg.Pause = func() (func(), error) { return func() {}, nil }
 	cfg.Revive = func(context.Context) error {
-		cfg.Kill()
-		h.restart()
+		kill()
+		restart()
 		l, err := network.Listen(virtual.TargetContext(t), address)
 		if err == nil {
 			address = l.Addr().String()
@@ -89,12 +111,12 @@ func deploy(t *testing.T, traits string, cfg *conformance.Config) {
 		}
 		return err
 	}
-	h.crash = cfg.Kill
 	if err := cfg.Revive(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(cfg.Kill)
-	cfg.Target, cfg.Profile.Sections = suitetest.Target(t, "http://"+address), []conformance.Section{wire.Section{HTTP: p}}
+	t.Cleanup(kill)
+	cfg.Target = suitetest.Target(t, "http://"+address)
+	return kill
 }
 
 func judgeApp(t *testing.T, suite *conformance.Suite, traits string, cfg conformance.Config) (res *conformance.Result) {

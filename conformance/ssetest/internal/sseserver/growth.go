@@ -89,15 +89,14 @@ func (h *history) growthLimit() int {
 // grow publishes up to that many events as fast as one reader gets them, and returns why it has stopped early, if it has.
 func (h *history) grow(events int, until time.Time) (stopped string) {
 	const between = 256 // events, after which the reader has to catch up
-	p := &wire.Publishers{Session: h.session}
-	defer p.Close()
+	defer h.source.release()
 	start, steps := h.last, len(h.trace.steps)
 	for end := start + events; h.last+inFlight < end && stopped == ""; {
 		if h.readers["a"] == nil {
 			h.join("a")
 		}
 		for last := min(end, h.last+between); h.last+inFlight < last && stopped == ""; {
-			if h.publishTogether(p, func() {}) == 0 {
+			if h.publishTogether(func() {}) == 0 {
 				stopped = "the server has refused further events"
 			} else if time.Now().After(until) {
 				stopped = "a longer --for goes further"

@@ -12,10 +12,13 @@ import (
 	"github.com/assay/assay/model/eventbusmodel"
 )
 
-// A history is what one case publishes in one session. Its events are numbered from 1, and each holds a token with its number.
+// A history is the events of one case in one session, and the streams that have brought them. Events are numbered from 1. Each holds
+// a token with its number, unless a witness numbers them.
 type history struct {
 	*wire.T
 	session *wire.Session
+	source  source   // nil: the feed makes its own events
+	witness *witness // nil: events are recognised by their tokens
 	known   behaviour
 	prefix  string
 	last    int
@@ -39,6 +42,7 @@ type history struct {
 	counts    map[string]int
 	points    []string // of coverage
 
+	notedBuffer bool // its size
 	lateHead    bool // the latest stream was answered only with its first event
 	getsHistory bool // a new stream has brought earlier events
 
@@ -74,6 +78,7 @@ func newHistory(w *wire.T) *history {
 		monitor: monitor.New(monitor.Config{}), policy: monitor.Policy{Known: known.shown}, around: map[int][2]string{}, alone: map[int]string{},
 		readers: map[string]*subscriber{}, seen: map[int]*wire.Event{}, resumedAt: map[string]cursor{}, counts: map[string]int{},
 	}
+	h.source = sourceOf(h)
 	h.ledger = h.monitor.Keep(&monitor.Ledger{Numbers: h.numbersIn, Bare: known.bare, Several: w.HTTP().Publish.Events > 1})
 	if w.HTTP().SendsBase64() {
 		h.ledger.Decode = decoded
@@ -81,15 +86,17 @@ func newHistory(w *wire.T) *history {
 	return h
 }
 
-func (h *history) canPublish() bool {
-	_, declined := h.Profile().Unsupported[hasPublish]
-	return h.HTTP().Publish.Given() && !declined
-}
+func (h *history) canPublish() bool { return h.source != nil }
 
 func (h *history) token(n int) string { return fmt.Sprintf("%s%dx", h.prefix, n) }
 
-// numbers returns the numbers of the tokens in an event.
-func (h *history) numbers(e *wire.Event) []int { return h.numbersIn(e.Data()) }
+// numbers returns those of the events that a stream has brought in e. A server may put several into one.
+func (h *history) numbers(e *wire.Event) []int {
+	if h.witness != nil {
+		return h.witness.numbers(e)
+	}
+	return h.numbersIn(e.Data())
+}
 
 func (h *history) numbersIn(data string) (found []int) {
 	for _, rest := range strings.Split(data, h.prefix)[1:] {
@@ -107,18 +114,22 @@ func (h *history) advance() {
 	h.memory().published.Add(1)
 }
 
-// publish publishes plain events, each after the one before was accepted.
+// publish publishes plain events, each after the one before was accepted. With a witness, it returns once that has got as many.
 func (h *history) publish(count int) {
+	if h.witness != nil {
+		h.witness.await(count)
+		return
+	}
 	for range count {
 		h.advance()
 		text := h.markerText(h.last)
-		h.session.PublishText(h.encode(text))
+		h.source.publish(h.encode(text))
 		h.ledger.Published(h.last, monitor.Publication{Text: text})
 	}
 }
 
 // offer publishes a token with text around it, which the target may refuse. Fields are as for [wire.Session.Offer].
-func (h *history) offer(before, after string, fields ...string) (answer *wire.Stream, accepted bool) {
+func (h *history) offer(before, after string, fields ...string) outcome {
 	if before+after != "" && !h.fits(before+h.token(h.last+1)+after) {
 		h.Unsupported("the text of this case is larger than http.largest-event")
 	}
@@ -127,16 +138,14 @@ func (h *history) offer(before, after string, fields ...string) (answer *wire.St
 }
 
 // submit asks the target to publish the next event.
-func (h *history) submit(p monitor.Publication, fields ...string) (answer *wire.Stream, accepted bool) {
+func (h *history) submit(p monitor.Publication, fields ...string) outcome {
 	h.advance()
-	answer = h.session.Offer(h.encode(p.Text+p.Suffix), fields...)
-	answer.Close()
-	accepted = h.HTTP().Publish.Worked(answer.Resp.Status)
-	h.refused[h.last] = !accepted
-	if accepted {
+	o := h.source.offer(h.encode(p.Text+p.Suffix), fields...)
+	h.refused[h.last] = !o.accepted
+	if o.accepted {
 		h.ledger.Published(h.last, p)
 	}
-	return answer, accepted
+	return o
 }
 
 // expected returns the events up to last that the bus model gives a subscriber who resumes after an event.

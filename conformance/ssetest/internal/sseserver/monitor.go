@@ -40,7 +40,8 @@ func (h *history) reportMonitored() {
 		switch {
 		case f.Law == lawLines && h.generated && h.Found(lawData):
 			// The stray line is the rest of the damaged text. One with another cause shows with the next text that arrives whole.
-		case f.Law == lawResume && h.idsMislead():
+		case f.Law == lawResume && (h.idsMislead() || h.witness != nil):
+			// A witness knows whether the feed has a replay at all, and the monitor does not.
 		case f.Law != lawDelivery && f.Law != lawData:
 			// Nothing here makes a server break off, so the end of its connection is the end of its response.
 			h.Broken(f.Break)

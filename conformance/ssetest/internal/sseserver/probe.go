@@ -18,7 +18,10 @@ type behaviour struct {
 	bare  bool          // an event's data is the published text and nothing else
 	delay time.Duration // from publishing to arrival; without publishing, until the first event
 	depth int           // how many missed events are promised or were seen to be replayed
-	shown []string      // the headlines that the plainest exchange has
+	// perEvent is how long it takes to publish an event or, without publishing, to wait for the next.
+	perEvent time.Duration
+	feed     feedTraits
+	shown    []string // the headlines that the plainest exchange has
 
 	headAtOnce bool // a stream is answered before anything is published
 }
@@ -30,7 +33,7 @@ const howToPublish = `say in a --profile how to cause one, as in http: {publish:
 func probeOver(w *wire.T) conformance.Capabilities {
 	w.Patience = 4 // the first requests to a new process are slow
 	h, p := newHistory(w), w.HTTP()
-	caps := conformance.Capabilities{Missing: map[string]string{}, Absent: map[string]string{}}
+	caps := conformance.Capabilities{Missing: map[string]string{}, Absent: map[string]string{}, Pointless: map[string]string{}}
 	if !strings.Contains(p.Burst.Path+p.Burst.Body, "{text}") {
 		caps.Absent[wire.WebBurst] = "add http.burst, with {text}, to the profile to test that a burst of events arrives whole"
 	}
@@ -53,13 +56,16 @@ func probeOver(w *wire.T) conformance.Capabilities {
 	case !serves && p.Stream.Method == http.MethodPost && !h.canPublish():
 		caps.Absent[hasAnswers] = "the answers of an LLM are judged only at a path that ends in /chat/completions, /v1/messages or /responses"
 	case !serves:
-		caps.Pointless = map[string]string{hasAnswers: "the stream is not the answer of an LLM"}
+		caps.Pointless[hasAnswers] = "the stream is not the answer of an LLM"
 	case !h.canPublish():
 		const why = "nothing is published to the server of an LLM"
-		caps.Pointless = map[string]string{hasPublish: why, hasLossless: why}
+		caps.Pointless[hasPublish], caps.Pointless[hasLossless], caps.Pointless[hasWitness] = why, why, why
+	}
+	if h.canPublish() {
+		caps.Pointless[hasWitness] = "Assay publishes its own events"
 	}
 	for _, f := range publishedFields {
-		if !p.Publish.Sets("{" + f.placeholder + "}") {
+		if p.Command != "" || !p.Publish.Sets("{"+f.placeholder+"}") {
 			caps.Absent[f.option] = "add {" + f.placeholder + "} to http.publish in the profile to test that an event's " + f.placeholder + " arrives unchanged"
 		}
 	}
@@ -92,6 +98,7 @@ func probeOver(w *wire.T) conformance.Capabilities {
 	case !live && s.newest > 0 && h.probeWorkers(s, &caps):
 	case !live:
 		caps.Absent[hasEvents], caps.Silent = "no event arrived", "no event arrived; "+howToPublish
+		caps.Absent[hasWitness] = caps.Absent[hasEvents]
 		if h.canPublish() {
 			caps.Silent = "no published event arrived; check that http.publish in the profile causes an event on this stream"
 		}
@@ -99,6 +106,7 @@ func probeOver(w *wire.T) conformance.Capabilities {
 		h.probeDelivery(s, &caps)
 	case caps.Pointless[hasPublish] == "":
 		caps.Caveat = s.DeliveryUntested()
+		h.probeWitness(s, &caps)
 	}
 	h.known.shown = h.monitor.Headlines()
 	caps.State = h.known

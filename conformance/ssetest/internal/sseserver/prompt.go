@@ -96,7 +96,7 @@ func largeEventsArrive(h *history) {
 	}
 	for _, size := range slices.Compact([]int{min(6000, most), min(20_000, most), most}) {
 		before := len(s.Events)
-		if _, accepted := h.offer("", strings.Repeat("l", size)); !accepted {
+		if !h.offer("", strings.Repeat("l", size)).accepted {
 			break
 		}
 		n := h.last

@@ -10,7 +10,6 @@ import (
 	"github.com/assay/assay/conformance/internal/repro"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
-	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/model/partlaw"
 	"github.com/assay/assay/model/queuemodel"
 )
@@ -26,7 +25,7 @@ func (s *subscriber) queued(last int) (queuemodel.Observed, *partlaw.Violation) 
 	queues := queuemodel.New(queuemodel.Contract{InFlight: queuemodel.Unbounded})
 	reader, _ := queues.Subscribe() // the contract has no limit
 	for n := s.after + 1; n <= last; n++ {
-		if !s.h.refused[n] && !s.mayFollow(n) {
+		if !s.isExcused(n) {
 			queues.Publish(strconv.Itoa(n))
 		}
 	}
@@ -56,9 +55,9 @@ func (h *history) flood(s *subscriber, octets, small int) (blocked bool) {
 	h.trace.add(repro.FeedStep{Do: repro.FeedPublish, N: h.last - before, Size: h.largest})
 	h.unpromised = h.last
 	for i := 0; i < small && !blocked && h.timeLeft() > 0; i++ {
-		answer, accepted := h.offer("", "")
-		blocked = answer.Resp.End == wire.BodyOpen
-		if !accepted {
+		o := h.offer("", "")
+		blocked = o.overdue
+		if !o.accepted {
 			break
 		}
 		keepUp(others)

@@ -5,11 +5,8 @@ import (
 	"maps"
 	"regexp"
 	"slices"
-	"sync"
-	"sync/atomic"
 	"time"
 
-	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/repro"
 	"github.com/assay/assay/conformance/internal/sse/wire"
@@ -26,29 +23,6 @@ func inSteps(run func(*history)) func(*history) {
 
 // keepSteps begins a new script.
 func (h *history) keepSteps() { h.trace, h.Heavy = &trace{users: []*wire.Session{h.session}}, true }
-
-// A memory is what the cases of one run have learnt of the target.
-type memory struct {
-	symptoms      sync.Map               // by key, the first of events that did not arrive as published
-	split         atomic.Pointer[string] // what has shown that workers do not share their events
-	plainResume   atomic.Pointer[conformance.Verdict]
-	ring          atomic.Pointer[ringSize]
-	longerIDsHeld atomic.Bool
-	textualIDs    atomic.Pointer[textualIDs]
-
-	refusesStreams atomic.Bool // it has done so with none open
-	storesEvents   atomic.Bool // across a restart
-
-	published, publishedAtRestart atomic.Int64
-	ages                          ages
-	failedAt                      atomic.Int64           // the age at which the running case has met a failure of age
-	grown                         atomic.Pointer[string] // how far
-	passedRound                   atomic.Bool
-}
-
-type memoryKey struct{}
-
-func (h *history) memory() *memory { return casecontext.Shared[memory](h.Context(), memoryKey{}) }
 
 func (h *history) cites(law string) bool {
 	return slices.Contains(casecontext.From(h.Context()).Laws, law)
@@ -214,8 +188,8 @@ func (h *history) restart() {
 	h.restarted, h.unpromised = h.last, h.last
 	h.record(repro.FeedRestart, "", 0)
 	if h.HTTP().Open.Given() {
-		if answer, accepted := h.offer("", ""); !accepted {
-			h.Unsupported("a session does not outlast a restart: %s", answer.Answer())
+		if o := h.offer("", ""); !o.accepted {
+			h.Unsupported("a session does not outlast a restart: %s", o.answer)
 		}
 		h.record(repro.FeedPublish, "", 1)
 	}

@@ -189,19 +189,32 @@ func (h *history) silentGap(s *subscriber, silent bool) {
 		}
 	}
 	h.suspectAge()
-	evicted := h.inItsWords(loses(conformance.SymptomMissing, "gap notice", "Skips events without notice when Last-Event-ID is older than its replay buffer"))
+	evicted := h.evictedSymptom()
 	b := conformance.Break{
 		Law: lawAnnounce, Reason: afterEviction, Symptom: evicted, Timed: silent,
 		Expected: fmt.Sprintf("events from %d, a notice, a refusal or a close", s.after+1), Seen: s.String(),
 	}
 	if s.after <= h.restarted {
 		b.Reason = afterRestart
-		b.Symptom = h.inItsWords(loses(conformance.SymptomMissing, "restart notice", "Skips events without notice when Last-Event-ID is from before a restart"))
+		b.Symptom = h.restartSymptom()
 		if s.events[h.restarted+1] != nil {
 			b.Symptom = b.Symptom.After(evicted) // it has sent all that it has, as for any id that is too old
 		}
 	}
 	h.claim(repro.FeedNotice, s.Name, 0)
+	h.stopAtGap(b)
+}
+
+func (h *history) evictedSymptom() conformance.Symptom {
+	return h.inItsWords(loses(conformance.SymptomMissing, "gap notice", "Skips events without notice when Last-Event-ID is older than its replay buffer"))
+}
+
+func (h *history) restartSymptom() conformance.Symptom {
+	return h.inItsWords(loses(conformance.SymptomMissing, "restart notice", "Skips events without notice when Last-Event-ID is from before a restart"))
+}
+
+// stopAtGap ends the case over a gap without notice, which is a fail if the profile promises a notice.
+func (h *history) stopAtGap(b conformance.Break) {
 	if h.promisesNotice() {
 		h.Promised(b)
 		h.Stop()

@@ -35,7 +35,7 @@ func (h *history) program(t *conformance.T, f conformance.Finding) (*repro.Repro
 	if slices.ContainsFunc(h.subscribers, func(s *subscriber) bool { return s.Compressed() && !s.Gzipped() }) {
 		return nil, repro.Outcome{}, errFormat
 	}
-	if h.trace != nil && (h.unmonitored || f.Law == lawGap || f.Law == lawDelivery) {
+	if h.trace != nil && (h.unmonitored || h.witness != nil && h.trace.exchange != nil || f.Law == lawGap || f.Law == lawDelivery) {
 		return h.script(f)
 	}
 	w := wire.NewT(t)

@@ -74,7 +74,7 @@ func resumeCases() []conformance.Case {
 			if id := s.events[left.n+1].LastID; id == "" {
 				h.Stopped(conformance.Break{
 					Law: lawResume, Reason: "a replayed event keeps its id", Expected: "an id", Seen: "none",
-					Symptom: monitor.At(s.line(left.n+1), misbehaves(conformance.SymptomMissing, "replayed id", "Replays events without their ids")),
+					Symptom: monitor.At(s.line(left.n+1), withoutIDs),
 				})
 			}
 			h.when = "when the id is that of a replayed event"
@@ -85,7 +85,7 @@ func resumeCases() []conformance.Case {
 			s := h.follow()
 			at := s.cursor(s.newest)
 			s.Conn.Hold()
-			if _, accepted := h.offer("", h.padding("c", 90_000)); !accepted {
+			if !h.offer("", h.padding("c", 90_000)).accepted {
 				h.publish(1)
 			}
 			s.Conn.Next(h.Context(), time.Now().Add(h.Timing().Quiet))
@@ -105,6 +105,7 @@ func resumeCases() []conformance.Case {
 				s.Close()
 			}
 		}),
+		replay("every-id", "each id of a burst gives the events after it", everyID, hasFanOut, hasLossless),
 		replay("promised-buffer", "as many events are replayed as the profile promises", func(h *history) {
 			h.when = manyMissed
 			at := h.leave()
@@ -243,14 +244,17 @@ func (h *history) fill(n int, within time.Duration) bool {
 func (s *subscriber) outcome() string {
 	before := s.h.last
 	s.sync()
+	isFeeds := func(e *wire.Event) bool {
+		return s.h.numbers(e) != nil || s.h.isPublished(e) || s.h.witness != nil && !s.h.witness.isForeign(e)
+	}
 	switch {
 	case s.Resp.Status/100 != 2:
 		return s.Answer()
 	case len(s.got) == 0:
 		return s.String()
-	case slices.Min(s.got) <= before:
+	case slices.Min(s.got) <= before, s.h.numbers(s.Events[slices.IndexFunc(s.Events, isFeeds)]) == nil:
 		return "older events, then new ones"
-	case s.h.numbers(s.Events[0]) == nil:
+	case !isFeeds(s.Events[0]):
 		return fmt.Sprintf("an event of type %q, then new events", s.Events[0].Kind())
 	}
 	return "new events only, without notice"

@@ -85,7 +85,10 @@ func acrossRestart(h *history) {
 	h.requirePlainResume()
 	if !h.canRestart() {
 		h.Skipped(skippedRestart)
-		h.tryLargerID()
+		if h.tryIDsAbove(h.leave().event.LastID, 1) {
+			h.Note(NoteNoRestart, restartNeedsStart)
+			h.Stop()
+		}
 		h.Unsupported(restartNeedsStart)
 	}
 	h.needDepth(8)
@@ -102,16 +105,36 @@ func acrossRestart(h *history) {
 	h.visit(h.last - old)
 }
 
-// tryLargerID shows what a restart might do. It accuses nobody, since a server that stores its counter never meets such an id.
-func (h *history) tryLargerID() {
-	id, err := strconv.ParseUint(h.leave().event.LastID, 10, 30)
-	if err != nil {
-		return
+// tryIDsAbove shows what a restart might do: it resumes from an id just above the newest, and from one far above. It accuses nobody, since
+// a server that stores its counter never meets such an id. It reports whether either has got no notice.
+func (h *history) tryIDsAbove(newest string, just int) (silent bool) {
+	const far, largestCounter = 1000, 1 << 30
+	prefix, counter, ok := splitCounter(newest)
+	if !ok || counter > largestCounter {
+		return false
 	}
-	s := h.open("ahead", fmt.Sprint(id+1000), "identity")
-	if outcome := s.outcome(); !s.ended() && h.noticeOn(s) == nil {
-		h.Chose(lawAnnounce, "an id above the newest gets no notice, which loses events if ids start again after a restart; --start tests that", outcome)
-		h.Note(NoteNoRestart, restartNeedsStart)
-		h.Stop()
+	var outcomes []string
+	for _, above := range []int{just, far} {
+		s := h.open("ahead", prefix+strconv.Itoa(counter+above), "identity")
+		s.until(h.Timing().Quiet, s.answered) // before a new event makes the id a real one
+		outcomes = append(outcomes, s.outcome())
+		if h.witness != nil {
+			silent = silent || !s.ended() && h.witness.notices(s) == notices{}
+		} else {
+			silent = silent || !s.ended() && h.noticeOn(s) == nil
+		}
+		s.Close()
 	}
+	if !silent {
+		return false
+	}
+	seen := outcomes[0]
+	if outcomes[1] != seen {
+		seen = fmt.Sprintf("%s, if it is just above; %s, if it is %d above", outcomes[0], outcomes[1], far)
+	}
+	h.Note(idAboveNote, "gets %s", seen)
+	h.Chose(lawAnnounce, "an id above the newest gets no notice, which loses events if ids start again after a restart; --start tests that", seen)
+	return true
 }
+
+const idAboveNote = "an id above the newest"

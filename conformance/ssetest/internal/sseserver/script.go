@@ -14,6 +14,8 @@ type trace struct {
 	users []*wire.Session
 	steps []repro.FeedStep
 	claim repro.FeedStep
+
+	exchange []repro.Record // that shows the finding of a witness
 }
 
 func (t *trace) add(s repro.FeedStep) {
@@ -54,6 +56,9 @@ func (h *history) scriptSteps() []repro.FeedStep {
 
 // script returns the program of the steps so far. Its exchange has them in words, since the bytes may be those of thousands of requests.
 func (h *history) script(finding conformance.Finding) (*repro.Repro, repro.Outcome, error) {
+	if h.witness != nil {
+		return h.witness.script()
+	}
 	var outcome repro.Outcome
 	if finding.Kind == conformance.SymptomCrash {
 		h.claim(repro.FeedServed, "", int(h.Profile().Timing().Reply.Milliseconds()))

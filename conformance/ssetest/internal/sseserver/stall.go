@@ -48,8 +48,8 @@ func (s *subscriber) stall(active *subscriber, total int, others ...*subscriber)
 	if size*maxStallEvents < fillsBuffers {
 		h.Unsupported("http.largest-event is too small to fill socket buffers")
 	}
-	if answer, accepted := h.offer("", padding); !accepted {
-		h.Unsupported("events of %d octets are refused (%s): state the limit as http.largest-event in the profile", size, answer.Answer())
+	if o := h.offer("", padding); !o.accepted {
+		h.Unsupported("events of %d octets are refused (%s): state the limit as http.largest-event in the profile", size, o.answer)
 	}
 	if !s.until(h.patience(), func() bool { return octets(s.Events[before:]) >= len(padding) }) {
 		if !s.sync() {
@@ -79,10 +79,10 @@ func (s *subscriber) stall(active *subscriber, total int, others ...*subscriber)
 		if spent > h.Timing().Case*2/3 {
 			h.OutOfTime("publishing is too slow to fill socket buffers: raise deadlines.case in the profile")
 		}
-		answer, accepted := h.offer("", padding)
+		o := h.offer("", padding)
 		keepUp(others)
 		// The newest event is not awaited: a buffer may keep its end until the next one, whatever the stalled reader does.
-		if answer.Resp.End == wire.BodyOpen || accepted && !h.refused[h.last-1] && active != nil && i%10 == 9 && !active.reaches(h.last-1, h.patience()) {
+		if o.overdue || o.accepted && !h.refused[h.last-1] && active != nil && i%10 == 9 && !active.reaches(h.last-1, h.patience()) {
 			return false
 		}
 	}

@@ -22,11 +22,13 @@ type subscriber struct {
 	events  map[int]*wire.Event
 	newest  int
 
-	published int  // the last event before it was asked for
-	pages     int  // how often the server has ended its replay, and it has resumed
-	replaying bool // it has resumed, and has not been judged yet
-	lagged    int  // how often a flood has waited for it in vain
-	stalled   bool
+	published  int  // the last event before it was asked for
+	pages      int  // how often the server has ended its replay, and it has resumed
+	replaying  bool // it has resumed, and has not been judged yet
+	lagged     int  // how often a flood has waited for it in vain
+	stalled    bool
+	subscribed bool // http.subscribe has been sent for its current connection
+	counted    int  // how many events the witness had when this stream's were last matched with them
 
 	asked    time.Time
 	cutAfter map[*wire.Event]bool // the read that completed the event stopped inside the next
@@ -38,6 +40,9 @@ func (h *history) open(name, lastID, coding string) *subscriber {
 	s.request = wire.StreamRequest{After: lastID, Resume: h.HTTP().Resume, Fields: []wire.Field{{Name: "Accept-Encoding", Value: coding}}}
 	s.dial(name)
 	h.subscribers = append(h.subscribers, s)
+	if h.HTTP().Subscribe.Given() {
+		s.until(h.Reply(), func() bool { return s.subscribed || s.Resp.Status >= 300 })
+	}
 	return s
 }
 
@@ -48,7 +53,7 @@ func (s *subscriber) dial(name string) {
 	}
 	_ = st.Conn.SetReadBuffer(readBuffer) // a connection that has failed shows that when it is read
 	st.AnyType, st.Interpret = true, s.h.interpret
-	s.Stream, s.asked = st, time.Now()
+	s.Stream, s.asked, s.subscribed = st, time.Now(), false
 	if s.h.unmonitored {
 		return
 	}
@@ -67,10 +72,20 @@ func (s *subscriber) busy() bool {
 // until reads until done holds, and reports whether it does. The time runs anew with each newer event of the history.
 func (s *subscriber) until(within time.Duration, done func() bool) bool {
 	deadline := time.Now().Add(within)
+	if s.h.witness != nil && s.counted != s.h.last {
+		s.h.witness.match(s)
+	}
 	for more := true; more && !done(); {
 		more = s.Pull(deadline)
 		if s.Next < len(s.Events) && s.insideEvent() {
 			s.cutAfter[s.Events[len(s.Events)-1]] = true
+		}
+		if s.h.witness != nil {
+			s.requireFewEvents()
+		}
+		if !s.subscribed && s.Next < len(s.Events) && s.h.HTTP().Subscribe.Given() {
+			s.subscribed = true
+			s.h.session.Subscribe(s.Events[s.Next])
 		}
 		for ; s.Next < len(s.Events); s.Next++ {
 			if s.take(s.Events[s.Next]) {
@@ -189,15 +204,20 @@ func (s *subscriber) String() string {
 	if s.Resp.Status/100 != 2 {
 		return s.Answer()
 	}
-	return monitor.Spans(s.got) + "; response " + s.Resp.State()
+	return s.h.spans(s.got) + "; response " + s.Resp.State()
+}
+
+// isExcused reports whether event n may or may not come on the stream.
+func (s *subscriber) isExcused(n int) bool {
+	return s.h.refused[n] || s.mayFollow(n) || s.h.witness != nil && s.h.witness.excuses(s, n)
 }
 
 // compare returns what the stream should have brought up to its newest event, and what it did.
 func (s *subscriber) compare() (want, got []int) {
+	lossy := s.h.HTTP().Lossy
 	optional := func(n int) bool {
 		_, unmarked := s.h.alone[n]
-		skipped := s.h.HTTP().Lossy && s.events[n] == nil
-		return skipped || s.h.refused[n] || unmarked || s.mayFollow(n) || s.request.After == "" && n <= s.after
+		return lossy && s.events[n] == nil || s.isExcused(n) || unmarked || s.request.After == "" && n <= s.after
 	}
 	return slices.DeleteFunc(expected(s.after, max(s.after, s.newest)), optional), slices.DeleteFunc(slices.Clone(s.got), optional)
 }

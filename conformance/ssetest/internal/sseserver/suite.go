@@ -37,6 +37,7 @@ const (
 const (
 	hasEvents    = "events"
 	hasPublish   = wire.WebPublish
+	hasWitness   = "witness"
 	hasFanOut    = "fan-out"
 	hasIDs       = "ids"
 	hasReplay    = "replay"
@@ -47,10 +48,18 @@ const (
 	hasReplicas  = "replicas"
 )
 
+// SettingSource is the key of [conformance.Capabilities.Settings] that says where a run can get its events from. It is SourceFeed if
+// the feed makes its own, which all streams share, and SourceSubscribe if the stream's first event seems to name its client.
+const (
+	SettingSource   = "source"
+	SourceFeed      = "feed"
+	SourceSubscribe = "subscribe"
+)
+
 // Suite returns the suite sse-server.
 func Suite() *conformance.Suite {
 	// The case about longer ids goes first, while the server's counter is small. The departures go last, since they may use up its slots.
-	cases := slices.Concat([]conformance.Case{idLengthCase()}, streamCases(), answerCases(), deliveryCases(), resumeCases(), dataCases(), fieldCases(),
+	cases := slices.Concat([]conformance.Case{idLengthCase()}, streamCases(), answerCases(), witnessCases(), deliveryCases(), resumeCases(), dataCases(), fieldCases(),
 		crossedCases(), deploymentCases(), sessionCases(), stallCases(), idleCases(), []conformance.Case{workersCase()}, departureCases(),
 		[]conformance.Case{ageCase()})
 	drawn := slices.Concat([]conformance.Case{asGenerator(idLengthCase())}, generators(), []conformance.Case{variedGenerator(cases)}, feedGenerators())

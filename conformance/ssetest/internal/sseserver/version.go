@@ -78,7 +78,7 @@ func responds(w *wire.T) {
 	s, deadline := h.open("responds", "", "identity"), time.Now().Add(h.Timing().Reply)
 	s.until(h.Timing().Quiet, func() bool { return !unanswered(s.Stream) })
 	if h.has(hasPublish) {
-		if answer, _ := h.offer("", ""); unanswered(answer) && !s.reaches(h.last, 0) {
+		if h.offer("", "").unanswered && !s.reaches(h.last, 0) {
 			h.Inconclusive("a request to publish is not answered")
 		}
 	}

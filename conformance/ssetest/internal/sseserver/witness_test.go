@@ -1,0 +1,135 @@
+package sseserver
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/spec/testtier"
+)
+
+// tickerFaults have the verdict and key of their one defect, and its headline.
+var tickerFaults = []struct{ traits, defect, headline string }{
+	{"repeats an event", "fail duplicate:replay", "Replays the event that Last-Event-ID names"},
+	{"skips the first, greets", "fail missing:replay", "Leaves the first missed event out of the replay"},
+	{"everything for the newest id", "fail duplicate:replay", "Replays events older than Last-Event-ID"},
+	{"subscribes late by 3", "fail missing:events-during-a-replay", "Loses events between the replay and the live events"},
+	{"no notice, greets", "lax missing:gap-notice", "Skips events without notice when Last-Event-ID is older than its replay buffer"},
+	{"dies at a resume", "fail ", ""},
+	{"skips an event for later readers", "fail missing", "Loses events when several streams are open"},
+	{"an id twice", "fail duplicate:id", "Gives two events the same id, so that a resume repeats one"},
+	{"skips the newest", "fail missing:replay", "Leaves the newest missed event out of the replay"},
+	{"skips the third, opaque ids", "fail missing:replay", "Replays only some of the missed events"},
+	{"everything for any id", "fail duplicate:replay", "Replays events older than Last-Event-ID"},
+	{"stores not every event", "fail missing:replay", "Leaves some events out of every replay"},
+	{"replays one page", "fail missing:replay", "Replays only some of the missed events"},
+	{"replays backwards", "fail reordered:replay", "Delivers events out of order on a resumed stream"},
+	{"replays without ids", "fail missing:replayed-id", "Replays events without their ids"},
+	{"replays without types", "fail missing:event-type", ""},
+	{"greets with the newest id", "fail unexpected:id", ""},
+	{"fails at a resume", "fail refused:Last-Event-ID", ""},
+	{"dies of an evicted id", "fail ", ""},
+	{"is silent after a replay", "fail stays-open:Last-Event-ID", ""},
+	{"subscribes late by 200, irregular", "fail missing:events-during-a-replay", ""},
+	{"subscribes early by 5", "fail duplicate:replay", "Delivers events more than once on a resumed stream"},
+	{"no notice and no replay, opaque ids, a ring of 300", "lax missing:gap-notice", ""},
+	{"no notice and no replay, a ring of 1000, earlier events 5000", "lax missing:gap-notice", ""},
+	{"notice off by one", "lax missing:gap-notice", ""},
+	{"ids start again, restarts", "lax missing:restart-notice", ""},
+	{"skips an event for later readers, no ids", "fail missing", ""},
+	{"skips an event for the oldest reader", "fail missing", ""},
+	{"sends an event twice", "fail duplicate", ""},
+	{"forgets the next reader too", "fail stays-open", ""},
+	{"drops when the queue is full, padding of 60000", "fail missing", "Loses events without notice when a subscriber falls behind"},
+	{"skips the first, milliseconds apart 1000", "fail missing:replay", ""},
+	{"skips the first, milliseconds apart 2", "fail missing:replay", ""},
+}
+
+func notesOf(res *conformance.Result) string {
+	notes := slices.Clone(res.Header.Behaviour)
+	for _, c := range res.Cases {
+		notes = append(notes, c.Notes...)
+	}
+	var lines []string
+	for _, n := range notes {
+		lines = append(lines, n.Key+": "+n.Value)
+	}
+	return strings.Join(lines, "\n")
+}
+
+func TestAWitnessFindsAFaultAsOneDefect(t *testing.T) {
+	testtier.Slow(t)
+	t.Parallel()
+	for _, f := range testtier.Pick(tickerFaults[:8], tickerFaults) {
+		t.Run(f.traits, func(t *testing.T) {
+			res := judgeApp(t, Suite(), ticks+f.traits, conformance.Config{})
+			expectDefect(t, res, f.defect)
+			if defects := report.Join(nil, res).Summary().Targets[0].Defects; len(defects) == 1 && !strings.HasPrefix(defects[0].Headline, f.headline) {
+				t.Errorf("headline %q, want %q", defects[0].Headline, f.headline)
+			}
+		})
+	}
+}
+
+func TestAWitnessAccusesNoLegalFeed(t *testing.T) {
+	testtier.Slow(t)
+	t.Parallel()
+	legal := []struct {
+		traits, says string
+		passes       int // of the cases with a witness
+	}{
+		{"restarts", "replay buffer: about 100 events; an evicted id gets an event of type \"reset\"", 9},
+		{"its own values", "feed: each stream gets values of its own", 0},
+		{"its own count", "feed: each stream gets values of its own", 0},
+		{"a snapshot", "replay: a resume gets an event of type \"snapshot\"", 2},
+		{"no replay", "replay: none; Last-Event-ID is ignored", 2},
+		{"no ids, sends the time", "replay: events have no ids", 2},
+		{"samples", "timer of its own", 0},
+		{"the latest value", "snapshot", 2},
+		{"a snapshot for a resume", "snapshot", 2},
+		{"a history for all, earlier events 50", "every stream begins with a snapshot of the latest events", 2},
+		{"a history for all, milliseconds apart 2", "every stream begins with a snapshot of the latest events", 2},
+		{"a replay in one event", "in place of the missed events", 2},
+		{"refuses every id", "status 400", 2},
+		{"a ring of 3", "replay: ", 2},
+		{"no ids, prices up to 4", "values that repeat", 0},
+		{"no ids, prices up to 300", "the same on every stream", 1},
+		{"a history for newcomers, gap by status, opaque ids", "status 410", 8},
+		{"gap by snapshot, a late head", "an evicted id gets an event", 7},
+		{"keeps the latest of each key", "the same on every stream", 5},
+		{"marks a replay, irregular", "the same on every stream", 7},
+		{"stamps each copy", "the same on every stream", 8},
+		{"events without ids between, pings with the newest id", "the same on every stream", 7},
+		{"private events", "the same on every stream", 6},
+		{"ends after a replay", "the same on every stream", 3},
+		{"streams up to 3", "the same on every stream", 1},
+		{"batches of 5, a ring of 2000", "at least", 6},
+		{"padding of 60000", "the same on every stream", 9},
+		{"milliseconds apart 1000", "an event every 1s", 4},
+		{"milliseconds apart 2400", "gives it the time", 0},
+	}
+	for _, f := range testtier.Pick(legal[:7], legal) {
+		t.Run(f.traits, func(t *testing.T) {
+			res := judgeApp(t, Suite(), ticks+f.traits, conformance.Config{})
+			expectDefect(t, res, "")
+			passes := 0
+			for _, c := range res.Cases {
+				if strings.Contains(c.ID, "/witness/") {
+					t.Log(c.ID, c.Verdict, c.Reason, c.Millis)
+					if c.Verdict == conformance.Pass {
+						passes++
+					}
+				}
+			}
+			if notes := notesOf(res); !strings.Contains(notes, f.says) || passes < f.passes || f.passes == 0 && passes > 1 {
+				t.Errorf("%d passes, want %d; the notes lack %q:\n%s", passes, f.passes, f.says, notes)
+			}
+			if took := time.Duration(res.Footer.Millis) * time.Millisecond; f.traits == "restarts" && took > 30*time.Second {
+				t.Errorf("the run took %v of virtual time", took)
+			}
+		})
+	}
+}
