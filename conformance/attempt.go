@@ -32,12 +32,28 @@ func (r *run) attempt(ctx context.Context, a attempt) (CaseResult, *FaultError) 
 		a.timing.Case = max(a.timing.Case, confirm.ForDoubt.Of(r.timing).Case) // it would else be cut short, only to be repeated
 	}
 	defer r.health.Use(ctx)()
+	defer r.markRunning(a.in.ID())()
 	end := r.health.Suspects.Begin(a.in.ID())
 	res, fault := r.play(ctx, a)
 	end(outcomeOf(res))
 	r.noteFault(fault)
 	r.noteTesteeCrash(res)
 	return r.doubtSkipped(res), fault
+}
+
+// markRunning tells [Config.Running] of a case, until end is called.
+func (r *run) markRunning(id string) (end func()) {
+	change := func(update func([]string) []string) {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		if r.running = update(r.running); r.cfg.Running != nil {
+			r.cfg.Running(slices.Clone(r.running))
+		}
+	}
+	change(func(ids []string) []string { return append(ids, id) })
+	return func() {
+		change(func(ids []string) []string { return slices.Delete(ids, slices.Index(ids, id), slices.Index(ids, id)+1) })
+	}
 }
 
 // play runs an attempt, and runs it again if this process has stood still meanwhile.

@@ -54,6 +54,8 @@ type Config struct {
 	Exits func() []child.ExitError
 	// Progress, if not nil, is called after every case. It must not block.
 	Progress func(Progress)
+	// Running, if not nil, is called with the ids of the cases that are running, oldest first, whenever those change. It must not block.
+	Running func(ids []string)
 	// Steps are the steps of a replay. A generator repeats them instead of generating new ones.
 	Steps json.RawMessage
 	// Command is the start of the command line that repeats this run. Results append the flags that select a case.

@@ -99,6 +99,7 @@ func (r *run) explained(ctx context.Context, res CaseResult) CaseResult {
 	if res.Crash() != "" {
 		defer r.health.Triggers.Spend()()
 	}
+	defer r.markRunning(res.ID)()
 	done := r.health.Use(ctx)
 	end := r.health.Suspects.Begin(res.ID)
 	_, fault := r.perform(ctx, Instance{&c, from.Version}, r.timing, 1)

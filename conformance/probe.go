@@ -246,6 +246,9 @@ type Capabilities struct {
 	Silent string
 	// Caveat says in whole sentences what a reader of a green run must know that it has not tested. Reports print it at their top.
 	Caveat string
+	// SideBySide are globs over the ids of Alone cases that do not disturb each other on this target. They are tried as if they idled;
+	// see [Case.Idles].
+	SideBySide []string
 	// State is suite-specific data, shared by all cases of the run.
 	State any
 }

@@ -190,7 +190,8 @@ type run struct {
 	mu       sync.Mutex
 	result   Result
 	counts   Counts
-	total    int // instances that are run at all
+	running  []string // ids
+	total    int      // instances that are run at all
 	faults   []error
 	writeErr error
 

@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/caseglob"
 	"github.com/assay/assay/conformance/internal/confirm"
 	"github.com/assay/assay/conformance/internal/pool"
 )
@@ -43,12 +44,12 @@ func (r *run) judge(ctx context.Context, together, alone []Instance) {
 		switch one := (job{in: in, optional: true}); {
 		case in.Case.Idles && in.Case.Long && r.cfg.TimeLimit == 0:
 			jobs = slices.Insert(jobs, 0, one)
-		case in.Case.Idles:
+		case r.idles(in):
 			jobs = append(jobs, one)
 		}
 	}
 	unpassed := r.judgeTogether(ctx, jobs)
-	alone = slices.DeleteFunc(alone, func(in Instance) bool { return in.Case.Idles && !slices.Contains(unpassed, in) })
+	alone = slices.DeleteFunc(alone, func(in Instance) bool { return r.idles(in) && !slices.Contains(unpassed, in) })
 	// Those that load the target or measure time come last, and each is settled at once: what one of them does to the target must not
 	// be laid at the next one's door.
 	for len(alone) > 0 {
@@ -62,6 +63,11 @@ func (r *run) judge(ctx context.Context, together, alone []Instance) {
 			r.judgeTogether(ctx, versions)
 		}
 	}
+}
+
+// idles reports whether an Alone case is first tried beside others.
+func (r *run) idles(in Instance) bool {
+	return in.Case.Idles || slices.ContainsFunc(r.caps.SideBySide, func(glob string) bool { return caseglob.Match(glob, in.ID()) })
 }
 
 // oneByOne reports whether no two cases run at the same time, so that what happens to the target is the doing of one of them.

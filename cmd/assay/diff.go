@@ -116,7 +116,8 @@ func (c *diffCommand) Run(ctx context.Context, s streams) error {
 			return err
 		}
 		defer stop()
-		cfg.Progress, cfg.Command = bar.show, o.again(cfg.Target)
+		cfg.Command = o.again(cfg.Target)
+		bar.follow(&cfg)
 		if name, inLab := strings.CutPrefix(side[0], "lab:"); inLab && c.Scenarios == nil {
 			cfg.Command = "assay lab test " + name
 		}

@@ -233,7 +233,7 @@ func (c *featuresCommand) probeAll(ctx context.Context, s streams, app applicati
 			break
 		}
 		bar := newProgress(s, "features of "+b.name)
-		b.cfg.Progress = bar.show
+		bar.follow(&b.cfg)
 		res, err := conformance.Run(ctx, b.suite, b.cfg)
 		bar.done()
 		if failed = errors.Join(failed, err); res != nil {

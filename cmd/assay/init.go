@@ -67,6 +67,9 @@ func (c *initCommand) Run(ctx context.Context, s streams) (err error) {
 		fmt.Fprintln(s.out, "It takes its secrets from the environment: set", strings.Join(variables, ", "))
 	}
 	next := []string{"next: assay test", suite.Name, conformance.Quote(c.Target), "--profile", conformance.Quote(c.Out)}
+	if c.Access.Publish != "" {
+		next = append(next, "--publish", conformance.Quote(c.Access.Publish))
+	}
 	if launched != nil {
 		next = append(next, startFlags{launched.String(), c.Launch.StartTimeout}.words()...)
 	}

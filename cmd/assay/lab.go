@@ -98,7 +98,8 @@ func (c *labTest) Run(ctx context.Context, s streams) error {
 		Run: func(name, endpoint string, suite *conformance.Suite, cfg conformance.Config) (*conformance.Result, error) {
 			bar := newProgress(s, name)
 			defer bar.done()
-			cfg.Parallel, cfg.Seed, cfg.Program, cfg.Progress = cmp.Or(c.Parallel, cfg.Parallel), c.Seed, program(), bar.show
+			cfg.Parallel, cfg.Seed, cfg.Program = cmp.Or(c.Parallel, cfg.Parallel), c.Seed, program()
+			bar.follow(&cfg)
 			cfg.Selection.Only = c.Only
 			if len(c.Only) > 0 {
 				cfg.Selection.Skip = nil

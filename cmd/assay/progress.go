@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"sync"
 	"time"
@@ -19,6 +20,10 @@ type progress struct {
 	name string
 	used bool
 
+	counts  string   // of the cases that have ended
+	running []string // ids
+	found   findings
+
 	latest  string
 	since   time.Time   // when latest was set
 	logging *time.Timer // nil: nothing is to be printed
@@ -26,10 +31,41 @@ type progress struct {
 
 func newProgress(s streams, name string) *progress { return &progress{s: s, name: name} }
 
+// follow has a run report to p.
+func (p *progress) follow(cfg *conformance.Config) {
+	cfg.Progress, cfg.Running = p.show, p.showRunning
+}
+
 // show is told of every finished case.
 func (p *progress) show(at conformance.Progress) {
-	p.line(fmt.Sprintf("%d/%d  pass %d  fail %d  lax %d  %s", at.Done, at.Total,
-		at.Counts[conformance.Pass], at.Counts[conformance.Fail], at.Counts[conformance.Lax], spec.Display(at.Last.ID)))
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, defect := range p.found.add(at.Last) {
+		if p.s.terminal {
+			fmt.Fprint(p.s.err, "\r\x1b[K")
+		}
+		fmt.Fprintln(p.s.err, p.name, defect)
+	}
+	p.counts = fmt.Sprintf("%d/%d  pass %d  fail %d  lax %d", at.Done, at.Total, at.Counts[conformance.Pass], at.Counts[conformance.Fail], at.Counts[conformance.Lax])
+	p.showState()
+}
+
+func (p *progress) showRunning(ids []string) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	changed := len(ids) == 0 || len(p.running) == 0 || ids[0] != p.running[0]
+	if p.running = ids; changed {
+		p.showState()
+	}
+}
+
+// showState names the case that has been running longest, since that is the one which a stuck run waits for.
+func (p *progress) showState() {
+	text := cmp.Or(p.counts, "no case has ended yet")
+	if len(p.running) > 0 {
+		text += "  running " + spec.Display(p.running[0])
+	}
+	p.replace(text)
 }
 
 // calibrating is told of every case that the reference has kept under this binary.
@@ -45,6 +81,10 @@ func (p *progress) calibrating(at conformance.Progress) {
 func (p *progress) line(text string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	p.replace(text)
+}
+
+func (p *progress) replace(text string) {
 	p.latest, p.since = text, time.Now()
 	switch {
 	case p.s.terminal:

@@ -84,7 +84,8 @@ func (c *testCommand) Run(ctx context.Context, s streams) error {
 	}
 	defer stop()
 	bar := newProgress(s, suite.Name)
-	cfg.Progress = bar.show
+	bar.follow(&cfg)
+	bar.found.announce(cfg.Baseline)
 	cfg.Calibrate = conformance.Calibrator{Suite: suite, Dir: conformance.CacheDir(), Progress: bar.calibrating}.Calibrate
 	res, fault := conformance.Run(ctx, suite, cfg)
 	bar.done()

@@ -17,6 +17,14 @@ func Server() *conformance.Suite { return sseserver.Suite() }
 // [conformance.Config.Kill] is nil.
 const NoteNoRestart = sseserver.NoteNoRestart
 
+// Keys of [conformance.Capabilities.Settings] that the probe of [Server] may set. They tell where a run can get its events from.
+const (
+	// SettingFeed is the rate, in words, of a feed that makes its own events, which all streams share. It needs no way to publish.
+	SettingFeed = sseserver.SettingFeed
+	// SettingClient is the member of a stream's first event that seems to name its client, if no other event has come.
+	SettingClient = sseserver.SettingClient
+)
+
 // Proxy returns the suite for proxies and gateways of event streams. It plays both their upstream and their client.
 func Proxy() *conformance.Suite { return sseproxy.Suite(nil) }
 

@@ -21,10 +21,7 @@ func SSE(p conformance.Profile, caps conformance.Capabilities) (text string, var
 	w.given("title", p.Title)
 	w.line("http:")
 	w.members(reflect.ValueOf(section.HTTP), nil)
-	if !section.HTTP.Publish.Given() {
-		w.line("  # A request that makes the server send {text} as an event on this stream. Most cases need one.")
-		w.line(`  # publish: {method: POST, path: /publish, body: '{"text":"{text}"}'}`)
-	}
+	w.source(section.HTTP, caps)
 	if section.HTTP.Ring == 0 {
 		w.line("  # How many missed events the server promises to a client that comes back with Last-Event-ID.\n  # ring: 100")
 	}
@@ -45,14 +42,33 @@ func SSE(p conformance.Profile, caps conformance.Capabilities) (text string, var
 	return w.String(), w.variables
 }
 
+// source proposes where a run is to get its events from.
+func (w *writer) source(p ssetest.HTTP, caps conformance.Capabilities) {
+	if member := caps.Settings[ssetest.SettingClient]; member != "" {
+		w.line("  # The stream has sent one event, which names the client. If a request has to subscribe that client, this is it:")
+		w.line(`  # subscribe: {method: POST, path: /subscribe, body: '{"%s":"{first.%[1]s}"}'}`, member)
+	}
+	if p.Publish.Given() || p.Command != "" {
+		return
+	}
+	if rate := caps.Settings[ssetest.SettingFeed]; rate != "" {
+		w.line("  # The feed makes its own events, %s. Assay judges delivery and replay by those, and needs no profile for that.", rate)
+		w.line("  # To test texts, large events and slow readers too, name a request that makes the server send {text} as an event.")
+	} else {
+		w.line("  # A request that makes the server send {text} as an event on this stream. Most cases need one.")
+	}
+	w.line("  # Its path may be a URL on another port. If a command causes events, leave this out and pass --publish 'COMMAND'.")
+	w.line(`  # publish: {method: POST, path: /publish, body: '{"text":"{text}"}'}`)
+}
+
 // members writes those of a struct that are set. path has the keys from below http to the struct.
 func (w *writer) members(of reflect.Value, path []string) {
 	indent := strings.Repeat("  ", 1+len(path))
 	for field, member := range of.Fields() {
-		if member.IsZero() {
+		key := field.Tag.Get("yaml")
+		if member.IsZero() || key == "-" {
 			continue
 		}
-		key := field.Tag.Get("yaml")
 		below := append(slices.Clip(path), key)
 		switch v := member.Interface().(type) {
 		case string:

@@ -42,6 +42,8 @@ type Ledger struct {
 	Bare bool
 	// Several says that one publication makes several events.
 	Several bool
+	// Unordered says that the order of deliveries is not judged.
+	Unordered bool
 
 	published map[int]Publication
 	newest    int
@@ -90,6 +92,7 @@ func (l *Ledger) view(s *Stream) view {
 			v.of[n], previous, kind, between = append(v.of[n], e), n, e.Type, nil
 		}
 	}
+	l.findElsewhere(v)
 	// A stream may begin or end among the events of one publication.
 	if len(v.order) > 0 {
 		delete(v.of, slices.Min(v.order))
@@ -98,12 +101,44 @@ func (l *Ledger) view(s *Stream) view {
 	return v
 }
 
+// findElsewhere looks for the unmarked publications that were not in their place. A server may have put one into an event with others, or
+// have let a later one overtake it.
+func (l *Ledger) findElsewhere(v view) {
+	inOrder := slices.IsSorted(v.order)
+	for n, events := range v.of {
+		p := l.published[n]
+		holds := func(e eventbusmodel.StreamEvent) bool { return l.isText(e.Data, Normalise(p.Text)) }
+		if !p.Unmarked || slices.ContainsFunc(events, holds) {
+			continue
+		}
+		for _, e := range v.events {
+			if l.Decode != nil {
+				e.Data = l.Decode(e.Data)
+			}
+			marks := len(l.Numbers(e.Data))
+			elsewhere := marks == 0 && (l.Unordered || !inOrder || len(events) == 0)
+			if (elsewhere || marks > 1) && holds(e) {
+				v.of[n] = []eventbusmodel.StreamEvent{e}
+				break
+			}
+		}
+	}
+}
+
+// isText reports whether data is an unmarked text, or has it as a whole string: a short value may be part of anything.
+func (l *Ledger) isText(data, text string) bool {
+	if l.Bare {
+		return data == text
+	}
+	return slices.Contains(jsonStrings(data), text)
+}
+
 func (l *Ledger) findings(streams []*Stream) (all []Finding) {
 	var views []view
 	for _, s := range streams {
 		v := l.view(s)
 		views = append(views, v)
-		if f, found := v.disorder(); found {
+		if f, found := v.disorder(l.Unordered); found {
 			all = append(all, f)
 		}
 	}
@@ -119,9 +154,12 @@ func (l *Ledger) findings(streams []*Stream) (all []Finding) {
 }
 
 // disorder finds events that came twice or out of order. Whether one is lost depends on more than the stream shows.
-func (v view) disorder() (f Finding, found bool) {
+func (v view) disorder(unordered bool) (f Finding, found bool) {
 	// What was published while the stream was being opened may come from both a history and the live feed.
 	got := slices.DeleteFunc(slices.Clone(v.order), func(n int) bool { return n <= v.publishedBefore })
+	if unordered {
+		slices.Sort(got)
+	}
 	want := slices.Compact(slices.Sorted(slices.Values(got)))
 	if slices.Equal(want, got) {
 		return f, false
@@ -153,8 +191,8 @@ func (l *Ledger) changes(n int, views []view) (all []Finding) {
 	p := l.published[n]
 	text := Normalise(p.Text + p.Suffix)
 	fields := []field{{eventdiff.Data, text, func(e eventbusmodel.StreamEvent) string { return e.Data }, func(got string) bool {
-		if p.Unmarked && !l.Bare {
-			return slices.Contains(jsonStrings(got), text) // a short value may be part of anything
+		if p.Unmarked {
+			return l.isText(got, text)
 		}
 		return got == text || !l.Bare && Holds(got, text)
 	}}}

@@ -200,7 +200,7 @@ func publishersAlone(h *history) {
 // arrived adds event n to what the stream has brought, in the order of numbers among events that have no order.
 func (s *subscriber) arrived(n int) {
 	at, group := len(s.got), s.h.concurrent[n]
-	for at > 0 && s.got[at-1] > n && (group > 0 && s.h.concurrent[s.got[at-1]] == group || s.h.HTTP().Unordered) {
+	for at > 0 && s.got[at-1] > n && (group > 0 && s.h.concurrent[s.got[at-1]] == group || !s.h.orderIsJudged()) {
 		at--
 	}
 	s.got = slices.Insert(s.got, at, n)

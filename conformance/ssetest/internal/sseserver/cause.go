@@ -122,6 +122,7 @@ func (h *history) undelivered(b conformance.Break) {
 }
 
 func (h *history) report(b conformance.Break) {
+	b.Symptom = h.noteDisorder(b.Symptom)
 	if h.attaches {
 		h.attachScript(b.Symptom)
 	}

@@ -5,6 +5,9 @@ import (
 	"time"
 
 	"github.com/dustin/go-humanize"
+
+	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/liveness"
 )
 
 // The probe measures how long one event takes. A case that would need too many ends before it begins, and says what it would take.
@@ -21,9 +24,49 @@ func (h *history) eventsWithin(d time.Duration) int {
 }
 
 // need ends the case unless there is time for so many events.
-func (h *history) need(events int) {
-	if takes := time.Duration(events) * h.known.perEvent; takes > h.allowance() {
-		h.Unsupported("this needs about %s events, and the server has %s; %s", humanize.Comma(int64(events)), h.rate(), raiseCase(takes))
+func (h *history) need(events int) { h.needTime(events, h.perEvent(), h.allowance()) }
+
+// perEvent is how long an event takes. Some servers slow down as events add up.
+func (h *history) perEvent() time.Duration {
+	return max(h.known.perEvent, time.Duration(h.memory().perEvent.Load()))
+}
+
+// slowestRepeat is how many allowances a case may take that does nothing but publish.
+const slowestRepeat = 4
+
+// needTime is need for events that take another time each, and for another limit.
+func (h *history) needTime(events int, each, limit time.Duration) {
+	if takes := time.Duration(events) * each; takes > limit && (takes > liveness.Patience*limit || !h.isPatient() || !h.canPublish()) {
+		enough := time.Duration(float64(takes) * float64(h.allowance()) / float64(limit))
+		h.Unsupported("this needs about %s events, and the server has %s; %s", humanize.Comma(int64(events)), rate(each), raiseCase(enough))
+	}
+}
+
+// isPatient reports whether this attempt is to get as far as it would on a fast machine, as when a baseline says that the case has held.
+func (h *history) isPatient() bool { return casecontext.From(h.Context()).Patient }
+
+// reach returns how many events a case publishes to exhaust a buffer or a queue: the limit of the profile, unless the server is slow.
+func (h *history) reach() int {
+	const least = 128 // more than the usual buffer of 100
+	limit := h.HTTP().LimitsOrDefaults().Events
+	if !h.isSlow() {
+		return limit
+	}
+	return min(limit, max(least, int(h.allowance()/3/h.perEvent())))
+}
+
+// isSlow reports whether the cases that publish many events are to be cut down: half the limit of the profile would outlast the
+// allowance.
+func (h *history) isSlow() bool {
+	return time.Duration(h.HTTP().LimitsOrDefaults().Events/2)*h.perEvent() > h.allowance() && !h.isPatient()
+}
+
+// timeEvents calls publish, and corrects the probe's measure of an event if there were enough of them.
+func (h *history) timeEvents(publish func()) {
+	const enough = 64
+	before, start := h.last, time.Now()
+	if publish(); h.last-before >= enough {
+		h.memory().perEvent.Store(int64(time.Since(start)) / int64(h.last-before))
 	}
 }
 
@@ -42,9 +85,9 @@ func raiseCase(allowance time.Duration) string {
 	return fmt.Sprintf("deadlines: {case: %v} in a profile gives it the time", (allowance*4/3 + step).Truncate(step))
 }
 
-func (h *history) rate() string {
-	if h.known.perEvent > 700*time.Millisecond {
-		return fmt.Sprintf("an event every %v", h.known.perEvent.Round(100*time.Millisecond))
+func rate(perEvent time.Duration) string {
+	if perEvent > 700*time.Millisecond {
+		return fmt.Sprintf("an event every %v", perEvent.Round(100*time.Millisecond))
 	}
-	return fmt.Sprintf("about %.0f events a second", float64(time.Second)/float64(h.known.perEvent))
+	return fmt.Sprintf("about %.0f events a second", float64(time.Second)/float64(perEvent))
 }

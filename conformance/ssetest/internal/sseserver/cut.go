@@ -51,6 +51,10 @@ const maxCuts = 8
 // cutAtEachEvent has a reader resume, lose that stream too behind each of its blocks, and come back as an EventSource would. With nothing
 // missed, the stream that is cut is a new one.
 func (h *history) cutAtEachEvent(name string, missed int, reset bool) {
+	if !h.orderIsJudged() {
+		h.Skipped("the cuts during a replay, since the server keeps no order")
+		return
+	}
 	if h.known.depth < 8 {
 		h.Skipped("the cuts during a replay, since the server keeps fewer than 8 events")
 		return

@@ -46,6 +46,9 @@ func dataCases() (cases []conformance.Case) {
 	}
 	for _, c := range [][2]string{{"lf", "\n"}, {"cr", "\r"}, {"separators", separators}} {
 		cases = append(cases, newCase("data/cannot-forge-with-"+c[0], "text cannot add a field or an event", lawForge, func(h *history) {
+			if framesText(h.HTTP().Publish) {
+				h.Unsupported("http.publish writes the fields of the event itself, and the server only relays them")
+			}
 			for _, eol := range c[1] {
 				cannotForge(h, string(eol))
 			}

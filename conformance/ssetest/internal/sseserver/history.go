@@ -80,6 +80,7 @@ func newHistory(w *wire.T) *history {
 	}
 	h.source = sourceOf(h)
 	h.ledger = h.monitor.Keep(&monitor.Ledger{Numbers: h.numbersIn, Bare: known.bare, Several: w.HTTP().Publish.Events > 1})
+	h.ledger.Unordered = !h.orderIsJudged()
 	if w.HTTP().SendsBase64() {
 		h.ledger.Decode = decoded
 	}

@@ -4,9 +4,11 @@ import (
 	"fmt"
 	"maps"
 	"math"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/repro"
@@ -29,6 +31,16 @@ func untilLonger(id string) float64 {
 	digits := id[len(strings.TrimRight(id, "0123456789")):]
 	n, _ := strconv.ParseFloat(digits, 64) // no digits count as 0
 	return math.Pow10(len(digits)) - n
+}
+
+var longNumber = regexp.MustCompile(`\d{10,}`)
+
+// isTime reports whether an id has the present time in it, counted from 1970 in seconds or a fraction of them.
+func isTime(id string) bool {
+	return slices.ContainsFunc(longNumber.FindAllString(id, -1), func(digits string) bool {
+		seconds, _ := strconv.ParseInt(digits[:10], 10, 64) // they are digits
+		return time.Since(time.Unix(seconds, 0)).Abs() < 24*time.Hour
+	})
 }
 
 func longerID(h *history) {
@@ -81,8 +93,16 @@ func (h *history) lengthenIDs() (short, long cursor) {
 	const otherCounters = 256 // events, for ids that count in another base
 	s := h.join("a")
 	budget, reach := otherCounters, 5*h.HTTP().LimitsOrDefaults().Events
-	if n := untilLonger(s.events[s.newest].LastID); n <= float64(reach) {
-		budget += int(n)
+	// Each of these events is awaited before the next is published.
+	each := max(h.known.perEvent, h.known.delay)
+	switch id := s.events[s.newest].LastID; {
+	case isTime(id) && strings.HasSuffix(id, "-0"), isTime(id) && untilLonger(id) > float64(reach):
+		h.Unsupported("the ids are times, which keep their length")
+	case untilLonger(id) <= float64(reach):
+		budget += int(untilLonger(id))
+		h.needTime(int(untilLonger(id)), each, slowestRepeat*h.allowance())
+	default:
+		h.needTime(budget, each, h.allowance())
 	}
 	h.record(repro.FeedLengthen, s.Name, 0)
 	for range budget {

@@ -17,15 +17,17 @@ type memory struct {
 	longerIDsHeld atomic.Bool
 	textualIDs    atomic.Pointer[textualIDs]
 
-	record  atomic.Pointer[record]
-	replay  atomic.Pointer[replayTrait]
-	sighted sync.Map // by id, the cases in which a witness has seen a fault
+	disorder atomic.Pointer[disorder]
+	record   atomic.Pointer[record]
+	replay   atomic.Pointer[replayTrait]
+	sighted  sync.Map // by id, the cases in which a witness has seen a fault
 
 	refusesStreams atomic.Bool // it has done so with none open
 	storesEvents   atomic.Bool // across a restart
 
 	published, publishedAtRestart atomic.Int64
 	ages                          ages
+	perEvent                      atomic.Int64           // nanoseconds, in the latest long burst
 	failedAt                      atomic.Int64           // the age at which the running case has met a failure of age
 	grown                         atomic.Pointer[string] // how far
 	passedRound                   atomic.Bool

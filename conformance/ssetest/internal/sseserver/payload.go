@@ -3,6 +3,9 @@ package sseserver
 import (
 	"encoding/base64"
 	"encoding/json"
+	"maps"
+	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/assay/assay/conformance/internal/sse/wire"
@@ -11,8 +14,17 @@ import (
 // marker begins every word by which a published text is recognised.
 const marker = "assay-"
 
+var textInField = regexp.MustCompile(`(^|\n|\\n|")data: ?\{text\}`)
+
+// framesText reports whether the request holds the event as it goes on the wire, for a server that only relays it. It is then up to the
+// publisher to begin each line of a text with a field name.
+func framesText(publish wire.Request) bool { return textInField.MatchString(publish.Body) }
+
 // encode returns a text as a request to publish takes it.
 func (h *history) encode(text string) string {
+	if framesText(h.HTTP().Publish) {
+		text = strings.ReplaceAll(normalise(text), "\n", "\ndata: ")
+	}
 	if h.HTTP().PublishesBase64() {
 		return base64.StdEncoding.EncodeToString([]byte(text))
 	}
@@ -83,12 +95,32 @@ func fromBase64(word string) (text string, published bool) {
 	return normalise(string(octets)), strings.Contains(string(octets), marker)
 }
 
-// encodingAdvice returns a remedy if the stream holds published texts in base64 that the profile does not mention.
-func (s *subscriber) encodingAdvice() string {
+var namesClient = regexp.MustCompile(`(?i)^(client|connection|socket|subscriber|session|stream)_?id$`)
+
+// clientMember returns the member of a stream's only event that seems to name the client, unless the profile subscribes already.
+func (s *subscriber) clientMember() string {
+	if len(s.Events) != 1 || s.h.HTTP().Subscribe.Given() {
+		return ""
+	}
+	names := slices.Sorted(maps.Keys(s.Events[0].Envelope))
+	if i := slices.IndexFunc(names, namesClient.MatchString); i >= 0 {
+		return names[i]
+	}
+	return ""
+}
+
+// publishAdvice returns the likeliest remedy for a stream on which published texts do not arrive.
+func (s *subscriber) publishAdvice() string {
 	for _, e := range s.Events {
 		if strings.Contains(decoded(e.Data()), s.h.prefix) {
 			return "The events hold the text in base64: say so with http.base64 in the profile"
 		}
+	}
+	if member := s.clientMember(); member != "" {
+		return "The first event names the client. If a request must subscribe it, set http.subscribe in the profile, with {first." + member + "} in it"
+	}
+	if s.hasEvent() {
+		return "Check that it causes an event on this stream, and that the event has the text"
 	}
 	return bufferingAdvice
 }

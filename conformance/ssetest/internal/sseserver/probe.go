@@ -26,7 +26,7 @@ type behaviour struct {
 	headAtOnce bool // a stream is answered before anything is published
 }
 
-const needsPublish = "add http.publish to the profile to test delivery, replay and slow readers"
+const needsPublish = "add http.publish to the profile, or pass --publish, to test with events of Assay's own"
 
 const howToPublish = `say in a --profile how to cause one, as in http: {publish: {method: POST, path: /publish, body: '{"text":"{text}"}'}}`
 
@@ -65,7 +65,9 @@ func probeOver(w *wire.T) conformance.Capabilities {
 		caps.Pointless[hasWitness] = "Assay publishes its own events"
 	}
 	for _, f := range publishedFields {
-		if p.Command != "" || !p.Publish.Sets("{"+f.placeholder+"}") {
+		if framesText(p.Publish) {
+			caps.Absent[f.option] = "http.publish writes the fields of the event itself, and the server only relays them"
+		} else if p.Command != "" || !p.Publish.Sets("{"+f.placeholder+"}") {
 			caps.Absent[f.option] = "add {" + f.placeholder + "} to http.publish in the profile to test that an event's " + f.placeholder + " arrives unchanged"
 		}
 	}
@@ -92,6 +94,9 @@ func probeOver(w *wire.T) conformance.Capabilities {
 	s.requireStream()
 	if s.newest == 0 { // an event that was published is content, whatever it looks like
 		s.requireMoreThanErrors()
+	}
+	if member := s.clientMember(); member != "" && s.newest == 0 {
+		caps.Settings = map[string]string{SettingClient: member}
 	}
 	caps.Software, _ = s.Resp.Field("Server")
 	switch {
@@ -147,6 +152,10 @@ func (h *history) probeDelivery(s *subscriber, caps *conformance.Capabilities) {
 	if h.probeWorkers(s, caps) {
 		return
 	}
+	h.known.perEvent = s.measureRate()
+	if s.sessionsMostlyWait() {
+		caps.SideBySide = sideBySide
+	}
 	other := h.open("probe-second", "", "identity")
 	other.until(h.Timing().Quiet, func() bool { return other.Resp.Status != 0 })
 	s.sync()
@@ -181,6 +190,46 @@ func (h *history) probeDelivery(s *subscriber, caps *conformance.Capabilities) {
 			note(fmt.Sprintf("seen for %d missed events", h.known.depth))
 		}
 	}
+}
+
+// measureRate returns how long an event takes when many are published: to be accepted, or to come out of a backlog behind that.
+func (s *subscriber) measureRate() time.Duration {
+	h := s.h
+	s.reaches(h.last, h.patience())
+	first, start := h.last+1, time.Now()
+	h.publish(2)
+	h.fill(14, h.Timing().Quiet)
+	count := time.Duration(h.last - first + 1)
+	accepting := time.Since(start) / count
+	if !s.reaches(h.last, h.patience()) || s.events[first] == nil {
+		return accepting
+	}
+	return max(accepting, s.events[s.newest].At.Sub(s.events[first].At)/count)
+}
+
+// sessionsMostlyWait reports whether events are slow to arrive, and a stream gets none of those that are published in another session.
+func (s *subscriber) sessionsMostlyWait() bool {
+	const slow = 200 * time.Millisecond
+	if !s.h.HTTP().Open.Given() {
+		return false
+	}
+	// A server that polls for work is slow only when it has been idle.
+	s.h.Sleep(s.h.Timing().Quiet / 3)
+	if start := time.Now(); !s.sync() || time.Since(start) < slow {
+		return false
+	}
+	other := newHistory(s.h.T)
+	other.known = s.h.known
+	there := other.open("probe-other-session", "", "identity")
+	defer there.Close()
+	return there.sync() && s.sync() && len(s.All(wire.Containing(other.prefix))) == 0
+}
+
+// sideBySide are the cases that publish few events, and so can run at the same time if each has a stream of its own.
+var sideBySide = []string{
+	"eventbus/sse/stream/{status,media-type,utf-8,no-ignored-lines,complete}",
+	"eventbus/sse/{delivery,data,crossed}/*",
+	"eventbus/sse/resume/{ids-are-honoured,goes-on-live,promised-ids,missed-events,nothing-missed,from-a-replayed-event,after-a-cut,while-events-are-published}",
 }
 
 // probeDepth finds how many events a case may miss without outrunning the buffer. One event too few still counts as replay, so

@@ -80,7 +80,7 @@ func eventsArrive(h *history) {
 		}
 		h.Check(false, lawPrompt, "a browser dispatches only data lines that a blank line ends", "an event", fmt.Sprintf("the published text in no event: %.200q", cmp.Or(string(rest), s.lines()[0])))
 	default:
-		h.Inconclusive("what http.publish published did not arrive on this stream: %s. %s", s, s.encodingAdvice())
+		h.Inconclusive("what was published did not arrive on this stream: %s. %s", s, s.publishAdvice())
 	}
 }
 

@@ -73,7 +73,7 @@ func (h *history) drain(s *subscriber) queuemodel.Observed {
 	h.claim(repro.FeedNotice, s.Name, 0)
 	s.release()
 	s.reaches(last, h.Timing().Quiet)
-	live := s.sync()
+	live := s.sync() || !s.ended() && h.noticeOn(s) == nil && s.goesOn()
 	observed, violation := s.queued(last)
 	want, got := s.compare()
 	switch {
@@ -81,7 +81,7 @@ func (h *history) drain(s *subscriber) queuemodel.Observed {
 		h.claim(repro.FeedExact, s.Name, 0)
 		h.undelivered(conformance.Break{Law: lawDelivery, Reason: inOrder, Expected: monitor.Spans(want), Seen: monitor.Spans(got), Symptom: s.difference(want, got)})
 	case observed.Dropped > 0 && live:
-		h.noteDrops(observed)
+		h.noteDrops(s, observed)
 		if notice := h.awaitNotice(s); notice == nil && !s.ended() {
 			h.when = whenItLags
 			h.undelivered(conformance.Break{Law: lawGap, Reason: noSkipping, Expected: monitor.Spans(want), Seen: monitor.Spans(got), Symptom: eventdiff.Lost()})
@@ -106,10 +106,20 @@ func (h *history) drain(s *subscriber) queuemodel.Observed {
 
 const queueNote = "subscriber queue"
 
-func (h *history) noteDrops(o queuemodel.Observed) {
-	if o.Policy == queuemodel.DropOldest {
+func (h *history) noteDrops(s *subscriber, o queuemodel.Observed) {
+	const manyGaps = 4
+	gaps := 0
+	for i := 1; i < len(s.got); i++ {
+		if s.got[i] > s.got[i-1]+1 {
+			gaps++
+		}
+	}
+	switch {
+	case gaps >= manyGaps:
+		h.Note(queueNote, "drops events while a reader is behind: %d in %d places", o.Dropped, gaps)
+	case o.Policy == queuemodel.DropOldest:
 		h.Note(queueNote, "drops older events when it is full, and kept the newest %d", o.AfterGap)
-	} else {
+	default:
 		h.Note(queueNote, "drops new events once %d are unread, counting those in socket buffers", o.Held)
 	}
 }
@@ -121,7 +131,7 @@ func overflowCase() conformance.Case {
 func noSilentGap(h *history) {
 	h.keepSteps()
 	s := h.joinAmongBystanders("a")
-	limit := h.HTTP().LimitsOrDefaults().Events
+	limit := h.reach()
 	blocked := h.flood(s, stallTotal, limit)
 	unread := h.last - s.after
 	published, needed := h.last, h.unpromised+limit
@@ -145,7 +155,7 @@ func noSilentGap(h *history) {
 
 // floodAgain fills the buffers of a stream that has recovered once. Small events and bystanders matter only where the queue has a limit.
 func (h *history) floodAgain(s *subscriber, limited bool) {
-	small := h.HTTP().LimitsOrDefaults().Events
+	small := h.reach()
 	if !limited {
 		small = 0
 		h.part(older, false)

@@ -73,7 +73,7 @@ func (h *history) join(name string) *subscriber {
 // keep notes the ids that a reader has seen. It is owed the events from now on, unless its stream has ended.
 func (h *history) keep(s *subscriber) {
 	s.settle()
-	for n, e := range s.events {
+	for n, e := range s.resumePoints() {
 		if h.seen[n] == nil && e.LastID != "" && !h.refused[n] && n > h.unordered {
 			h.seen[n] = e
 		}
@@ -148,10 +148,12 @@ func (h *history) partAll() {
 func (h *history) names() []string { return slices.Sorted(maps.Keys(h.readers)) }
 
 // publishSeen publishes events to one reader, so that their ids are known. It reports whether there was time for all.
-func (h *history) publishSeen(count int) bool {
+func (h *history) publishSeen(count int) (all bool) {
 	h.join("a")
-	all := h.burst(count)
-	h.catchUp("a")
+	h.timeEvents(func() {
+		all = h.burst(count)
+		h.catchUp("a")
+	})
 	h.part("a", false)
 	return all
 }
@@ -175,6 +177,7 @@ func (h *history) restartTarget() {
 	alive(h.T)
 	target := casecontext.From(h.Context()).Target
 	target.Kill()
+	h.memory().record.Store(nil)
 	h.memory().publishedAtRestart.Store(h.memory().published.Load())
 	// The end of the case must not leave the target dead.
 	if err := target.Revive(context.WithoutCancel(h.Context())); err != nil {

@@ -2,6 +2,8 @@ package sseserver
 
 import (
 	"fmt"
+	"maps"
+	"path"
 	"slices"
 	"time"
 
@@ -71,14 +73,23 @@ func resumeCases() []conformance.Case {
 				s.verify(lawResume, exactly)
 			}
 			s.Close()
-			if id := s.events[left.n+1].LastID; id == "" {
+			points := s.resumePoints()
+			delete(points, left.n)
+			if len(points) == 0 {
+				h.Unsupported("no replayed event has come by itself and in its place")
+			}
+			n := slices.Min(slices.Collect(maps.Keys(points)))
+			switch e := points[n]; {
+			case e.LastID == "" && h.HTTP().ID != "" && len(h.numbers(e)) > 1:
+				h.Unsupported("the replay comes as one event, in which http.id does not find an id")
+			case e.LastID == "":
 				h.Stopped(conformance.Break{
 					Law: lawResume, Reason: "a replayed event keeps its id", Expected: "an id", Seen: "none",
-					Symptom: monitor.At(s.line(left.n+1), withoutIDs),
+					Symptom: monitor.At(s.line(n), withoutIDs),
 				})
 			}
 			h.when = "when the id is that of a replayed event"
-			h.missAndResume(s.cursor(left.n+1), 1)
+			h.missAndResume(s.cursor(n), 1)
 		}),
 		replay("after-a-cut", "an event that was cut off comes again", func(h *history) {
 			h.when = "after a connection was cut inside an event"
@@ -105,7 +116,7 @@ func resumeCases() []conformance.Case {
 				s.Close()
 			}
 		}),
-		replay("every-id", "each id of a burst gives the events after it", everyID, hasFanOut, hasLossless),
+		replay(path.Base(everyIDOfABurst), "each id of a burst gives the events after it", everyID, hasFanOut, hasLossless),
 		replay("promised-buffer", "as many events are replayed as the profile promises", func(h *history) {
 			h.when = manyMissed
 			at := h.leave()

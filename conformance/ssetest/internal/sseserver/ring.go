@@ -26,8 +26,8 @@ func (r ringSize) String() string {
 
 // measureRing doubles the missed events until a replay is incomplete, and then bisects.
 func (h *history) measureRing() (size ringSize) {
-	limit := h.HTTP().LimitsOrDefaults().Events + 1
-	for missed := min(16, limit); size.kept < limit && h.publishSeen(missed-len(h.seen)); missed = min(2*missed, limit) {
+	limit := func() int { return h.reach() + 1 } // it follows the server's rate
+	for missed := min(16, limit()); size.kept < limit() && h.publishSeen(missed-len(h.seen)); missed = min(2*missed, limit()) {
 		r := h.visit(missed)
 		if !r.complete {
 			size.kept += sort.Search(missed-size.kept-1, func(i int) bool { return !h.visit(size.kept + i + 1).complete })

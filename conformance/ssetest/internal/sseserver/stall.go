@@ -48,6 +48,7 @@ func (s *subscriber) stall(active *subscriber, total int, others ...*subscriber)
 	if size*maxStallEvents < fillsBuffers {
 		h.Unsupported("http.largest-event is too small to fill socket buffers")
 	}
+	h.needTime(fillsBuffers/size, h.perEvent(), h.allowance())
 	if o := h.offer("", padding); !o.accepted {
 		h.Unsupported("events of %d octets are refused (%s): state the limit as http.largest-event in the profile", size, o.answer)
 	}
@@ -73,7 +74,7 @@ func (s *subscriber) stall(active *subscriber, total int, others ...*subscriber)
 	}
 	for i, start := 0, time.Now(); i < min(total/size, maxStallEvents); i++ {
 		spent, filled := time.Since(start), i*size >= fillsBuffers
-		if filled && spent > h.Profile().Timing().Case/3 {
+		if filled && (spent > h.Profile().Timing().Case/3 || h.isSlow()) {
 			break
 		}
 		if spent > h.Timing().Case*2/3 {

@@ -86,8 +86,12 @@ func (h *history) play(steps []step) {
 		names = names[:min(limit, len(names))]
 	}
 	resumes := h.resumesPlainly()
+	within := h.Timing().Case / 2
+	if h.isSlow() && !h.generated {
+		within = h.allowance() / 3
+	}
 	for _, st := range steps {
-		if time.Since(h.began) > h.Timing().Case/2 && h.last > 0 {
+		if time.Since(h.began) > within && h.last > 0 {
 			h.Skipped("its last steps for lack of time; raise deadlines.case in the profile")
 			break
 		}
@@ -127,7 +131,11 @@ func (h *history) take(st step, name string) {
 			h.Skipped("a reader, which the server did not serve beside the others")
 		}
 	case st.Do == stepPublish:
-		if !h.burst(int(st.Count)) {
+		count := int(st.Count)
+		if h.isSlow() && !h.generated {
+			count = min(count, 12)
+		}
+		if !h.burst(count) {
 			h.Skipped("some events for lack of time; raise deadlines.case in the profile")
 		}
 	case st.Do == stepStall && s != nil:

@@ -27,6 +27,7 @@ type subscriber struct {
 	replaying  bool // it has resumed, and has not been judged yet
 	lagged     int  // how often a flood has waited for it in vain
 	stalled    bool
+	paused     bool // it has been silent, and was given time to go on
 	subscribed bool // http.subscribe has been sent for its current connection
 	counted    int  // how many events the witness had when this stream's were last matched with them
 
@@ -88,6 +89,7 @@ func (s *subscriber) until(within time.Duration, done func() bool) bool {
 			s.h.session.Subscribe(s.Events[s.Next])
 		}
 		for ; s.Next < len(s.Events); s.Next++ {
+			s.noteSharedID(s.Next)
 			if s.take(s.Events[s.Next]) {
 				deadline, more = time.Now().Add(within), true
 			}
@@ -167,6 +169,7 @@ func (s *subscriber) sync() bool {
 	for wait := reply / 64; wait < reply; wait *= 2 {
 		s.h.publish(markers)
 		if s.reaches(first, wait+s.h.known.delay) {
+			s.awaitOvertaken(s.h.Timing().Quiet / 10)
 			return true
 		}
 		if s.ended() && !s.busy() {
@@ -222,19 +225,39 @@ func (s *subscriber) compare() (want, got []int) {
 	return slices.DeleteFunc(expected(s.after, max(s.after, s.newest)), optional), slices.DeleteFunc(slices.Clone(s.got), optional)
 }
 
+// goesOn reports whether a silent stream has only paused. A server that sheds load drops the markers too, for some seconds after a flood.
+func (s *subscriber) goesOn() bool {
+	if s.paused || s.h.largest <= large && s.h.last < maxFill {
+		return false
+	}
+	s.paused = true
+	for start := time.Now(); time.Since(start) < s.h.allowance()/2 && !s.ended() && s.h.timeLeft() > 0; {
+		if s.sync() {
+			return true
+		}
+	}
+	return false
+}
+
 // verify ends the case unless the stream brings exactly the events that it is owed.
 func (s *subscriber) verify(law, reason string) {
 	h := s.h
 	h.Step()
 	owed := h.last
 	s.reaches(owed, h.Timing().Quiet)
-	live := s.sync()
+	live, patience := s.sync(), h.Timing().Quiet
+	if !h.orderIsJudged() {
+		patience = h.Timing().Reply
+	}
+	s.awaitOvertaken(patience)
 	if want, got := s.compare(); !slices.Equal(want, got) {
-		seen := monitor.Spans(got)
-		if lost := slices.DeleteFunc(slices.Clone(want), func(n int) bool { return slices.Contains(got, n) }); len(lost) > 0 && len(got) > 0 {
+		seen, lost := monitor.Spans(got), lacking(want, got)
+		if len(lost) > 0 && len(got) > 0 {
 			seen += "; lost: " + monitor.Spans(lost)
 		}
-		h.undelivered(conformance.Break{Law: law, Reason: reason, Expected: monitor.Spans(want), Seen: seen, Symptom: s.difference(want, got)})
+		h.undelivered(conformance.Break{
+			Law: law, Reason: reason, Expected: monitor.Spans(want), Seen: seen, Symptom: s.difference(want, got), Timed: lost != nil && !h.orderIsJudged(),
+		})
 	}
 	switch {
 	case live, s.ended() && s.newest >= owed:
@@ -244,6 +267,11 @@ func (s *subscriber) verify(law, reason string) {
 		// The control: a server that is merely slow keeps a new stream waiting too.
 		control := h.open("control", "", "identity")
 		served := control.sync()
+		if served && s.goesOn() {
+			control.Close()
+			s.verify(law, reason)
+			return
+		}
 		if s.reaches(owed+1, h.Timing().Quiet) || !served {
 			h.suspectWorkersOfMarkers()
 			h.OutOfTime("event %d did not reach stream %s in time; the server may be slow", owed+1, s.Name)

@@ -48,12 +48,10 @@ const (
 	hasReplicas  = "replicas"
 )
 
-// SettingSource is the key of [conformance.Capabilities.Settings] that says where a run can get its events from. It is SourceFeed if
-// the feed makes its own, which all streams share, and SourceSubscribe if the stream's first event seems to name its client.
+// Keys of [conformance.Capabilities.Settings].
 const (
-	SettingSource   = "source"
-	SourceFeed      = "feed"
-	SourceSubscribe = "subscribe"
+	SettingFeed   = "feed"   // the rate of a feed that makes its own events, which all streams share
+	SettingClient = "client" // the member of a stream's only event that seems to name its client
 )
 
 // Suite returns the suite sse-server.
@@ -90,6 +88,7 @@ func newCase(id, title, law string, run func(*history), needs ...string) conform
 				h.requireSharedEvents()
 			}
 			run(h)
+			h.confirmDisorder()
 		}),
 	}
 }

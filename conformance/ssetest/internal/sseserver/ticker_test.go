@@ -141,6 +141,8 @@ func (f *ticker) block(e tick, replayed bool) string {
 		head = ""
 	case f.is("marks a replay") && replayed:
 		data = fmt.Sprintf(`{"price":%d,"replayed":true}`, e.price)
+	case f.is("other ids and data in a replay") && replayed && e.n%3 == 0:
+		head, data = "id: r"+e.id+"\n", fmt.Sprintf(`{"price":%d,"seq":"r"}`, e.price)
 	case f.is("stamps each copy"):
 		data = fmt.Sprintf(`{"price":%d,"copy":%d}`, e.price, f.random.Int())
 	case f.is("replays without types") && !replayed:
@@ -167,6 +169,7 @@ func (f *ticker) opening(id string) (blocks []string, status int) {
 	}
 	at := slices.IndexFunc(f.ring, func(e tick) bool { return e.id == id })
 	missed := f.ring[at+1:]
+	number, _ := strconv.Atoi(id)
 	switch {
 	case f.is("a history for all"), id == "" && f.is("a history for newcomers"):
 		missed = f.ring[max(0, len(f.ring)-20):]
@@ -188,7 +191,7 @@ func (f *ticker) opening(id string) (blocks []string, status int) {
 	case at < 0 && f.is("no notice and no replay"):
 		missed = nil
 	case at < 0 && f.is("notice off by one") && id == fmt.Sprintf("%d-%d", f.epoch, f.ring[0].n-2), at < 0 && f.is("no notice"):
-	case at < 0 && f.is("ids start again") && !(len(id) <= len(f.ring[0].id) && id < f.ring[0].id):
+	case at < 0 && f.is("ids start again") && number > f.count:
 		missed = nil
 	case at < 0:
 		blocks = append(blocks, appNotice)

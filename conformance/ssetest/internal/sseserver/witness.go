@@ -252,9 +252,41 @@ func (w *witness) notices(s *subscriber) (found notices) {
 	return found
 }
 
-// accountsFor reports whether a stream that lacks event n has been told of a gap, or has got the event inside another.
+// accountsFor reports whether a stream that lacks event n has been told of a gap, or has got the event inside another. It ends the case
+// if the stream may have got the event in a form that the witness does not know.
 func (w *witness) accountsFor(s *subscriber, n int) bool {
-	return w.notices(s).sure != nil || slices.ContainsFunc(w.foreignEvents(s), func(e *wire.Event) bool { return w.holds(e, n) })
+	if w.notices(s).sure != nil || slices.ContainsFunc(w.foreignEvents(s), func(e *wire.Event) bool { return w.holds(e, n) }) {
+		return true
+	}
+	if w.hasStandIn(s, n) {
+		w.h.Unsupported("stream %s has other ids and data than the witness where it lacks an event, so the two cannot be compared", s.Name)
+	}
+	return false
+}
+
+// hasStandIn reports whether a stream has an unknown event of the feed in the place of event n. That happens where an id describes all
+// that one stream has got so far, as in a database with several shards.
+func (w *witness) hasStandIn(s *subscriber, n int) bool {
+	numbers := map[*wire.Event]int{}
+	for number, e := range s.events {
+		numbers[e] = number
+	}
+	// A replay that the witness has seen whole should have no unknown event at all.
+	anywhere := s.request.After != "" && s.after >= w.first && !w.entry(n).kind.private
+	unknown := false
+	for _, e := range s.Events {
+		switch number := max(numbers[e], w.number(e)); {
+		case number == 0:
+			unknown = unknown || !w.isForeign(e) && w.keys[w.key(e)] == 0
+		case unknown && (anywhere || number > n):
+			return true
+		case number > n && !anywhere:
+			return false
+		default:
+			unknown = false
+		}
+	}
+	return false
 }
 
 // follow reads a stream up to an event that is newer than its request, which shows that earlier ones are lost and not late. It reports

@@ -14,6 +14,7 @@ import (
 func (w *witness) report(s *subscriber, n int, b conformance.Break) {
 	w.h.memory().sighted.Store(casecontext.From(w.h.Context()).ID, true)
 	w.exhibit(s, n)
+	b.Symptom = w.h.noteDisorder(b.Symptom)
 	w.h.Stopped(b)
 }
 

@@ -18,14 +18,15 @@ import (
 // A mark is an id that the server has issued, and an event that has followed it.
 type mark struct {
 	cursor
-	next *wire.Event
+	next   *wire.Event
+	byData bool // the id of next may have been given to another event since
 }
 
 // marks returns those of the record, oldest first.
 func (w *witness) marks() (all []mark) {
 	for n := 1; n < w.h.last; n++ {
 		if at, next := w.entry(n), w.entry(n+1); !at.ambiguous && !next.ambiguous && !next.sharesID && next.kind.replayed && !next.kind.private {
-			all = append(all, mark{cursor{n, at.Event}, next.Event})
+			all = append(all, mark{cursor: cursor{n, at.Event}, next: next.Event})
 		}
 	}
 	return all
@@ -38,17 +39,16 @@ func (w *witness) serves(m mark) (s *subscriber, served bool) {
 	h.subscribers = nil
 	s = h.resume(m.cursor)
 	checked := 0
+	isNext := func(e *wire.Event) bool { return e.LastID == m.next.LastID && (!m.byData || e.Data() == m.next.Data()) }
 	hasNext := func() bool {
-		served = served || slices.ContainsFunc(s.Events[checked:], func(e *wire.Event) bool {
-			return e.LastID == m.next.LastID || e.Data() == m.next.Data() && w.ownID(e) == ""
-		})
+		served = served || slices.ContainsFunc(s.Events[checked:], isNext)
 		checked = len(s.Events)
 		return served
 	}
 	if !s.until(h.Timing().Quiet/10, func() bool { return hasNext() || s.Resp.Status >= 300 }) {
 		w.follow(s)
 	}
-	if h.HTTP().Unordered {
+	if !h.orderIsJudged() {
 		s.until(h.Timing().Quiet, hasNext)
 	}
 	if s.busy() && s.Resp.Status != h.HTTP().Gap.Status && s.Resp.Status != http.StatusConflict {
@@ -131,12 +131,12 @@ func (w *witness) olderMark(oldest mark) mark {
 	id := func(n int) *wire.Event { return &wire.Event{LastID: prefix + strconv.Itoa(n)} }
 	lowest, least := max(0, counter-h.HTTP().LimitsOrDefaults().Events-fewMissed), counter
 	_ = sort.Search(counter-lowest, func(i int) bool {
-		s, served := w.serves(mark{cursor{0, id(lowest + i)}, id(lowest + i + 1)})
+		s, served := w.serves(mark{cursor: cursor{0, id(lowest + i)}, next: id(lowest + i + 1)})
 		s.until(h.Timing().Quiet/10, func() bool { return len(s.Events) > fewEvents })
 		s.Close()
 		if events := slices.DeleteFunc(slices.Clone(s.Events), w.isForeign); len(events) > 1 {
 			if _, n, ok := splitCounter(events[0].LastID); ok && n < least && events[1].LastID == id(n+1).LastID {
-				least, oldest = n, mark{cursor{0, events[0]}, events[1]}
+				least, oldest = n, mark{cursor: cursor{0, events[0]}, next: events[1]}
 			}
 		}
 		return served
@@ -270,7 +270,7 @@ func feedAcrossRestart(h *history) {
 	marks := w.marksOfNewRecord()
 	m := marks[len(marks)-1]
 	h.restartTarget()
-	m.n = 0
+	m.n, m.byData = 0, w.byData && !h.memory().replay.Load().changesData
 	w = h.watch()
 	w.await(1)
 	if s, served := w.serves(m); !served {

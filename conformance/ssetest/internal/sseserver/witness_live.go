@@ -140,6 +140,9 @@ func (w *witness) skippedByWitness(readers []*subscriber) *wire.Event {
 	}
 	counts := map[string]int{}
 	for _, s := range readers {
+		if lacking(s.compare()) != nil {
+			return nil // it may have got that event in another form
+		}
 		from, to := slices.Index(s.Events, s.events[s.after]), slices.Index(s.Events, s.events[s.newest])
 		for _, e := range s.Events[from+1 : max(from+1, to)] {
 			if w.isForeign(e) || w.keys[w.key(e)] > 0 {
@@ -244,7 +247,7 @@ func stalledReader(h *history) {
 		w.reportLive(s, whenItLags, want, got)
 	case lost != nil && !w.mayBeTold(s, lost[0]) && !s.ended():
 		w.requireLossless()
-		h.noteDrops(observed)
+		h.noteDrops(s, observed)
 		w.report(s, lost[0], conformance.Break{Law: lawGap, Reason: noSkipping, Expected: h.spans(want), Seen: h.spans(got), Symptom: droppedWhenFull})
 	case lost == nil && s.newest >= last:
 		h.Unsupported("all of %d unread events arrived, so no queue has overflowed; %s", len(want), goFurther)

@@ -66,16 +66,17 @@ func (h *history) probeWitness(first *subscriber, caps *conformance.Capabilities
 		lacks("a second stream is not served beside the first: %s", second.Answer())
 		return
 	case len(events) == 0:
-		caps.Absent[hasWitness] = needsPublish
+		caps.Absent[hasWitness] = fmt.Sprintf("the feed has sent no further event for %v; if it is slow, set deadlines.case to ten times its interval",
+			time.Since(watchedSince).Round(time.Second))
 		return
 	}
 	h.known.perEvent = time.Since(watchedSince) / time.Duration(len(events))
 	h.known.feed.size = octets(events) / len(events)
-	switch rate := h.eventsWithin(time.Second); {
+	switch perSecond := h.eventsWithin(time.Second); {
 	case len(compared) < leastCompared:
-		lacks("%s is too slow to compare two streams in time; %s", h.rate(), raiseCase(4*(leadBatches+leastCompared)*h.known.perEvent))
-	case rate > maxEventRate || rate*h.known.feed.size > maxOctetRate:
-		lacks("%s, of %d bytes each, is more than Assay compares", h.rate(), h.known.feed.size)
+		lacks("%s is too slow to compare two streams in time; %s", rate(h.known.perEvent), raiseCase(4*(leadBatches+leastCompared)*h.known.perEvent))
+	case perSecond > maxEventRate || perSecond*h.known.feed.size > maxOctetRate:
+		lacks("%s, of %d bytes each, is more than Assay compares", rate(h.known.perEvent), h.known.feed.size)
 	case !h.findIdentity(first, second, events):
 		lacks("each stream gets values of its own, or values that repeat, so streams cannot be compared")
 	default:
@@ -163,10 +164,9 @@ func (h *history) noteFeed(events []*wire.Event, caps *conformance.Capabilities)
 	for _, e := range events {
 		r.add(e, 1)
 	}
-	caps.Behaviour = append(caps.Behaviour, conformance.Note{Key: feedNote, Value: h.rate() + ", the same on every stream"})
+	caps.Behaviour = append(caps.Behaviour, conformance.Note{Key: feedNote, Value: rate(h.known.perEvent) + ", the same on every stream"})
 	caps.Caveat = "The feed was judged by its own events. To test texts, large events and slow readers, Assay needs http.publish in a --profile, or --publish."
-	caps.Absent[hasPublish] = "add http.publish to the profile, or pass --publish, to test with events of Assay's own"
-	caps.Settings = map[string]string{SettingSource: SourceFeed}
+	caps.Settings = map[string]string{SettingFeed: rate(h.known.perEvent)}
 	if !r.byID {
 		caps.Absent[hasIDs] = "events have no ids that all streams share"
 		caps.Behaviour = append(caps.Behaviour, conformance.Note{Key: hasReplay, Value: caps.Absent[hasIDs]})

@@ -19,6 +19,7 @@ type replayTrait struct {
 	lacking     string // what a resume gets in place of a replay; empty if there is one
 	faulty      bool
 	getsHistory bool // a new stream begins with earlier events
+	changesData bool // of the events that it replays
 }
 
 // The events that a reader misses in the plainest resumes.
@@ -54,7 +55,7 @@ func (w *witness) awaitReplay(s *subscriber) (served bool) {
 	if s.until(h.Timing().Quiet/10, s.answered); s.Resp.Status < 300 && s.reaches(s.published, h.Timing().Quiet/10) && s.hasReplay() {
 		return true
 	}
-	if w.requireLive(s) && !s.hasReplay() && s.newest > s.after {
+	if w.requireLive(s) && !s.hasReplay() && (s.oldest() > s.published || !h.orderIsJudged()) {
 		s.until(h.Timing().Quiet, s.hasReplay) // a server may send new events first
 		w.match(s)
 	}
@@ -113,9 +114,12 @@ func (w *witness) judgeReplay(s *subscriber) (lost []int) {
 	want, got := s.missedPart()
 	lost = lacking(want, got)
 	switch {
-	case slices.Equal(want, got), w.notices(s).sure != nil, lost != nil && w.accountsFor(s, lost[0]):
+	case slices.Equal(want, got), w.notices(s).sure != nil:
 		return nil
-	case lost == nil || s.replayViolation(false, true) != nil || lacking(got, want) != nil:
+	case lacking(got, want) != nil:
+	case lost != nil && w.accountsFor(s, lost[0]):
+		return nil
+	case lost == nil || s.replayViolation(false, true) != nil:
 	case h.HTTP().Ring > h.last-s.after, w.keeps(lost[0], s.after):
 	default:
 		w.hasHoles = w.hasHoles || len(got) > 0 && lost[len(lost)-1] > got[0]
@@ -203,6 +207,7 @@ func (w *witness) judgeFields(s *subscriber) {
 			report(n, "a replayed event keeps its type", fmt.Sprintf("%q", live.Kind()), "no event field",
 				eventdiff.When(eventdiff.Value(eventdiff.Type, live.Kind(), ""), "on a resumed stream"))
 		case w.byData && live.Data() != again.Data():
+			h.memory().replay.Load().changesData = true
 			h.choseOnce(lawResume, "a replayed event has other data than it had live", fmt.Sprintf("%.200q", again.Data()))
 		}
 	}
@@ -228,13 +233,14 @@ func (h *history) watchReplays(events int) *witness {
 		h.requirePlainResume()
 		return h.watch()
 	}
+	var trial conformance.CaseResult
 	if h.memory().replay.Load() == nil {
-		h.T.T.Try(monitored(missedEvents))
+		trial = h.T.T.Try(monitored(missedEvents))
 	}
 	switch trait := h.memory().replay.Load(); {
 	case trait == nil:
 		alive(h.T)
-		h.Unsupported("it is not known whether the feed has a replay; see witness/missed-events")
+		h.Unsupported("%s", trial.Reason)
 	case trait.lacking != "":
 		h.Unsupported("%s", trait.lacking)
 	case trait.faulty:
@@ -309,6 +315,19 @@ func (w *witness) judgeNewestLost(s *subscriber) {
 		Law: lawResume, Reason: exactly, Expected: h.spans(want), Seen: h.spans(got),
 		Symptom: loses(conformance.SymptomMissing, "replay", "Leaves some events out of every replay"),
 	})
+}
+
+const everyIDOfABurst = "resume/every-id"
+
+// noteSharedID has the case about each id try harder, if event i of any stream has the id of the one before. That may be rare.
+func (s *subscriber) noteSharedID(i int) {
+	if i == 0 || len(s.Events[i].IDLines) == 0 || len(s.Events[i-1].IDLines) == 0 {
+		return
+	}
+	e, before := s.Events[i], s.Events[i-1]
+	if e.LastID == before.LastID && e.Data() != before.Data() && !isControl(e) && !isControl(before) && i > 1 {
+		s.h.memory().sighted.Store("eventbus/sse/"+everyIDOfABurst, true)
+	}
 }
 
 // judgeSharedIDs ends the case if two events that are replayed have one id. A client that is cut between them cannot say where it was.

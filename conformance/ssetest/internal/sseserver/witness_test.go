@@ -43,7 +43,7 @@ var tickerFaults = []struct{ traits, defect, headline string }{
 	{"skips an event for the oldest reader", "fail missing", ""},
 	{"sends an event twice", "fail duplicate", ""},
 	{"forgets the next reader too", "fail stays-open", ""},
-	{"drops when the queue is full, padding of 60000", "fail missing", "Loses events without notice when a subscriber falls behind"},
+	{"drops when the queue is full, padding of 30000", "fail missing", "Loses events without notice when a subscriber falls behind"},
 	{"skips the first, milliseconds apart 1000", "fail missing:replay", ""},
 	{"skips the first, milliseconds apart 2", "fail missing:replay", ""},
 }
@@ -98,18 +98,19 @@ func TestAWitnessAccusesNoLegalFeed(t *testing.T) {
 		{"no ids, prices up to 4", "values that repeat", 0},
 		{"no ids, prices up to 300", "the same on every stream", 1},
 		{"a history for newcomers, gap by status, opaque ids", "status 410", 8},
-		{"gap by snapshot, a late head", "an evicted id gets an event", 7},
+		{"gap by snapshot, a late head", "an evicted id gets the latest events, which may be a snapshot", 7},
 		{"keeps the latest of each key", "the same on every stream", 5},
 		{"marks a replay, irregular", "the same on every stream", 7},
+		{"other ids and data in a replay", "the same on every stream", 2},
 		{"stamps each copy", "the same on every stream", 8},
 		{"events without ids between, pings with the newest id", "the same on every stream", 7},
 		{"private events", "the same on every stream", 6},
 		{"ends after a replay", "the same on every stream", 3},
 		{"streams up to 3", "the same on every stream", 1},
-		{"batches of 5, a ring of 2000", "at least", 6},
-		{"padding of 60000", "the same on every stream", 9},
+		{"batches of 5, a ring of 5000", "at least", 6},
+		{"padding of 30000", "the same on every stream", 9},
 		{"milliseconds apart 1000", "an event every 1s", 4},
-		{"milliseconds apart 2400", "gives it the time", 0},
+		{"milliseconds apart 2400", "an event every 2.4s", 1},
 	}
 	for _, f := range testtier.Pick(legal[:7], legal) {
 		t.Run(f.traits, func(t *testing.T) {
@@ -117,11 +118,8 @@ func TestAWitnessAccusesNoLegalFeed(t *testing.T) {
 			expectDefect(t, res, "")
 			passes := 0
 			for _, c := range res.Cases {
-				if strings.Contains(c.ID, "/witness/") {
-					t.Log(c.ID, c.Verdict, c.Reason, c.Millis)
-					if c.Verdict == conformance.Pass {
-						passes++
-					}
+				if strings.Contains(c.ID, "/witness/") && c.Verdict == conformance.Pass {
+					passes++
 				}
 			}
 			if notes := notesOf(res); !strings.Contains(notes, f.says) || passes < f.passes || f.passes == 0 && passes > 1 {
