@@ -71,8 +71,8 @@ func (r *run) judgeLast(ctx context.Context, last []Instance) {
 	}
 }
 
-func (r *run) isListed(in Instance) bool {
-	return r.cfg.Baseline != nil && slices.ContainsFunc(r.cfg.Baseline.Entries, func(entry BaselineEntry) bool {
+func (e *environment) isListed(in Instance) bool {
+	return e.cfg.Baseline != nil && slices.ContainsFunc(e.cfg.Baseline.Entries, func(entry BaselineEntry) bool {
 		return entry.Case == in.ID() || entry.Case == spec.Display(in.ID())
 	})
 }

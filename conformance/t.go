@@ -152,6 +152,7 @@ func newT(ctx context.Context, env *environment, a attempt) *T {
 			Listed: env.listed, Words: env.dictionary, Parallel: env.cfg.Parallel,
 		},
 		Patient:       a.patience.Utmost(),
+		Expected:      env.cfg.Accept || env.cfg.replay != nil || env.cfg.Baseline.Holds(inst.ID()) || env.isListed(inst),
 		Rest:          rest,
 		Stalled:       env.stalls.Since,
 		Unrepeatable:  func() { t.unrepeatable = true },

@@ -19,6 +19,7 @@ clients="$clients spring-client stompjs-ws stomp.py-ws-8.1.0 stomp.py-ws-8.2.0"
 buses="qwen-bus-0.24.4 qwen-bus-0.21.2"
 sse_clients="go-sse r3labs-sse launchdarkly-eventsource eventsource node-eventsource qwen-sdk httpx-sse eventsource-parser fetch-event-source mcp-client chromium-eventsource"
 sse_servers="sse-starlette starlette-0.45.3 starlette-0.46.0 mcp-sdk mcp-sdk-1.18.0 fastify-sse-4.1.0 fastify-sse-4.2.2 go-sse-server spring-sse"
+sse_servers="$sse_servers pocketbase centrifugo"
 sse_proxies="nginx nginx-http11 nginx-unbuffered haproxy caddy aimock-1.14.3 aimock-1.14.5 litellm-openai litellm-anthropic"
 sse_proxies="$sse_proxies litellm-responses litellm-1.61.16 litellm-1.63.14 portkey-1.9.8 portkey-1.15.2 claude-code-router"
 sdks="llm-sdks"
@@ -171,6 +172,16 @@ node22() {
 # Builds a program of this repository into the lab.
 go_program() {
 	mkdir -p "$lab/bin" && (cd "$here" && CGO_ENABLED=0 bounded go build -o "$lab/bin/$1" "$2") >>"$log" 2>&1
+}
+
+# Builds a program of another module into the lab, unless that release is there: go_release NAME PACKAGE VERSION
+go_release() {
+	local tmp
+	go version -m "$lab/bin/$1" 2>/dev/null | grep -q "^.mod.*[[:space:]]$3[[:space:]]" && return 0
+	mkdir -p "$lab/bin" && tmp=$(mktemp -d "$lab/bin/tmp.XXXXXX") || return 1
+	CGO_ENABLED=0 GOBIN=$tmp bounded go install "$2@$3" >>"$log" 2>&1 && mv "$tmp"/* "$lab/bin/$1" && rmdir "$tmp" && return 0
+	rm -rf "$tmp"
+	return 1
 }
 
 install_rabbitmq() { apt rabbitmq-server; }
@@ -329,6 +340,10 @@ install_fastify-sse-4.2.2() { npm_folder fastify-sse-4.2.2 "$(node22)" fastify@5
 install_go-sse-server() { go_program gossed ./internal/gossed; }
 
 install_spring-sse() { install_spring; }
+
+install_pocketbase() { go_release pocketbase github.com/pocketbase/pocketbase/examples/base v0.36.8; }
+
+install_centrifugo() { go_release centrifugo github.com/centrifugal/centrifugo/v6 v6.9.1; }
 
 install_nginx() { apt nginx; }
 

@@ -11,7 +11,7 @@ import (
 //go:embed assets/sse
 var sseScripts embed.FS
 
-// sseServers are current libraries, and releases on either side of a publicly reported bug.
+// sseServers are current libraries and applications, and releases on either side of a publicly reported bug.
 func sseServers() []Broker {
 	return []Broker{
 		pythonSSE("sse-starlette", "sse_starlette", "sse-starlette"),
@@ -28,7 +28,49 @@ func sseServers() []Broker {
 				"--server.shutdown=immediate", "--logging.level.root=off")
 			return nil
 		}),
+		sseServer("pocketbase", "PocketBase", compiled("pocketbase", "github.com/pocketbase/pocketbase"), planPocketBase),
+		sseServer("centrifugo", "Centrifugo", compiled("centrifugo", "github.com/centrifugal/centrifugo/v6"), planCentrifugo),
 	}
+}
+
+// pocketBaseSetup makes a collection that anybody may write to and follow. Without a superuser, PocketBase would open a browser.
+const pocketBaseSetup = `migrate((app) => {
+  app.save(new Collection({
+    name: "posts", type: "base", listRule: "", viewRule: "", createRule: "",
+    fields: [{name: "text", type: "text", max: 1000000}],
+  }));
+  const user = new Record(app.findCollectionByNameOrId("_superusers"));
+  user.set("email", "lab@example.com");
+  user.setRandomPassword();
+  app.save(user);
+});
+`
+
+func planPocketBase(p *plan) error {
+	if err := os.Mkdir(p.path("migrations"), 0o700); err != nil {
+		return err
+	}
+	p.run(command{name: "pocketbase", path: p.program, args: []string{
+		"serve", "--http", p.addr(0), "--dir", p.path("data"), "--migrationsDir", p.path("migrations"), "--hooksDir", p.path("hooks"), "--dev=false",
+	}})
+	return p.write(filepath.Join("migrations", "1_posts.js"), pocketBaseSetup)
+}
+
+// centrifugoConfig keeps 100 events of each channel for clients that come back, and sends no usage statistics.
+const centrifugoConfig = `{
+  "http_server": {"address": "127.0.0.1", "port": %d},
+  "http_api": {"insecure": true},
+  "client": {"insecure": true},
+  "uni_sse": {"enabled": true},
+  "channel": {"without_namespace": {"history_size": 100, "history_ttl": "600s", "force_recovery": true}},
+  "usage_stats": {"disabled": true},
+  "log": {"level": "error"}
+}
+`
+
+func planCentrifugo(p *plan) error {
+	p.run(command{name: "centrifugo", path: p.program, args: []string{"--config", p.path("config.json")}})
+	return p.write("config.json", fmt.Sprintf(centrifugoConfig, p.ports[0]))
 }
 
 func sseServer(name, title string, find finder, start func(*plan) error) Broker {

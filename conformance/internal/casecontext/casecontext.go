@@ -21,6 +21,9 @@ type Values struct {
 	// Patient says that the reply deadline is ten times the usual one, so that what has not come by then counts as lost. A suite may
 	// end such a wait early if the order of later answers proves the loss.
 	Patient bool
+	// Expected says that a baseline or a replay has a result of the case, or is to get one. The case must then not do less because the
+	// target is slow, or its result would depend on the machine.
+	Expected bool
 	// Rest says that the case has its answer and only listens from now on, so that the next one may begin. It is nil where the
 	// case is not to stay: in a trial, and in the first attempt of a case that runs alone.
 	Rest func()

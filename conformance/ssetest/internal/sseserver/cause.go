@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
 	"github.com/assay/assay/conformance/internal/triage"
@@ -123,10 +124,35 @@ func (h *history) undelivered(b conformance.Break) {
 
 func (h *history) report(b conformance.Break) {
 	b.Symptom = h.noteDisorder(b.Symptom)
+	if !b.Timed && !h.isControl && !h.generated {
+		h.memory().races.Store(casecontext.From(h.Context()).ID, b.Symptom.Kind)
+	}
 	if h.attaches {
 		h.attachScript(b.Symptom)
 	}
 	h.Stopped(b)
+}
+
+// seekRace follows the repeat of a case that has passed, although events were lost, repeated or out of order at first. That was no pause
+// but a race, which more tries bring back.
+func (h *history) seekRace(run func(*history)) {
+	kind, seen := h.memory().races.Load(casecontext.From(h.Context()).ID)
+	if !seen || h.Verdict() != conformance.Pass || h.generated {
+		return
+	}
+	if kind == conformance.SymptomReordered && !h.resumes {
+		run = func(c *history) { oneSubscriber(c, 200) }
+	}
+	for start := time.Now(); time.Since(start) < h.allowance()/2; {
+		trial, f, failed := h.control(run)
+		if failed && f.Kind == kind && !f.Timed {
+			f.Symptom, f.Monitored = h.noteDisorder(f.Symptom), true
+			h.Adopt(trial, f)
+		}
+		if trial.Verdict != conformance.Pass {
+			return
+		}
+	}
 }
 
 // adoptShared ends the case with what a trial has found by the way, under the headline that the run has for its kind.

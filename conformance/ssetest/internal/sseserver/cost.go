@@ -7,13 +7,52 @@ import (
 	"github.com/dustin/go-humanize"
 
 	"github.com/assay/assay/conformance/internal/casecontext"
-	"github.com/assay/assay/conformance/internal/liveness"
 )
 
 // The probe measures how long one event takes. A case that would need too many ends before it begins, and says what it would take.
 
-// allowance is how long a case may spend on events. It is the same in every repeat, which must come to the same decision.
-func (h *history) allowance() time.Duration { return h.Profile().Timing().Case * 3 / 4 }
+// allowance is how long a case may spend on events. On this machine it is the same in every repeat.
+func (h *history) allowance() time.Duration {
+	if h.canPublish() && !h.isLocal() {
+		return h.Timing().Case * 3 / 4 // which has grown with the round trip
+	}
+	return h.Profile().Timing().Case * 3 / 4
+}
+
+// A cost is how many events a case publishes, and how often it waits for one to arrive.
+type cost struct{ events, waits int }
+
+// leastCosts are those of the cases that put a load on the server, when they are cut down as far as they can be.
+var leastCosts = map[string]cost{
+	"resume/buffer-size":    {130, 20},
+	"session/evicted-id":    {130, 20},
+	"session/restart":       {10, 10},
+	"session/mixed":         {80, 30},
+	"stall/no-silent-gap":   {fillsBuffers / stallEvent, 10},
+	"stall/holds-up-nobody": {fillsBuffers / stallEvent, 20},
+	"departure/churn":       {20, 24},
+	"departure/together":    {40, 24},
+}
+
+// needCost ends the case if even its least cost takes over half the allowance.
+func (h *history) needCost(c cost) {
+	if 2*h.timeOf(c) > h.allowance() && !h.isThorough() {
+		h.Unsupported("the server is too slow for a case that puts a load on it: it takes %s, and one arrives after %v; %s",
+			rate(h.perEvent()), h.known.delay.Round(time.Millisecond), raiseCase(2*h.costliest()))
+	}
+}
+
+// costliest returns the time of the costliest case, so that all are given the same advice.
+func (h *history) costliest() (most time.Duration) {
+	for _, c := range leastCosts {
+		most = max(most, h.timeOf(c))
+	}
+	return most
+}
+
+func (h *history) timeOf(c cost) time.Duration {
+	return time.Duration(c.events)*h.perEvent() + time.Duration(c.waits)*h.known.delay
+}
 
 // eventsWithin returns how many events can be had in that time; 0 if that has not been measured.
 func (h *history) eventsWithin(d time.Duration) int {
@@ -36,14 +75,17 @@ const slowestRepeat = 4
 
 // needTime is need for events that take another time each, and for another limit.
 func (h *history) needTime(events int, each, limit time.Duration) {
-	if takes := time.Duration(events) * each; takes > limit && (takes > liveness.Patience*limit || !h.isPatient() || !h.canPublish()) {
+	if takes := time.Duration(events) * each; takes > limit && !h.isThorough() {
 		enough := time.Duration(float64(takes) * float64(h.allowance()) / float64(limit))
 		h.Unsupported("this needs about %s events, and the server has %s; %s", humanize.Comma(int64(events)), rate(each), raiseCase(enough))
 	}
 }
 
-// isPatient reports whether this attempt is to get as far as it would on a fast machine, as when a baseline says that the case has held.
-func (h *history) isPatient() bool { return casecontext.From(h.Context()).Patient }
+// isThorough reports whether the case is to publish as many events as it would on a fast machine.
+func (h *history) isThorough() bool {
+	runner := casecontext.From(h.Context())
+	return h.canPublish() && (runner.Patient || runner.Expected || h.generated)
+}
 
 // reach returns how many events a case publishes to exhaust a buffer or a queue: the limit of the profile, unless the server is slow.
 func (h *history) reach() int {
@@ -58,7 +100,7 @@ func (h *history) reach() int {
 // isSlow reports whether the cases that publish many events are to be cut down: half the limit of the profile would outlast the
 // allowance.
 func (h *history) isSlow() bool {
-	return time.Duration(h.HTTP().LimitsOrDefaults().Events/2)*h.perEvent() > h.allowance() && !h.isPatient()
+	return time.Duration(h.HTTP().LimitsOrDefaults().Events/2)*h.perEvent() > h.allowance() && !h.isThorough()
 }
 
 // timeEvents calls publish, and corrects the probe's measure of an event if there were enough of them.

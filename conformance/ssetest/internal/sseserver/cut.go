@@ -132,7 +132,7 @@ func (h *history) resumeAfterCut(cut *subscriber, start cursor, p cutPoint, rese
 	defer control.Close()
 	control.reaches(h.last, h.Timing().Quiet+h.known.delay)
 	switch kept := control.complete(); {
-	case kept && p.foreign:
+	case kept && p.foreign && firstDifference(want, got) <= p.n+1:
 		h.requireComparableIDs()
 		b.Reason = "each id that the server sends stands for the events before it"
 		b.Expected = fmt.Sprintf("after the id %.80q, %s", p.id, b.Expected)

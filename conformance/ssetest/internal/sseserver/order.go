@@ -36,25 +36,6 @@ func (h *history) noteDisorder(s conformance.Symptom) conformance.Symptom {
 	return s
 }
 
-// confirmDisorder ends the repeat of a case that has seen a wrong order only at first. That is mostly a race, which many events bring back.
-func (h *history) confirmDisorder() {
-	const batch = 200
-	found := h.memory().disorder.Load()
-	if found == nil || found.confirmed || found.caseID != casecontext.From(h.Context()).ID || !h.canPublish() || h.Verdict().Deviation() {
-		return
-	}
-	for start := time.Now(); time.Since(start) < h.allowance()/2; {
-		trial, f, failed := h.control(func(c *history) { oneSubscriber(c, batch) })
-		if failed && f.Kind == conformance.SymptomReordered {
-			f.Symptom, f.Monitored = h.noteDisorder(f.Symptom), true
-			h.Adopt(trial, f)
-		}
-		if trial.Verdict != conformance.Pass {
-			return
-		}
-	}
-}
-
 // awaitOvertaken waits for the events that a later one has overtaken, if the stream lacks any.
 func (s *subscriber) awaitOvertaken(within time.Duration) {
 	if !s.h.orderIsJudged() {

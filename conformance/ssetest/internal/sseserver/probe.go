@@ -215,9 +215,11 @@ func (s *subscriber) sessionsMostlyWait() bool {
 	}
 	// A server that polls for work is slow only when it has been idle.
 	s.h.Sleep(s.h.Timing().Quiet / 3)
-	if start := time.Now(); !s.sync() || time.Since(start) < slow {
+	start := time.Now()
+	if !s.sync() || time.Since(start) < slow {
 		return false
 	}
+	s.h.known.delay = max(s.h.known.delay, time.Since(start))
 	other := newHistory(s.h.T)
 	other.known = s.h.known
 	there := other.open("probe-other-session", "", "identity")
@@ -227,9 +229,9 @@ func (s *subscriber) sessionsMostlyWait() bool {
 
 // sideBySide are the cases that publish few events, and so can run at the same time if each has a stream of its own.
 var sideBySide = []string{
-	"eventbus/sse/stream/{status,media-type,utf-8,no-ignored-lines,complete}",
+	"eventbus/sse/stream/{status,media-type,utf-8,no-ignored-lines,complete,events-arrive,large-events-arrive}",
 	"eventbus/sse/{delivery,data,crossed}/*",
-	"eventbus/sse/resume/{ids-are-honoured,goes-on-live,promised-ids,missed-events,nothing-missed,from-a-replayed-event,after-a-cut,while-events-are-published}",
+	"eventbus/sse/resume/{ids-are-honoured,goes-on-live,promised-ids,missed-events,nothing-missed,from-a-replayed-event,after-a-cut,while-events-are-published,every-id}",
 }
 
 // probeDepth finds how many events a case may miss without outrunning the buffer. One event too few still counts as replay, so
@@ -237,6 +239,7 @@ var sideBySide = []string{
 func (h *history) probeDepth() (depth int) {
 	for _, missed := range []int{1, 2, 8, 64} {
 		trial := newHistory(h.T)
+		trial.known.delay = h.known.delay
 		n, _ := trial.replayed(missed)
 		if n < missed && trial.idLengthsDiffer() {
 			n, _ = trial.replayed(missed) // a server that compares ids as text fails only there

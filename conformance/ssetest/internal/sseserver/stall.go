@@ -48,7 +48,6 @@ func (s *subscriber) stall(active *subscriber, total int, others ...*subscriber)
 	if size*maxStallEvents < fillsBuffers {
 		h.Unsupported("http.largest-event is too small to fill socket buffers")
 	}
-	h.needTime(fillsBuffers/size, h.perEvent(), h.allowance())
 	if o := h.offer("", padding); !o.accepted {
 		h.Unsupported("events of %d octets are refused (%s): state the limit as http.largest-event in the profile", size, o.answer)
 	}

@@ -87,7 +87,7 @@ func (h *history) play(steps []step) {
 	}
 	resumes := h.resumesPlainly()
 	within := h.Timing().Case / 2
-	if h.isSlow() && !h.generated {
+	if h.isSlow() {
 		within = h.allowance() / 3
 	}
 	for _, st := range steps {
@@ -132,10 +132,10 @@ func (h *history) take(st step, name string) {
 		}
 	case st.Do == stepPublish:
 		count := int(st.Count)
-		if h.isSlow() && !h.generated {
+		if h.isSlow() {
 			count = min(count, 12)
 		}
-		if !h.burst(count) {
+		if !h.burst(count) || count < int(st.Count) {
 			h.Skipped("some events for lack of time; raise deadlines.case in the profile")
 		}
 	case st.Do == stepStall && s != nil:

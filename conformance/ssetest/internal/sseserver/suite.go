@@ -86,9 +86,10 @@ func newCase(id, title, law string, run func(*history), needs ...string) conform
 			h.policy.Cites = law
 			if slices.Contains(needs, hasPublish) {
 				h.requireSharedEvents()
+				h.needCost(leastCosts[id])
 			}
 			run(h)
-			h.confirmDisorder()
+			h.seekRace(run)
 		}),
 	}
 }

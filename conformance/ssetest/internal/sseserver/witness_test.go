@@ -104,7 +104,7 @@ func TestAWitnessAccusesNoLegalFeed(t *testing.T) {
 		{"other ids and data in a replay", "the same on every stream", 2},
 		{"stamps each copy", "the same on every stream", 8},
 		{"events without ids between, pings with the newest id", "the same on every stream", 7},
-		{"private events", "the same on every stream", 6},
+		{"private events", "the same on every stream", 2},
 		{"ends after a replay", "the same on every stream", 3},
 		{"streams up to 3", "the same on every stream", 1},
 		{"batches of 5, a ring of 5000", "at least", 6},

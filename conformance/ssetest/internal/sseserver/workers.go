@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
@@ -98,8 +99,9 @@ func (h *history) findSplit(rounds int) string {
 			streams = append(streams, s)
 		}
 		h.fill(48, h.Timing().Reply/2)
+		arrived := time.Now().Add(h.known.delay)
 		for _, s := range streams {
-			s.reaches(h.last, h.Timing().Quiet/10)
+			s.reaches(h.last, max(h.Timing().Quiet/10, time.Until(arrived)))
 			s.Close()
 		}
 		if seen := split(streams); seen != "" {
