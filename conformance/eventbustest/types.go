@@ -175,7 +175,8 @@ type Section = wire.Section
 //		Init Request `yaml:"init"`
 //		// Open creates a separate session for each case. Without it, all cases share one stream.
 //		Open Request `yaml:"open"`
-//		// Publish makes the target emit events, at least one of which contains {text}.
+//		// Publish makes the target emit events, at least one of which contains {text}. Its path, like that of Burst, may be a whole URL
+//		// on another origin, to which Header is not sent.
 //		Publish Request `yaml:"publish"`
 //		// Burst makes the target emit {count} events or a few more, as fast as it can, with {text} in their data.
 //		Burst Request `yaml:"burst"`
@@ -216,6 +217,14 @@ type Section = wire.Section
 //		Other Identity `yaml:"other"`
 //		// Replicas are the origins of further instances that serve the same feed, such as "http://127.0.0.1:8001".
 //		Replicas []string `yaml:"replicas"`
+//		// Subscribe is sent for each stream once its first event has come. {first.NAME} is that member of the event's JSON data, and {first}
+//		// the whole data.
+//		Subscribe Request `yaml:"subscribe"`
+//		// Unordered says that the target promises no order of events.
+//		Unordered bool `yaml:"unordered"`
+//		// Command is a shell command that makes the target emit an event, in place of Publish. It gets the text on standard input and in the
+//		// variable ASSAY_TEXT. No file sets it, since a profile may be somebody else's.
+//		Command string `yaml:"-"`
 //	}
 type HTTP = wire.HTTP
 

@@ -27,7 +27,7 @@ func detect(t *testing.T, traits, defect string) (got detection.Row) {
 	if got.Test = defectCount(res); got.Test > 0 {
 		expectDefect(t, res, defect)
 		// No plain steps are known to make a whole server stand still.
-		if defect != "fail "+newStreamsSilent.Key() {
+		if defect != "fail "+newStreamsSilent.Key() && !strings.HasPrefix(traits, ticks) {
 			scripttest.Of(t, res)
 		}
 		got.Named = 1
@@ -53,8 +53,12 @@ func detect(t *testing.T, traits, defect string) (got detection.Row) {
 func TestDetection(t *testing.T) {
 	testtier.Long(t)
 	t.Parallel()
+	faults := slices.Clone(feedFaults)
+	for _, f := range tickerFaults {
+		faults = append(faults, feedFault{traits: ticks + f.traits, defect: f.defect})
+	}
 	var names []string
-	for _, f := range feedFaults {
+	for _, f := range faults {
 		names = append(names, strings.NewReplacer(", ", ",", " ", "-").Replace(f.traits))
 	}
 	for i, row := range detection.Open(t, names) {
@@ -62,7 +66,7 @@ func TestDetection(t *testing.T) {
 			break
 		}
 		t.Run(row.Name(), func(t *testing.T) {
-			f := feedFaults[slices.Index(names, row.Name())]
+			f := faults[slices.Index(names, row.Name())]
 			row.Replace(t, detect(t, f.traits, f.defect))
 		})
 	}

@@ -130,8 +130,10 @@ func judgeApp(t *testing.T, suite *conformance.Suite, traits string, cfg conform
 	return res
 }
 
-// feedFaults have the cases that show them, if a few do, and the verdict and key of their one defect.
-var feedFaults = []struct{ traits, shownBy, defect string }{
+// A feedFault has the cases that show it, if a few do, and the verdict and key of its one defect.
+type feedFault struct{ traits, shownBy, defect string }
+
+var feedFaults = []feedFault{
 	{"no notice", "session/evicted-id", "lax missing:gap-notice"},
 	{"ids as text", "session/longer-id", "fail missing:longer-ids"},
 	{"ids start again", "session/restart", "lax missing:restart-notice"},

@@ -33,13 +33,15 @@ func untilLonger(id string) float64 {
 	return math.Pow10(len(digits)) - n
 }
 
-var longNumber = regexp.MustCompile(`\d{10,}`)
+var longNumber = regexp.MustCompile(`\d{9,}`)
 
 // isTime reports whether an id has the present time in it, counted from 1970 in seconds or a fraction of them.
 func isTime(id string) bool {
 	return slices.ContainsFunc(longNumber.FindAllString(id, -1), func(digits string) bool {
-		seconds, _ := strconv.ParseInt(digits[:10], 10, 64) // they are digits
-		return time.Since(time.Unix(seconds, 0)).Abs() < 24*time.Hour
+		n, _ := strconv.ParseFloat(digits, 64) // they are digits
+		return slices.ContainsFunc([]float64{1, 1e3, 1e6, 1e9}, func(perSecond float64) bool {
+			return math.Abs(n/perSecond-float64(time.Now().Unix())) < (24 * time.Hour).Seconds()
+		})
 	})
 }
 

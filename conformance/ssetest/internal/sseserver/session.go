@@ -36,7 +36,21 @@ func feedGenerators() []conformance.Case {
 	for _, c := range slices.Concat(deploymentCases(), gapCases(), []conformance.Case{overflowCase(), workersCase(), churnCase()}) {
 		all = append(all, asGenerator(c))
 	}
-	return append(all, sessions, recoveriesGenerator(), growthGenerator())
+	return slices.Concat(all, []conformance.Case{sessions, recoveriesGenerator(), growthGenerator()}, witnessGenerators())
+}
+
+// witnessGenerators play the cases of a witness round after round, since the feed is another input each time.
+func witnessGenerators() []conformance.Case {
+	cases := witnessCases()
+	for i, c := range cases {
+		cases[i].ID, cases[i].Explores = "eventbus/sse/witness-rounds/"+path.Base(c.ID), true
+		cases[i].Run = func(ctx context.Context, t *conformance.T) {
+			t.Rand() // a campaign plays further rounds only of a generator that draws
+			t.Steps([]string{c.ID})
+			c.Run(ctx, t)
+		}
+	}
+	return cases
 }
 
 // sessionGenerator has a case play drawn sessions.

@@ -24,7 +24,7 @@ func witnessCases() []conformance.Case {
 		return live(id, title, law, run, append([]string{hasIDs, hasReplay}, needs...)...)
 	}
 	return []conformance.Case{
-		resumed("missed-events", "resuming gives the events that the witness has got meanwhile", lawResume, missedEvents),
+		resumed("missed-events", "resuming with a recent id gives the missed events", lawResume, missedEvents),
 		resumed("newest-id", "resuming at the newest event repeats nothing", lawResume, newestID),
 		live("same-events", "three readers get the events that the witness gets", lawDelivery, sameEvents, hasFanOut),
 		live("others-leave", "readers that leave cost the others no event", lawDelivery, othersLeave, hasFanOut),

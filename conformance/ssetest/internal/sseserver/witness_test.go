@@ -1,12 +1,14 @@
 package sseserver
 
 import (
+	"net/http/httptest"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/scripttest"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/spec/testtier"
 )
@@ -129,5 +131,27 @@ func TestAWitnessAccusesNoLegalFeed(t *testing.T) {
 				t.Errorf("the run took %v of virtual time", took)
 			}
 		})
+	}
+}
+
+func TestTheScriptOfAWitnessTellsTheFaultFromItsFix(t *testing.T) {
+	testtier.Long(t)
+	t.Parallel()
+	serve := func(traits string) (url string) {
+		f, stop := &ticker{traits: strings.Split(traits+", milliseconds apart 20", ", ")}, make(chan struct{})
+		f.restart()
+		go f.run(stop)
+		server := httptest.NewServer(f)
+		t.Cleanup(func() {
+			close(stop)
+			server.CloseClientConnections()
+			server.Close()
+		})
+		return server.URL
+	}
+	for _, traits := range []string{"repeats an event", "everything for the newest id", "subscribes late by 10", "no notice, greets", "skips an event for later readers"} {
+		script := scripttest.Of(t, judgeApp(t, Suite(), ticks+traits, conformance.Config{Out: t.TempDir()}))
+		script.Exits(t, 1, serve(traits))
+		script.Exits(t, 0, serve("greets"))
 	}
 }
