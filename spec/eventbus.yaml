@@ -2217,7 +2217,7 @@
   title: Every subscriber gets every event in order
   statement: "An open stream that is being read brings each published event once, in the order of publishing."
   source: "decision; background: EventBus document: Обязанности"
-  check: "Publish numbered events one after another and compare each stream with the bus model."
+  check: "Publish numbered events one after another, or record those of the feed on one stream, and compare each stream with that order."
   notes: "The standard promises no delivery. The rule is that of the EventBus document, applied to any server."
 - id: EVENTBUS-DELIVERY-004
   role: stream-server
@@ -2228,7 +2228,7 @@
   title: Resuming gives exactly the missed events
   statement: "A server that replays, or whose profile promises it, sends exactly the events after Last-Event-ID while it still keeps them."
   source: "decision; background: HTML standard: 9.2.4 The Last-Event-ID header; EventBus document: Обязанности"
-  check: "Resume after missing events, after a cut, and during publishing; compare with the bus model."
+  check: "Resume after missing events, after a cut, and during publishing; compare with the order of publishing, or with a stream that stayed open."
   notes: "The standard defines the header, and not what a server does with it."
 - id: EVENTBUS-DELIVERY-005
   role: stream-server

@@ -18,7 +18,7 @@ func TestCatalogues(t *testing.T) {
 	}{
 		"sse-server": {sseserver.Suite(), suitetest.Catalogue{
 			Paths: []string{"eventbus/sse"}, Least: 30, Roles: []string{"stream-server"}, Whole: true,
-			Options: []string{"events", "publish", "burst", "fan-out", "lossless", "other", "replicas", "ids", "replay", "ring", "keep-alive", "publish-type", "publish-id", "answers"},
+			Options: []string{"events", "publish", "burst", "fan-out", "lossless", "other", "replicas", "ids", "replay", "ring", "keep-alive", "publish-type", "publish-id", "answers", "witness"},
 			Groups:  []string{"stream", "data", "delivery", "resume", "stall"},
 		}},
 		"client": {client.Suite(), suitetest.Catalogue{
