@@ -137,7 +137,7 @@ func (h *history) report(b conformance.Break) {
 // but a race, which more tries bring back.
 func (h *history) seekRace(run func(*history)) {
 	kind, seen := h.memory().races.Load(casecontext.From(h.Context()).ID)
-	if !seen || h.Verdict() != conformance.Pass || h.generated {
+	if !seen || h.Verdict() != conformance.Pass {
 		return
 	}
 	if kind == conformance.SymptomReordered && !h.resumes {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/conformance/internal/suitedef"
@@ -89,7 +90,10 @@ func newCase(id, title, law string, run func(*history), needs ...string) conform
 				h.needCost(leastCosts[id])
 			}
 			run(h)
-			h.seekRace(run)
+			// A generator that plays this case has its own way to repeat a finding.
+			if casecontext.From(h.Context()).ID == "eventbus/sse/"+id {
+				h.seekRace(run)
+			}
 		}),
 	}
 }

@@ -48,7 +48,10 @@ func (h *history) recordOfFeed() *record {
 	if h.canPublish() {
 		return newRecord(identity{byID: true, byData: true, idInData: h.HTTP().ID != ""}, restarts)
 	}
-	if r := shared.Load(); r == nil || r.restarts != restarts || h.HTTP().Open.Given() {
+	// A campaign would otherwise keep all that the feed sends in hours.
+	const mostOctets = 128 << 20
+	most := min(maxWitnessed, mostOctets/max(1, h.known.feed.size))
+	if r := shared.Load(); r == nil || r.restarts != restarts || h.HTTP().Open.Given() || len(r.entries) > most {
 		shared.Store(newRecord(h.known.feed.identity, restarts))
 	}
 	return shared.Load()
