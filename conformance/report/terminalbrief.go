@@ -37,9 +37,12 @@ func (p *terminal) brief(t *Target) {
 			p.clipped(n.Key + ": " + n.Value)
 		}
 	}
+	told := []string{"idle stream", "replay buffer", "subscriber queue", "new streams", "replay", "feed", "an id above the newest", "too slow"}
+	printed := map[conformance.Note]bool{}
 	for _, c := range t.Cases {
 		for _, n := range c.Notes {
-			if len(c.Timeline) > 0 || slices.Contains([]string{"idle stream", "replay buffer", "subscriber queue", "new streams", "replay", "feed", "an id above the newest"}, n.Key) {
+			if len(c.Timeline) > 0 || slices.Contains(told, n.Key) && !printed[n] {
+				printed[n] = true
 				p.line(n.Key + ": " + n.Value)
 			}
 		}

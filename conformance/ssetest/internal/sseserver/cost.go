@@ -26,20 +26,25 @@ type cost struct{ events, waits int }
 var leastCosts = map[string]cost{
 	"resume/buffer-size":    {130, 20},
 	"session/evicted-id":    {130, 20},
-	"session/restart":       {10, 10},
 	"session/mixed":         {80, 30},
-	"stall/no-silent-gap":   {fillsBuffers / stallEvent, 10},
+	"stall/no-silent-gap":   {fillsBuffers / stallEvent, 16},
 	"stall/holds-up-nobody": {fillsBuffers / stallEvent, 20},
 	"departure/churn":       {20, 24},
 	"departure/together":    {40, 24},
 }
 
-// needCost ends the case if even its least cost takes over half the allowance.
+// needCost ends the case if even its least cost outlasts the allowance.
 func (h *history) needCost(c cost) {
-	if 2*h.timeOf(c) > h.allowance() && !h.isThorough() {
-		h.Unsupported("the server is too slow for a case that puts a load on it: it takes %s, and one arrives after %v; %s",
-			rate(h.perEvent()), h.known.delay.Round(time.Millisecond), raiseCase(2*h.costliest()))
+	if h.timeOf(c) > h.allowance() && !h.isThorough() {
+		h.tooSlow("the server is too slow for a case that puts a load on it: it takes %s, and one arrives after %v; %s",
+			rate(h.perEvent()), h.known.delay.Round(time.Millisecond), raiseCase(h.costliest()))
 	}
+}
+
+// tooSlow ends a case that has no time, with a note that even the shortest report shows.
+func (h *history) tooSlow(format string, args ...any) {
+	h.Note("too slow", "some cases were skipped at %s; the HTML report says which, and what deadlines.case they need", rate(h.known.perEvent))
+	h.Unsupported(format, args...)
 }
 
 // costliest returns the time of the costliest case, so that all are given the same advice.
@@ -77,7 +82,7 @@ const slowestRepeat = 4
 func (h *history) needTime(events int, each, limit time.Duration) {
 	if takes := time.Duration(events) * each; takes > limit && !h.isThorough() {
 		enough := time.Duration(float64(takes) * float64(h.allowance()) / float64(limit))
-		h.Unsupported("this needs about %s events, and the server has %s; %s", humanize.Comma(int64(events)), rate(each), raiseCase(enough))
+		h.tooSlow("this needs about %s events, and the server has %s; %s", humanize.Comma(int64(events)), rate(each), raiseCase(enough))
 	}
 }
 

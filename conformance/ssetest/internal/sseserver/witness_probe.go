@@ -66,8 +66,7 @@ func (h *history) probeWitness(first *subscriber, caps *conformance.Capabilities
 		lacks("a second stream is not served beside the first: %s", second.Answer())
 		return
 	case len(events) == 0:
-		caps.Absent[hasWitness] = fmt.Sprintf("the feed has sent no further event for %v; if it is slow, set deadlines.case to ten times its interval",
-			time.Since(watchedSince).Round(time.Second))
+		lacks("no further event came for %v; if the feed is slow, set deadlines.case to twenty times its interval", time.Since(watchedSince).Round(time.Second))
 		return
 	}
 	h.known.perEvent = time.Since(watchedSince) / time.Duration(len(events))
