@@ -56,6 +56,8 @@ type record struct {
 	routine map[string]bool // the types of other events that streams without a gap have got
 	usual   map[string]bool // and those events themselves
 
+	firstWrongReplay wrongReplay
+
 	hasHoles  bool // a replay has left out an event that no other has brought either
 	losesLive bool // an open stream has skipped an event
 }

@@ -101,6 +101,9 @@ func (f *ticker) add() {
 	}
 	for i, c := range f.clients {
 		c.offered++
+		if f.is("serves only the newest reader") && i < len(f.clients)-1 || f.is("serves readers in turns") && i != e.n%len(f.clients) {
+			continue
+		}
 		if f.is("skips an event for later readers") && i > 0 && c.offered%40 == 0 || f.is("skips an event for the oldest reader") && i == 0 && len(f.clients) > 1 && e.n%30 == 0 {
 			continue
 		}
@@ -139,6 +142,8 @@ func (f *ticker) block(e tick, replayed bool) string {
 	switch {
 	case f.is("no ids"), f.is("replays without ids") && replayed:
 		head = ""
+	case f.is("replays with the next id") && replayed:
+		head = fmt.Sprintf("id: %d-%d\n", f.epoch, min(e.n+1, f.count))
 	case f.is("marks a replay") && replayed:
 		data = fmt.Sprintf(`{"price":%d,"replayed":true}`, e.price)
 	case f.is("other ids and data in a replay") && replayed && e.n%3 == 0:
@@ -207,6 +212,10 @@ func (f *ticker) opening(id string) (blocks []string, status int) {
 		missed = f.ring
 	case f.is("replays one page"):
 		missed = missed[:min(len(missed), 30)]
+	case f.is("wraps around wrongly"):
+		missed = slices.Clone(missed)
+		slices.SortStableFunc(missed, func(a, b tick) int { return a.n%100 - b.n%100 })
+		missed = slices.DeleteFunc(missed, func(e tick) bool { return e.n%100 == 0 && len(missed) > 10 })
 	case f.is("replays backwards"):
 		missed = slices.Clone(missed)
 		slices.Reverse(missed)
@@ -254,7 +263,7 @@ func (f *ticker) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		io.WriteString(w, text)
 		w.(http.Flusher).Flush()
 	}
-	if f.is("its own values") || f.is("its own count") || f.is("samples") {
+	if f.is("its own values") || f.is("its own count") || f.is("ids from one counter") || f.is("samples") {
 		f.serveAlone(r, write)
 		return
 	}
@@ -311,6 +320,9 @@ func (f *ticker) serveAlone(r *http.Request, write func(string)) {
 		block := fmt.Sprintf("id: %d\ndata: tick %d\n\n", n, n)
 		if f.is("its own values") {
 			block = fmt.Sprintf("id: %d\ndata: %d\n\n", n, f.random.Int())
+		} else if f.is("ids from one counter") {
+			f.served++
+			block = fmt.Sprintf("id: %d\ndata: %d\n\n", f.served, f.random.Int())
 		} else if f.is("samples") && len(f.ring) > 0 {
 			block = f.block(f.ring[len(f.ring)-1], false)
 		}

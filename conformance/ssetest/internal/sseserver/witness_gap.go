@@ -72,7 +72,11 @@ func longReplay(h *history) {
 	h.unmonitored = true
 	w := h.watchReplays(0)
 	w.await(max(1, events-h.last))
-	for range h.rounds(1) {
+	// The end of a ring may lie among the few events that one replay leaves aside, but not in two.
+	for round := range h.rounds(2) {
+		if round > 0 {
+			w.await(min(severalMissed*h.stride(), h.eventsWithin(h.Timing().Reply)))
+		}
 		marks := w.marks()
 		// The buffer moves on during the search, so the resume keeps a distance from its end.
 		i := w.oldestServed(marks)

@@ -16,7 +16,16 @@ import (
 // witnessCases judge a feed by its own events. They begin with the plainest, since a fault that those find would show in the others too.
 func witnessCases() []conformance.Case {
 	live := func(id, title, law string, run func(*history), needs ...string) conformance.Case {
-		c := newCase("witness/"+id, title, law, run, append([]string{hasWitness}, needs...)...)
+		c := newCase("witness/"+id, title, law, func(h *history) {
+			switch {
+			case !h.known.feed.divided:
+				run(h)
+			case id == "same-events":
+				dividedFeed(h)
+			default:
+				h.Unsupported("a second stream takes events from the first; see witness/same-events")
+			}
+		}, append([]string{hasWitness}, needs...)...)
 		c.Waits = witnessWaits
 		return c
 	}

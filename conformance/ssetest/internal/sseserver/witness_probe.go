@@ -16,6 +16,8 @@ type feedTraits struct {
 	size     int           // octets of an event
 	// ownTimers says that two streams get an event at different times. Each may then sample the latest value, and skip others.
 	ownTimers bool
+	// divided says that the first stream has lost events to the second.
+	divided bool
 }
 
 // The fastest feed that a witness follows, in events and in octets a second.
@@ -41,6 +43,7 @@ func (h *history) probeWitness(first *subscriber, caps *conformance.Capabilities
 	lead := first.awaitBatches(opening, leadBatches, quiet, began)
 	var second *subscriber
 	var compared []time.Time
+	var alone int // the events of the first stream before the second
 	if len(lead) >= leadBatches {
 		// Halfway between two batches, a timer that starts with the stream is most unlike a timer of the feed.
 		h.Sleep(time.Until(lead[len(lead)-1].Add(medianGap(lead) / 2)))
@@ -48,10 +51,9 @@ func (h *history) probeWitness(first *subscriber, caps *conformance.Capabilities
 		defer second.Close()
 		second.until(h.Timing().Reply, second.answered)
 		first.Read(0)
-		from := len(first.Events)
-		if first.awaitBatches(from, mostCompared, quiet, began); !second.ended() {
-			compared = batchTimes(first.Events[from:])
-		}
+		alone = len(first.Events)
+		compared = first.awaitBatches(alone, mostCompared, quiet, began)
+		second.Read(0)
 	}
 	events := slices.DeleteFunc(slices.Clone(first.Events[opening:]), func(e *wire.Event) bool { return !identity{}.isOfFeed(e) && len(e.IDLines) == 0 })
 	switch {
@@ -62,7 +64,7 @@ func (h *history) probeWitness(first *subscriber, caps *conformance.Capabilities
 		}
 		caps.Pointless[hasWitness] = "the stream ends by itself"
 		return
-	case second != nil && second.ended():
+	case second != nil && second.ended() && len(second.Events) < leastCompared:
 		lacks("a second stream is not served beside the first: %s", second.Answer())
 		return
 	case len(events) == 0:
@@ -72,6 +74,8 @@ func (h *history) probeWitness(first *subscriber, caps *conformance.Capabilities
 	h.known.perEvent = time.Since(watchedSince) / time.Duration(len(events))
 	h.known.feed.size = octets(events) / len(events)
 	switch perSecond := h.eventsWithin(time.Second); {
+	case second != nil && divisionOf(first, second, opening, alone) != undivided:
+		h.known.feed.divided, h.known.feed.interval = true, medianGap(lead)
 	case len(compared) < leastCompared:
 		lacks("%s is too slow to compare two streams in time; %s", rate(h.known.perEvent), raiseCase(4*(leadBatches+leastCompared)*h.known.perEvent))
 	case perSecond > maxEventRate || perSecond*h.known.feed.size > maxOctetRate:

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/repro"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
@@ -127,9 +128,29 @@ func (w *witness) judgeReplay(s *subscriber) (lost []int) {
 	}
 	h.requireComparableIDs()
 	w.report(s, firstDifference(want, got), conformance.Break{
-		Law: lawResume, Reason: exactly, Expected: h.spans(want), Seen: h.spans(got), Symptom: s.difference(want, got),
+		Law: lawResume, Reason: exactly, Expected: h.spans(want), Seen: h.spans(got), Symptom: w.afterEarlierFault(s, s.difference(want, got)),
 	})
 	return nil
+}
+
+// afterEarlierFault puts a wrong replay down to the first of the run. One fault, as in the index of a ring, spoils each replay in another way.
+func (w *witness) afterEarlierFault(s *subscriber, symptom conformance.Symptom) conformance.Symptom {
+	if s.after == s.published {
+		return symptom // nothing was missed, which is a path of its own in most servers
+	}
+	id := casecontext.From(w.h.Context()).ID
+	if first := w.firstWrongReplay; first.caseID != "" && first.caseID != id && first.Headline != symptom.Headline {
+		return symptom.After(first.Symptom)
+	} else if first.caseID == "" || first.caseID == id {
+		w.firstWrongReplay = wrongReplay{symptom, id}
+	}
+	return symptom
+}
+
+// A wrongReplay is the finding of a case about a replay.
+type wrongReplay struct {
+	conformance.Symptom
+	caseID string
 }
 
 // oldest returns the first recorded event that a stream has brought, or the next to come.
@@ -203,6 +224,9 @@ func (w *witness) judgeFields(s *subscriber) {
 		switch live, again := w.entry(n), s.events[n]; {
 		case again.LastID == "":
 			report(n, "a replayed event keeps its id", "an id", "none", withoutIDs)
+		case again.LastID != live.LastID:
+			report(n, "a replayed event keeps its id", fmt.Sprintf("%.80q", live.LastID), fmt.Sprintf("%.80q", again.LastID),
+				loses(conformance.SymptomChanged, "replayed id", "Replays events with the ids of other events"))
 		case again.EventLines == nil && live.Kind() != again.Kind():
 			report(n, "a replayed event keeps its type", fmt.Sprintf("%q", live.Kind()), "no event field",
 				eventdiff.When(eventdiff.Value(eventdiff.Type, live.Kind(), ""), "on a resumed stream"))

@@ -1,6 +1,7 @@
 package sseserver
 
 import (
+	"fmt"
 	"net/http/httptest"
 	"slices"
 	"strings"
@@ -43,6 +44,9 @@ var tickerFaults = []struct{ traits, defect, headline string }{
 	{"ids start again, restarts", "lax missing:restart-notice", ""},
 	{"skips an event for later readers, no ids", "fail missing", ""},
 	{"skips an event for the oldest reader", "fail missing", ""},
+	{"serves only the newest reader", "fail stays-open", "Stops sending events and leaves the stream open when a second stream is opened"},
+	{"serves readers in turns", "lax missing:events-of-other-streams", ""},
+	{"replays with the next id", "fail changed:replayed-id", ""},
 	{"sends an event twice", "fail duplicate", ""},
 	{"forgets the next reader too", "fail stays-open", ""},
 	{"drops when the queue is full, padding of 30000", "fail missing", "Loses events without notice when a subscriber falls behind"},
@@ -89,6 +93,7 @@ func TestAWitnessAccusesNoLegalFeed(t *testing.T) {
 		{"a snapshot", "replay: a resume gets an event of type \"snapshot\"", 2},
 		{"no replay", "replay: none; Last-Event-ID is ignored", 2},
 		{"no ids, sends the time", "replay: events have no ids", 2},
+		{"ids from one counter", "feed: each stream gets values of its own", 0},
 		{"samples", "timer of its own", 0},
 		{"the latest value", "snapshot", 2},
 		{"a snapshot for a resume", "snapshot", 2},
@@ -153,5 +158,16 @@ func TestTheScriptOfAWitnessTellsTheFaultFromItsFix(t *testing.T) {
 		script := scripttest.Of(t, judgeApp(t, Suite(), ticks+traits, conformance.Config{Out: t.TempDir()}))
 		script.Exits(t, 1, serve(traits))
 		script.Exits(t, 0, serve("greets"))
+	}
+}
+
+func TestAFaultThatSpoilsReplaysInSeveralWaysIsOneDefect(t *testing.T) {
+	testtier.Slow(t)
+	t.Parallel()
+	for earlier := 0; earlier < 100; earlier += testtier.Pick(50, 10) {
+		res := judgeApp(t, Suite(), fmt.Sprint(ticks, "wraps around wrongly, earlier events ", earlier), conformance.Config{})
+		if defects := defectCount(res); defects != 1 || res.Footer.Counts[conformance.Inconclusive] > 0 {
+			t.Errorf("after %d events: %d defects, %v", earlier, defects, res.Footer.Counts)
+		}
 	}
 }
