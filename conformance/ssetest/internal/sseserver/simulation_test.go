@@ -11,6 +11,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/ssetest/internal/simulation"
+	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
 )
 
@@ -61,5 +62,31 @@ func TestSimulation(t *testing.T) {
 			server = func() http.Handler { return &variant{lateHead: lateHead, wrap: wrap, history: history} }
 		}
 		simulation.Check(t, r, isFaulty, func() *conformance.Result { return serveAndJudge(t, Suite(), server(), p, cfg) })
+	})
+}
+
+// The feed goes on during a pause, so a pause may leave a case undecided. It must not make a finding.
+func TestNoPauseHasAWitnessAccuseALegalFeed(t *testing.T) {
+	testtier.Slow(t)
+	t.Parallel()
+	legal := []string{
+		"greets", "a snapshot", "no replay", "no ids, sends the time", "the latest value", "a history for all", "a history for newcomers, gap by status",
+		"a late head, irregular", "its own count", "samples", "keeps the latest of each key", "pings with the newest id, a ring of 20",
+	}
+	virtual.Simulate(t, testtier.Seeds(4, 400), func(t *testing.T, r *rand.Rand) {
+		traits, cfg := legal[r.IntN(len(legal))], conformance.Config{Selection: only("witness/*")}
+		pauses := virtual.Draw(r, 1+r.IntN(200))
+		t.Log(traits, pauses)
+		deploy(t, ticks+traits, &cfg)
+		virtual.Inject(t, pauses...)
+		res, err := conformance.Run(virtual.Context(t), Suite(), cfg)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, c := range res.Cases {
+			if c.Verdict == conformance.Fail || c.Verdict == conformance.Lax {
+				t.Errorf("%s is %.700s", c.ID, suitetest.Told(c))
+			}
+		}
 	})
 }
