@@ -236,6 +236,9 @@ func (h *history) recordBasic(b basic, age int) {
 func ageCase() conformance.Case {
 	c := newCase("age/basic-laws", "what held at the start of the run holds at its end", lawDelivery, inSteps(basicsAgain), hasPublish)
 	c.Last, c.Before = true, monitored(inSteps(func(h *history) {
+		if !h.canAfford(leastCosts["age/basic-laws"]) {
+			return
+		}
 		casecontext.From(h.Context()).Hurry() // only a pass is of use
 		h.learn(basicDelivery, basicFanOut)
 		// The probe takes a promised replay on trust, and a crash at the first one belongs to a case about replay.

@@ -26,6 +26,8 @@ type cost struct{ events, waits int }
 var leastCosts = map[string]cost{
 	"resume/buffer-size":    {130, 20},
 	"session/evicted-id":    {130, 20},
+	"session/restart":       {30, 20},
+	"age/basic-laws":        {60, 24},
 	"session/mixed":         {80, 30},
 	"stall/no-silent-gap":   {fillsBuffers / stallEvent, 16},
 	"stall/holds-up-nobody": {fillsBuffers / stallEvent, 20},
@@ -35,11 +37,13 @@ var leastCosts = map[string]cost{
 
 // needCost ends the case if even its least cost outlasts the allowance.
 func (h *history) needCost(c cost) {
-	if h.timeOf(c) > h.allowance() && !h.isThorough() {
+	if !h.canAfford(c) {
 		h.tooSlow("the server is too slow for a case that puts a load on it: it takes %s, and one arrives after %v; %s",
 			rate(h.perEvent()), h.known.delay.Round(time.Millisecond), raiseCase(h.costliest()))
 	}
 }
+
+func (h *history) canAfford(c cost) bool { return h.timeOf(c) <= h.allowance() || h.isThorough() }
 
 // tooSlow ends a case that has no time, with a note that even the shortest report shows.
 func (h *history) tooSlow(format string, args ...any) {

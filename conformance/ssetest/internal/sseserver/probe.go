@@ -231,7 +231,7 @@ func (s *subscriber) sessionsMostlyWait() bool {
 var sideBySide = []string{
 	"eventbus/sse/stream/{status,media-type,utf-8,no-ignored-lines,complete,events-arrive,large-events-arrive}",
 	"eventbus/sse/{delivery,data,crossed}/*",
-	"eventbus/sse/resume/{ids-are-honoured,goes-on-live,promised-ids,missed-events,nothing-missed,from-a-replayed-event,after-a-cut,while-events-are-published,every-id}",
+	"eventbus/sse/resume/{ids-are-honoured,goes-on-live,promised-ids,missed-events,nothing-missed,from-a-replayed-event,after-a-cut,while-events-are-published}",
 }
 
 // probeDepth finds how many events a case may miss without outrunning the buffer. One event too few still counts as replay, so
