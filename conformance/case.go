@@ -39,6 +39,8 @@ type Case struct {
 	// Last marks a case that plays a fixed sample of generated input, alone and after all others. It can leave out what they have
 	// found. Its finding is confirmed by its steps; see [T.Steps].
 	Last bool
+	// Apart marks a case whose findings need an input that no other case has, so that a Last case does not take its own for those.
+	Apart bool
 	// Monitored marks a case that only provokes, and leaves the judging to a monitor. All its findings count as [Break.Monitored].
 	Monitored bool
 	// Long marks a case that takes seconds on a healthy target. Such cases start first, so that the run does not end by waiting for one.

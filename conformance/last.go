@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/confirm"
@@ -80,8 +81,12 @@ func (r *run) isListed(in Instance) bool {
 // foundBefore includes the baseline, since a shard has seen only some of the cases. What it lists for those that are still to come
 // has to be found again.
 func (r *run) foundBefore(toCome []Instance) (e casecontext.Earlier) {
+	apart := func(id string) bool {
+		name, _, _ := strings.Cut(id, "@")
+		return slices.ContainsFunc(r.suite.Cases, func(c Case) bool { return c.Apart && (c.ID == name || spec.Display(c.ID) == name) })
+	}
 	for _, c := range r.result.Cases {
-		if !c.Verdict.Deviation() {
+		if !c.Verdict.Deviation() || apart(c.ID) {
 			continue
 		}
 		e.Cases = append(e.Cases, c.ID)
@@ -95,7 +100,7 @@ func (r *run) foundBefore(toCome []Instance) (e casecontext.Earlier) {
 		for _, entry := range b.Entries {
 			named := func(id string) bool { return id == entry.Case || spec.Display(id) == entry.Case }
 			ran := slices.ContainsFunc(r.result.Cases, func(c CaseResult) bool { return c.Verdict != NotRun && named(c.ID) })
-			if !ran && !slices.ContainsFunc(toCome, func(in Instance) bool { return named(in.ID()) }) {
+			if !ran && !apart(entry.Case) && !slices.ContainsFunc(toCome, func(in Instance) bool { return named(in.ID()) }) {
 				e.Cases, e.Laws = append(e.Cases, entry.Case), append(e.Laws, entry.ListedLaws()...)
 			}
 		}

@@ -418,6 +418,16 @@
   statement: "text/* content types imply UTF-8; another encoding, and any non-text type that is readable as text, should carry ';charset=<encoding>' (text content is recommended to be UTF-8)."
   source: "STOMP 1.1/1.2 spec: Header content-type"
   check: "Inspect emitted frames with a text/* type and no charset: their bodies must be valid UTF-8, otherwise report a SHOULD violation."
+- id: STOMP-HDR-017
+  role: server
+  versions: ["1.0", "1.1", "1.2"]
+  level: SHOULD
+  basis: derived
+  title: "A setting that cannot matter changes no outcome"
+  statement: "A server-specific header that the server accepts, and that by its documented meaning has no effect on a session, should not change what that session delivers or answers."
+  source: "STOMP 1.0/1.1/1.2 spec: SEND; SUBSCRIBE"
+  check: "Sessions, cases and the scenarios of features are played with such headers, as with a selector that every message meets. What holds without the header and not with it fails if a message is lost or comes twice, and is lax otherwise."
+  notes: "Derived: the texts let a server give further headers a meaning, and the laws of delivery hold where that meaning does not apply. A finding cites the law of the check that has shown it, and this one if a feature stops working. A header that the server refuses in the plainest session is not used."
 # ---- ESC
 - id: STOMP-ESC-001
   role: codec

@@ -82,7 +82,7 @@ func (c *diffCommand) Run(ctx context.Context, s streams) error {
 	if suite.Clients && c.For != nil && *c.For > 0 {
 		return exit.Usage(errors.New("--for: generated sessions compare brokers only"))
 	}
-	if suite, c.Only, err = withScenarios(suite, c.Scenarios, c.Only); err != nil {
+	if suite, c.Only, err = withScenarios(suite, c.Scenarios, nil, c.Only); err != nil {
 		return err
 	}
 	release, err := report.Lock(c.Campaign.Out)

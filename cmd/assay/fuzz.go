@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/cmd/assay/internal/exit"
+	"github.com/assay/assay/cmd/assay/internal/labrun"
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/report"
 )
@@ -27,6 +28,7 @@ type fuzzCommand struct {
 	Shard         string        `help:"Run every N-th round, from the I-th." placeholder:"I/N"`
 	Corpus        string        `help:"Keep findings, position and the sessions that reached something new in this folder, and resume from it." placeholder:"DIR"`
 	Dict          []string      `help:"Also draw names, values and bodies from this dictionary, in the format of AFL. For the STOMP and SSE suites." placeholder:"FILE" sep:"none"`
+	Features      *string       `help:"As in assay test." placeholder:"DIR"`
 	Baseline      string        `help:"Known defects; any other is red." placeholder:"FILE"`
 	WriteBaseline bool          `help:"Add the defects of this run to --baseline and exit 0."`
 	NewTriggers   bool          `help:"Be red also for a symptom that --baseline lists, if other conditions trigger it."`
@@ -66,15 +68,22 @@ func (c *fuzzCommand) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
+	if whole, err = withFeatures(whole, c.Features); err != nil {
+		return err
+	}
 	suite := whole.Campaign()
 	t := &runFlags{Protocol: c.Suite, Target: c.Target, Command: c.Command, Profile: c.Profile, Version: c.Version, Only: c.Only, Skip: c.Skip, Parallel: c.Parallel, Listen: c.Listen, Launch: c.Launch, Access: c.Access, Delivery: c.Delivery}
-	t.Baseline, t.WriteBaseline, t.DeliveryCases = c.Baseline, c.WriteBaseline, c.DeliveryCases
+	t.Baseline, t.WriteBaseline, t.DeliveryCases, t.Features = c.Baseline, c.WriteBaseline, c.DeliveryCases, c.Features
 	if c.List {
 		return t.list(suite, conformance.Config{Selection: conformance.Selection{Only: c.Only, Skip: c.Skip, Version: c.Version}}, s)
 	}
 	words, err := c.words(whole)
 	if err != nil {
 		return exit.Usage(err)
+	}
+	if name, inLab := strings.CutPrefix(c.Target, "lab:"); inLab {
+		broker, _ := labrun.ForFeatures(whole.Name, name) // prepare reports a wrong name
+		c.Campaign.lab.Persistent = broker.Stores
 	}
 	cfg, stop, err := c.Campaign.prepare(ctx, s, t, suite)
 	if err != nil {

@@ -68,7 +68,7 @@ func suiteTakes(suite *conformance.Suite, flag string) bool {
 		return dials || delivery
 	case "listen":
 		return suite.Clients || suite.Proxies
-	case "login", "passcode", "connect-header", "scenarios":
+	case "login", "passcode", "connect-header", "scenarios", "features":
 		return stomp && dials
 	case "header":
 		return http || webSocket

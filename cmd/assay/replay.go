@@ -25,6 +25,7 @@ type replayCommand struct {
 	Out     string   `short:"o" help:"Folder for the result; default: none is written." placeholder:"DIR"`
 
 	Scenarios *string `help:"For a finding of your own scenario: its folder or file; default: that of your own run." placeholder:"DIR"`
+	Features  *string `help:"For a finding of your own feature or its setting: its folder or file; default: that of your own run." placeholder:"DIR"`
 
 	TargetB  string `help:"For a replay of diff: the second target." placeholder:"TARGET"`
 	ProfileB string `help:"Its profile." placeholder:"FILE"`
@@ -84,7 +85,7 @@ func (c *replayCommand) Run(ctx context.Context, s streams) error {
 		if err != nil {
 			return exit.Usage(err)
 		}
-	} else if suite, _, err = withScenarios(suite, scenarios, nil); err != nil {
+	} else if suite, _, err = withScenarios(suite, scenarios, cmp.Or(c.Features, sides[0].Features), nil); err != nil {
 		return err
 	}
 	fixed := suite
@@ -209,6 +210,9 @@ func (c *replayCommand) typedFiles() []*string {
 	if c.Scenarios != nil {
 		files = append(files, c.Scenarios)
 	}
+	if c.Features != nil {
+		files = append(files, c.Features)
+	}
 	for _, profile := range []*string{&c.Profile, &c.ProfileB} {
 		if namesFile(*profile) {
 			files = append(files, profile)
@@ -250,7 +254,7 @@ func (d side) config(ctx context.Context, s streams, suite *conformance.Suite, a
 	}
 	stop = func() {}
 	if inLab {
-		stop, err = labrun.Start(ctx, s.err, name, lab.Options{}, suite, &cfg)
+		stop, err = labrun.Start(ctx, s.err, name, lab.Options{Persistent: d.Store}, suite, &cfg)
 	}
 	return cfg, stop, err
 }

@@ -14,6 +14,8 @@ type setup struct {
 	Lab       string     `json:"lab,omitempty"` // NAME or NAME:TRANSPORT of a target that the run started
 	Launch    startFlags `json:"launch,omitzero"`
 	Scenarios *string    `json:"scenarios,omitempty"`
+	Features  *string    `json:"features,omitempty"`
+	Store     bool       `json:"store,omitempty"` // the lab's broker had its message store
 	B         *sideB     `json:"b,omitempty"`
 }
 

@@ -26,6 +26,7 @@ type runFlags struct {
 	Only          []string `help:"Only cases that match a glob over case ids (** crosses slashes) or law ids, or that show a defect, given by two or more words of its headline; may be repeated." placeholder:"GLOB|LAW" sep:"none"`
 	Skip          []string `help:"Leave out the cases that match, as for --only." placeholder:"GLOB|LAW" sep:"none"`
 	Scenarios     *string  `help:"stomp: play the *.stomp files of a folder, or one file (docs/scenarios.md). Assay's own cases then run only if --only selects them." placeholder:"DIR"`
+	Features      *string  `help:"stomp: further features, whose neutral forms sessions get as settings that should change nothing (docs/settings.md)." placeholder:"DIR"`
 	Title         string   `help:"Name of the target in reports (default: the profile's title, or else the name that the target gives itself)." placeholder:"TEXT"`
 	Verbose       bool     `help:"List every finding instead of the defects."`
 	List          bool     `help:"List the selected cases with their laws and exit."`
@@ -97,7 +98,7 @@ func (c *runFlags) config(suite *conformance.Suite) (conformance.Config, error) 
 	if err := c.Launch.check(cfg); err != nil {
 		return cfg, err
 	}
-	cfg.Command, cfg.Setup = c.again(cfg.Target), setup{Access: c.Access, Listen: c.Listen, Launch: c.Launch, Scenarios: c.Scenarios}.encode()
+	cfg.Command, cfg.Setup = c.again(cfg.Target), setup{Access: c.Access, Listen: c.Listen, Launch: c.Launch, Scenarios: c.Scenarios, Features: c.Features}.encode()
 	only, err := c.casesOfDefects(cfg.Baseline)
 	if err != nil {
 		return cfg, err
@@ -176,6 +177,9 @@ func (c *runFlags) again(target conformance.Target) string {
 	}
 	if c.Scenarios != nil {
 		words = append(words, "--scenarios", conformance.Quote(*c.Scenarios))
+	}
+	if c.Features != nil {
+		words = append(words, "--features", conformance.Quote(*c.Features))
 	}
 	return strings.Join(slices.Concat(words, c.Launch.words(), c.Access.words()), " ")
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 
@@ -9,17 +10,19 @@ import (
 	"github.com/assay/assay/conformance/stomptest"
 )
 
-// withScenarios returns the suite with the scenarios of --scenarios, and what to select of it. path is nil without that flag.
-func withScenarios(suite *conformance.Suite, path *string, only []string) (*conformance.Suite, []string, error) {
+// withScenarios returns the suite with the scenarios of --scenarios, and what to select of it. path is nil without that flag, and features
+// without --features.
+func withScenarios(suite *conformance.Suite, path, features *string, only []string) (*conformance.Suite, []string, error) {
+	suite, err := withFeatures(suite, features)
 	switch {
-	case path == nil:
-		return suite, only, nil
+	case err != nil, path == nil:
+		return suite, only, err
 	case !suiteTakes(suite, "scenarios"):
 		return nil, nil, exit.Usage(fmt.Errorf("--scenarios is for the suite stomp, and not for %s", suite.Name))
 	case *path == "":
 		return nil, nil, exit.Usage(errors.New("--scenarios names no folder or file"))
 	}
-	suite, err := stomptest.ServerWithScenarios(*path)
+	suite, err = stomptest.ServerWith(stomptest.ServerOptions{Scenarios: *path, Features: *cmp.Or(features, new(string))})
 	if err != nil {
 		return nil, nil, exit.Usage(err)
 	}
@@ -27,4 +30,21 @@ func withScenarios(suite *conformance.Suite, path *string, only []string) (*conf
 		only = []string{stomptest.ScenarioCases}
 	}
 	return suite, only, nil
+}
+
+// withFeatures returns the suite with the settings of --features. path is nil without that flag.
+func withFeatures(suite *conformance.Suite, path *string) (*conformance.Suite, error) {
+	switch {
+	case path == nil:
+		return suite, nil
+	case !suiteTakes(suite, "features"):
+		return nil, exit.Usage(fmt.Errorf("--features is for the suite stomp, and not for %s", suite.Name))
+	case *path == "":
+		return nil, exit.Usage(errors.New("--features names no folder or file"))
+	}
+	suite, err := stomptest.ServerWith(stomptest.ServerOptions{Features: *path})
+	if err != nil {
+		return nil, exit.Usage(err)
+	}
+	return suite, nil
 }

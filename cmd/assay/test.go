@@ -55,7 +55,7 @@ func (c *testCommand) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
-	if suite, c.Only, err = withScenarios(suite, c.Scenarios, c.Only); err != nil {
+	if suite, c.Only, err = withScenarios(suite, c.Scenarios, c.Features, c.Only); err != nil {
 		return err
 	}
 	cfg, err := c.config(suite)

@@ -35,6 +35,7 @@ func tidySearch(s *conformance.Search) *conformance.Search {
 	for _, situation := range s.Unreached {
 		out.Unreached = append(out.Unreached, short(Line(situation), 200))
 	}
+	out.Settings = tidySettings(s.Settings)
 	return out
 }
 
@@ -73,6 +74,7 @@ type pageSearch struct {
 	Line, Points, More string
 	Ticks, Unreached   []string
 	Levels             []int // of the y-axis, from the top
+	Settings           *pageSettings
 }
 
 func searches(t *Target) (all []pageSearch) {
@@ -81,7 +83,7 @@ func searches(t *Target) (all []pageSearch) {
 		if s == nil {
 			continue
 		}
-		page := pageSearch{Line: searchLine(*s), Unreached: s.Unreached[:min(len(s.Unreached), maxUnreached)]}
+		page := pageSearch{Line: searchLine(*s), Unreached: s.Unreached[:min(len(s.Unreached), maxUnreached)], Settings: settingsTable(s.Settings)}
 		if more := len(s.Unreached) - maxUnreached; more > 0 {
 			page.More = fmt.Sprintf("The result file lists %d more.", more)
 		}

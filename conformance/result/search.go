@@ -10,6 +10,18 @@ type Search struct {
 	Growth []Growth `json:"growth,omitempty"`
 	// Unreached are the situations that the generators aim at, and that no session has come to.
 	Unreached []string `json:"unreached,omitempty"`
+	// Settings are those that should change nothing, and that the generators add to sessions.
+	Settings []Setting `json:"settings,omitempty"`
+}
+
+// A Setting says how far a campaign has tried one that should change nothing.
+type Setting struct {
+	Name     string `json:"name"`
+	Sessions int    `json:"sessions"`
+	// Met has an entry for each setting that a session can have beside it, with the number of sessions that did.
+	Met map[string]int `json:"met,omitempty"`
+	// NotUsed says why no session gets it.
+	NotUsed string `json:"not_used,omitempty"`
 }
 
 // A Growth is the coverage of a campaign at one time.

@@ -19,9 +19,9 @@ import (
 // only if no other is selected. An input in testdata/fuzz names its generator, and go test plays it whatever is selected.
 func FuzzBroker(f *testing.F, url string, o suitetest.Options) {
 	suite := Server()
-	// No input changes what these play.
+	// No input changes what the first three play. The others try each setting before they begin, which takes seconds.
 	fixed := func(c conformance.Case) bool {
-		return named("growth", "overflow", "at-the-end")(conformance.Instance{Case: &c})
+		return named("growth", "overflow", "at-the-end", "settings", "features")(conformance.Instance{Case: &c})
 	}
 	suite.Cases, suite.Generators = slices.DeleteFunc(suite.Cases, fixed), slices.DeleteFunc(suite.Generators, fixed)
 	brokerInputs.Fuzz(f, suite, o.Config(suitetest.Target(f, url)))

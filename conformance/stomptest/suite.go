@@ -29,3 +29,20 @@ const ScenarioCases = server.UserPrefix + "**"
 // ServerWithScenarios returns [Server] with a further case for each scenario (docs/scenarios.md) in a file, or in the *.stomp files in and
 // below a folder. An error names the file and the line.
 func ServerWithScenarios(path string) (*conformance.Suite, error) { return server.WithScenarios(path) }
+
+// ServerOptions configures [ServerWith]. Each field names a file or a folder; empty: none.
+type ServerOptions struct {
+	// Scenarios become further cases, as with [ServerWithScenarios].
+	Scenarios string
+	// Features are further features (docs/features-reference.md). Sessions get their neutral forms as settings that should change nothing.
+	Features string
+}
+
+// ServerWith returns [Server] with the user's files. An error names the file and the line.
+func ServerWith(o ServerOptions) (*conformance.Suite, error) {
+	suite, err := server.WithFeatures(o.Features)
+	if err != nil || o.Scenarios == "" {
+		return suite, err
+	}
+	return server.AddScenarios(suite, o.Scenarios)
+}

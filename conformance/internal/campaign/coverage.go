@@ -28,6 +28,8 @@ type Coverage struct {
 	points     map[uint64]struct{}
 	goals      map[string]struct{}
 	growth     []result.Growth
+	settings   []result.Setting
+	met        map[[2]string]int // sessions, by the names of two settings
 }
 
 var pointSeed = maphash.MakeSeed()
@@ -94,6 +96,7 @@ func (c *Coverage) Summary() result.Search {
 	defer c.mu.Unlock()
 	s := result.Search{
 		Seconds: c.searched().Seconds(), Confirming: c.confirming.Seconds(), Rounds: c.rounds, Sessions: c.sessions, Growth: slices.Clone(c.growth),
+		Settings: c.settingsSoFar(),
 	}
 	for goal := range c.goals {
 		if _, reached := c.points[maphash.String(pointSeed, goal)]; !reached {

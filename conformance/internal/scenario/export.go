@@ -22,7 +22,7 @@ func Of(program *repro.Repro, headline, law string) (text string, ok bool) {
 	w.add("# Regression test for " + oneline.Clean(law, 100))
 	w.add("headline " + w.quote(headline))
 	for _, n := range program.Names {
-		kind := map[string]string{"q": "queue", "t": "topic", "tx": "tx"}[KindOf(n.Token)]
+		kind := map[string]string{"q": "queue", "t": "topic", "tx": "tx", "once": "unique"}[KindOf(n.Token)]
 		w.names[n.Token] = kind + strings.TrimPrefix(n.Token, KindOf(n.Token))
 		if n.Variable != "" {
 			w.names[n.Token] = "login"

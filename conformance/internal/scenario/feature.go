@@ -19,6 +19,10 @@ type Feature struct {
 	Separate bool
 	// Cleanup removes what the steps have left on the broker.
 	Cleanup []Step
+	// Settings are its neutral forms, which other sessions get.
+	Settings []Setting
+	// Excluded are the kinds of setting that are not neutral in its steps, besides those of its own.
+	Excluded []string
 }
 
 // A Spelling is one way to ask for a feature.
@@ -76,7 +80,7 @@ const maxSpellings = 16
 
 func (p *parser) requireFeatures(l *line, word string) {
 	if !p.Features {
-		l.fail("%s is for a feature; pass this file to assay features", word)
+		l.fail("%s is for a feature; pass this file to assay features, or as --features", word)
 	}
 }
 
@@ -106,6 +110,12 @@ func (p *parser) featureSetting(l *line, keyword string) {
 		last := &p.Spellings[len(p.Spellings)-1]
 		for last.Uses = []string{}; l.peek() != ""; {
 			last.Uses = append(last.Uses, l.label("entry"))
+		}
+	case "neutral":
+		p.Settings = append(p.Settings, p.neutral(l))
+	case "excludes":
+		for p.Excluded = append(p.Excluded, settingKind(l)); l.peek() != ""; {
+			p.Excluded = append(p.Excluded, settingKind(l))
 		}
 	case "without-control":
 		p.Uncontrolled = true
@@ -154,7 +164,7 @@ func (p *parser) spelling(l *line) {
 // spelledFrame reads a command and its headers.
 func (p *parser) spelledFrame(l *line) Frame {
 	f := Frame{Command: l.oneOf("command", commands...)}
-	for f.Headers == nil || l.peek() != "" && l.peek() != "|" && !slices.Contains(commands, l.peek()) {
+	for f.Headers == nil || l.peek() != "" && l.peek() != "|" && l.peek() != "when" && !slices.Contains(commands, l.peek()) {
 		word := l.peek()
 		name := p.text(l, ":", false)
 		rest, named := strings.CutPrefix(l.rest, ":")

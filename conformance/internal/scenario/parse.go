@@ -157,7 +157,7 @@ func (p *parser) statements(lines []line, mayUse bool) {
 }
 
 var keywords = strings.Fields("scenario steps use versions needs transports laws alone as-written rule lax info choice means headline given wait require control " +
-	"spelling source uses without-control separate finally restart recorded left-out")
+	"spelling source uses neutral excludes without-control separate finally restart recorded left-out")
 
 // setting reads a line that is no step, and reports whether it was one.
 func (p *parser) setting(l *line) bool {
@@ -197,7 +197,7 @@ func (p *parser) setting(l *line) bool {
 		if l.peek() != "" {
 			p.rule.Detail = l.label("headline")
 		}
-	case "spelling", "source", "uses", "without-control", "separate", "finally":
+	case "spelling", "source", "uses", "neutral", "excludes", "without-control", "separate", "finally":
 		p.featureSetting(l, keyword)
 	default:
 		*l = whole

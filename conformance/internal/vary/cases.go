@@ -1,6 +1,7 @@
 package vary
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"math/rand/v2"
@@ -27,6 +28,17 @@ type Cases struct {
 	Sampled int
 	// AtOnce is how many play side by side.
 	AtOnce int
+	// Name and Title are those of a further generator of the group; empty: those of the first.
+	Name, Title string
+	// Conditioned, if not nil, takes the place of [triage.Conditioned].
+	Conditioned func(conformance.Finding, []triage.Need) conformance.Finding
+}
+
+func (c Cases) conditioned(f conformance.Finding, needs []triage.Need) conformance.Finding {
+	if c.Conditioned != nil {
+		return c.Conditioned(f, needs)
+	}
+	return triage.Conditioned(f, needs)
 }
 
 // An input is a case with its choices, as a replay file holds it.
@@ -44,8 +56,8 @@ const inputsPerRound = 60
 // Generator returns the case that plays varied cases in a campaign.
 func (c Cases) Generator() conformance.Case {
 	return conformance.Case{
-		ID: c.Group + "/cases", Title: "the cases hold with other values for what they are not about", Laws: []string{c.Law},
-		Explores: true, Endless: true, Run: func(_ context.Context, t *conformance.T) { c.search(t, false).run() },
+		ID: c.Group + "/" + cmp.Or(c.Name, "cases"), Title: cmp.Or(c.Title, "the cases hold with other values for what they are not about"),
+		Laws: []string{c.Law}, Explores: true, Endless: true, Run: func(_ context.Context, t *conformance.T) { c.search(t, false).run() },
 	}
 }
 
@@ -69,7 +81,7 @@ type search struct {
 
 func (c Cases) search(t *conformance.T, sample bool) *search {
 	ctx := t.Context()
-	return &search{Cases: c, t: t, sample: sample, shared: casecontext.From(ctx).Search, memory: casecontext.Shared[memory](ctx, c.Group)}
+	return &search{Cases: c, t: t, sample: sample, shared: casecontext.From(ctx).Search, memory: casecontext.Shared[memory](ctx, c.Group+c.Name)}
 }
 
 // An outcome is what came of an input.
@@ -222,5 +234,5 @@ func (s *search) report(o outcome, f conformance.Finding) {
 			s.t.Note(d.Name, "%s", conformance.EscapeMax([]byte(value), 200))
 		}
 	}
-	s.t.Adopt(o.CaseResult, triage.Conditioned(f, o.Needs))
+	s.t.Adopt(o.CaseResult, s.conditioned(f, o.Needs))
 }

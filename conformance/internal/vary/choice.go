@@ -5,7 +5,10 @@ package vary
 
 import (
 	"context"
+	"maps"
 	"math/rand/v2"
+	"slices"
+	"strings"
 	"sync"
 
 	"github.com/assay/assay/conformance"
@@ -73,6 +76,23 @@ func Choice(ctx context.Context, dimension string) string {
 	defer v.mu.Unlock()
 	v.used[dimension] = true
 	return string(v.choices[dimension])
+}
+
+// Offered returns the values for the dimensions whose names begin with prefix. Unlike [Choice], it does not count them as used.
+func Offered(ctx context.Context, prefix string) (values []string) {
+	if v := variationOf(ctx); v != nil {
+		for _, name := range slices.Sorted(maps.Keys(v.choices)) {
+			if strings.HasPrefix(name, prefix) {
+				values = append(values, string(v.choices[name]))
+			}
+		}
+	}
+	return values
+}
+
+// Without returns a context for a trial that gets none of the choices.
+func Without(ctx context.Context) context.Context {
+	return context.WithValue(ctx, variationKey{}, (*variation)(nil))
 }
 
 // Spoil says that a choice has not fitted the case after all, so that its result means nothing.

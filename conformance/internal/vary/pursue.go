@@ -75,7 +75,7 @@ func (s *search) pursue(o outcome) (reported bool) {
 		least.Needs = triage.Unnamed(least.Needs)
 	}
 	finding := least.found[slices.IndexFunc(least.found, sameAs(first))]
-	named := triage.Conditioned(finding, least.Needs)
+	named := s.conditioned(finding, least.Needs)
 	if s.t.Reported(named.Law, named.Reason) || s.sample && triage.FoundEarlier(s.t, finding, least.Needs) {
 		return false
 	}

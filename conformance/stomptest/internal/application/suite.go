@@ -15,7 +15,6 @@ import (
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/result"
-	"github.com/assay/assay/conformance/stomptest/internal/features"
 	"github.com/assay/assay/conformance/stomptest/internal/scripted"
 	"github.com/assay/assay/conformance/stomptest/internal/server"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -33,7 +32,7 @@ type Application struct {
 // Load reads the recordings in some files and folders. further names a file or a folder with more features; empty: none.
 func Load(paths []string, further string) (a *Application, err error) {
 	a = &Application{}
-	if a.features, err = features.Load(further); err != nil {
+	if a.features, err = scripted.LoadFeatures(further); err != nil {
 		return nil, err
 	}
 	for _, path := range paths {

@@ -17,6 +17,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/stomptest/internal/scripted"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/impl/stomp/broker"
 	"github.com/assay/assay/impl/stomp/frame"
@@ -67,7 +68,7 @@ func leftOnBroker(t *testing.T) int {
 func TestTheReferenceHasTheProtocolAndNoExtension(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		found := cells(virtual.Context(t), t, serve(t, broker.Limits{}, nil), Options{Restart: func(context.Context) error { return nil }}, "feature/**")
-		for _, sc := range ownFeatures() {
+		for _, sc := range scripted.OwnFeatures() {
 			for _, s := range sc.Spellings {
 				id := strings.TrimSuffix("feature/"+sc.Name+"/"+s.Name, "/")
 				want := strings.Contains(sc.File, "protocol") || sc.Name == "queues" || sc.Name == "redelivered-flag" || sc.Name == "topics" && strings.HasPrefix(s.Name, "topic")

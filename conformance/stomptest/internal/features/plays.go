@@ -43,7 +43,7 @@ func (p probe) play(t *conformance.T, restart func() error) (s seen) {
 	res := t.Try(func(ctx context.Context, trial *conformance.T) {
 		// A trial may be played again, and then needs new names.
 		play := scripted.Play{Scenario: p.Scenario, Steps: p.steps(), Names: map[string]string{}, Restart: restart}
-		defer p.rememberCleanup(wire.NewT(trial).Known, play.Names, &s.Observation)
+		defer play.UndoAtCleanup(wire.NewT(trial).Known, p.spelling, &s.Observation)
 		scripted.Observe(play, &s.Observation)(ctx, trial)
 	})
 	if res.OutOfTime {

@@ -4,17 +4,13 @@ package features
 import (
 	"cmp"
 	"context"
-	"fmt"
-	"io/fs"
 	"slices"
-	"sync"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/stomptest/internal/scripted"
 	"github.com/assay/assay/conformance/stomptest/internal/server"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
-	"github.com/assay/assay/corpus"
 	"github.com/assay/assay/spec"
 )
 
@@ -42,7 +38,7 @@ var law = spec.Law{
 
 // Suite returns a case for each spelling of each feature, and for each limit.
 func Suite(o Options) (*conformance.Suite, error) {
-	all, err := Load(o.Scenarios)
+	all, err := scripted.LoadFeatures(o.Scenarios)
 	if err != nil {
 		return nil, err
 	}
@@ -73,44 +69,3 @@ func Suite(o Options) (*conformance.Suite, error) {
 	}
 	return suite, nil
 }
-
-// Load returns Assay's own features, and those of a file or a folder unless path is empty.
-func Load(path string) ([]*scenario.Scenario, error) {
-	if path == "" {
-		return ownFeatures(), nil
-	}
-	added, err := scenario.Load(path, vocabulary())
-	if err != nil {
-		return nil, err
-	}
-	for i, sc := range added {
-		if slices.ContainsFunc(added[:i], func(other *scenario.Scenario) bool { return other.Name == sc.Name }) {
-			return nil, fmt.Errorf("%s:%d: two features have this name", sc.File, sc.Line)
-		}
-	}
-	for _, sc := range added {
-		sc.Name = "own/" + sc.Name
-	}
-	return slices.Concat(ownFeatures(), added), nil
-}
-
-func vocabulary() scenario.Vocabulary {
-	v := scripted.Library{}.Vocabulary()
-	v.Features = true
-	return v
-}
-
-// ownFeatures panics at a mistake in an embedded file, which every test of the suite meets.
-var ownFeatures = sync.OnceValue(func() (all []*scenario.Scenario) {
-	files, _ := fs.Glob(corpus.FS, "stomp/features/*"+scenario.Extension) // the pattern is valid
-	known := vocabulary()
-	for _, file := range files {
-		data, _ := corpus.FS.ReadFile(file) // it was just listed
-		scenarios, err := scenario.Parse("corpus/"+file, data, known)
-		if err != nil {
-			panic(err)
-		}
-		all = append(all, scenarios...)
-	}
-	return all
-})

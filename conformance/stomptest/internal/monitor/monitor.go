@@ -35,6 +35,9 @@ type Config struct {
 	Tap        func() Tap              // is called for each connection; may be nil
 }
 
+// Interprets adds a name to [Config.Extensions].
+func (m *Monitor) Interprets(name string) { m.cfg.Extensions = append(m.cfg.Extensions, name) }
+
 // A Tap takes the well-formed frames of one connection, and must not keep them.
 type Tap interface {
 	Frame(side conformance.Side, f *codec.Frame)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/generate"
+	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/spec"
 )
@@ -45,6 +46,8 @@ type preset struct {
 	needs         conformance.Needs
 	anyVersion    bool // it plays in the best one only
 	migrate       func(json.RawMessage, abilities) ([][]move, error)
+	// settings are those that its sessions draw from.
+	settings []scenario.Setting
 }
 
 func (p preset) swarm(a abilities, r *rand.Rand) *swarm {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -51,6 +52,8 @@ type dialogue struct {
 	visitorsBeat bool // they promise heart-beats
 	withholds    bool // a delivery that a move has awaited did not come
 	redeliveries redeliveries
+
+	settings []scenario.Setting // whose conditions it keeps
 }
 
 // A slot is a subscription or a transaction of a connection, as moves name it.
@@ -69,6 +72,10 @@ type reservedName struct {
 // newDialogue opens the connections that the moves use. reuses says that it may have the destinations of earlier ones.
 func newDialogue(s *wire.T, a abilities, moves []move, redelivers, reuses bool) *dialogue {
 	s.Recycle()
+	settings, sent := settingsOf(moves)
+	s.UseSettings(sent)
+	a.noLoopback = a.noLoopback || anyNeeds(settings, scenario.OthersSend)
+	reuses = reuses && settings == nil // a destination keeps the declaration that a setting has given it
 	a.peers = a.leastPeers()
 	for _, m := range moves {
 		a.peers = max(a.peers, m.Conn+1)
@@ -76,7 +83,7 @@ func newDialogue(s *wire.T, a abilities, moves []move, redelivers, reuses bool) 
 	d := &dialogue{
 		s: s, abilities: a, mute: unreceipted(s), peers: make([]*wire.Conn, a.peers), opened: make([]int, a.peers),
 		names: map[slot]string{}, messages: map[string]*sentMessage{}, framed: map[*wire.Conn]string{},
-		reserved: map[reservedName]bool{}, mayExpire: map[string]bool{}, needless: func() bool { return false },
+		reserved: map[reservedName]bool{}, mayExpire: map[string]bool{}, needless: func() bool { return false }, settings: settings,
 	}
 	d.visitorsBeat = slices.ContainsFunc(moves, fallsSilent)
 	nested := s.MakesUpNames() && slices.ContainsFunc(moves, func(m move) bool { return m.Nested })
@@ -182,7 +189,7 @@ func (d *dialogue) held() bool { return d.judge.found == nil }
 
 // going reports whether there is a point in going on.
 func (d *dialogue) going() bool {
-	return d.over == "" && d.held() && !d.judge.lost && d.s.Context().Err() == nil
+	return d.over == "" && d.held() && !d.judge.lost && d.s.Context().Err() == nil && d.s.SettingsMatter() == ""
 }
 
 // open reports whether there is a point in going on with connection c.
@@ -190,8 +197,11 @@ func (d *dialogue) open(c int) bool { return d.going() && d.peers[c] != nil }
 
 // play plays one move. Once the dialogue is over, moves do nothing.
 func (d *dialogue) play(m move) {
-	if !d.going() {
+	if !d.going() || m.Op == opSetting {
 		return
+	}
+	if leaves := m.Op == opUnsubscribe || m.Op == opDrop || m.Op == opDisconnect; leaves && anyNeeds(d.settings, scenario.Emptied) {
+		d.until(func() bool { return d.judge.unmet() == nil }, time.Now().Add(d.s.Timing().Quiet))
 	}
 	if m.Unconfirmed {
 		m.Bare = true
@@ -279,7 +289,11 @@ func (d *dialogue) several(m move, own slot, opening func(id string) *wire.Frame
 	for range m.More {
 		frames = append(frames, opening(d.reserve(own.op, own.conn, d.unusedName(own, letter+"more"))))
 	}
-	d.names[own] = d.unusedName(own, letter+"other", string(m.Name), fmt.Sprint(letter, own.at))
+	plain := fmt.Sprint(letter, own.at)
+	if anyNeeds(d.settings, scenario.DistinctIDs) {
+		plain += fmt.Sprint("c", own.conn, "n", d.opened[own.conn])
+	}
+	d.names[own] = d.unusedName(own, letter+"other", string(m.Name), plain)
 	return append(frames, opening(d.names[own]))
 }
 

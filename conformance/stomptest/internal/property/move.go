@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/internal/vary"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
@@ -27,6 +28,7 @@ const (
 	opLeave       = "leave"       // all of those leave; the move's connection sends meanwhile
 	opWatch       = "watch"       // nothing is sent for a moment
 	opPause       = "pause"       // nothing is sent for some seconds
+	opSetting     = "setting"     // the whole session has a setting that should change nothing
 	opEnd         = "end"         // what is owed is waited for, and what is left in the queues is looked at
 )
 
@@ -75,6 +77,9 @@ type move struct {
 	Seconds int `json:"seconds,omitempty"`
 	// Leaves is how a connection is dropped; empty: by a reset.
 	Leaves string `json:"leaves,omitempty"`
+	// Setting is the text of one. With Omitted the session is played as if it had the setting, but without its headers.
+	Setting string `json:"setting,omitempty"`
+	Omitted bool   `json:"omitted,omitempty"`
 
 	// Each of the texts is a plain one if it is empty, or in use.
 	Name    vary.Text `json:"name,omitempty"`    // of the subscription or transaction that the move begins
@@ -137,6 +142,12 @@ func (m move) String() string {
 	switch m.Op {
 	case opWatch, opEnd:
 		return m.Op
+	case opSetting:
+		setting, _ := scenario.ParseSetting(m.Setting)
+		if m.Omitted || setting.Frames == nil {
+			return "no setting " + setting.Label
+		}
+		return "throughout, " + setting.Name()
 	case opPause:
 		return fmt.Sprintf("pause for over %d s", m.Seconds)
 	case opVisit:

@@ -15,8 +15,9 @@ import (
 
 // triggers are the failures that a run knows, in any preset and version.
 type (
-	triggers    = triage.Known[[]move, feature]
-	triggersKey struct{}
+	triggers           = triage.Known[[]move, feature]
+	triggersKey        struct{}
+	settingTriggersKey struct{}
 )
 
 func kindOf(f conformance.Finding) triage.Kind {
@@ -79,7 +80,7 @@ func (x *search) failureOf(o outcome) *failure {
 		}
 		again := x.playOn(moves, hasty, false, func() bool { return x.shared.TooLateFor(first) })
 		again.found = slices.DeleteFunc(again.found, func(other conformance.Finding) bool { return !sameFailure(first, other) })
-		if (!again.connected || again.abandoned) && len(again.found) == 0 {
+		if (!again.connected || again.abandoned || again.settingsMatter) && len(again.found) == 0 {
 			return triage.Undecided, again
 		}
 		return triage.If(len(again.found) > 0), again
@@ -100,7 +101,11 @@ func (x *search) failureOf(o outcome) *failure {
 
 // pursue shrinks the first failure of a session, and reports it unless it has turned out to be known or a delay.
 func (x *search) pursue(o outcome) (reported bool) {
-	o = x.steadier(o)
+	o = x.withoutNeedlessSettings(x.steadier(o))
+	if x.settings != nil && !sendsSettings(o.moves) && (x.sample || x.others.Explains(kindOf(o.found[0]), o.moves, x.version)) {
+		x.t.Note("shows without settings too", "%s", o.found[0].Base())
+		return false
+	}
 	f := x.failureOf(o)
 	if x.t.Input() != nil {
 		x.pursueForTest(f)
@@ -138,6 +143,13 @@ func (x *search) pursue(o outcome) (reported bool) {
 		return false
 	}
 	release(needs, true)
+	var ofSettings []feature
+	if x.settings != nil && (x.sample || sendsSettings(f.Input)) {
+		if ofSettings = x.settingsNeeded(f, learnt); ofSettings == nil {
+			x.t.Note("not seen to need a setting", "%s", finding.Base())
+			return false
+		}
+	}
 	if steady && x.refusesInterpreted(f.Input, finding) {
 		return false
 	}
@@ -152,6 +164,9 @@ func (x *search) pursue(o outcome) (reported bool) {
 	}
 	if learnt.Unfinished {
 		found.Needs = triage.Unnamed(found.Needs)
+	}
+	if ofSettings != nil && (!steady || learnt.Unfinished) {
+		found.Needs, found.Suspect = worthNaming(ofSettings, finding), ""
 	}
 	var all []triage.Need
 	for _, need := range needs {
@@ -293,7 +308,7 @@ func (c counterexample) name(f conformance.Finding) conformance.Finding {
 	if f.Kind == conformance.SymptomRefused {
 		f.Symptom = f.After(c.faultsBehindRefusal()...)
 	}
-	f = triage.Conditioned(f, c.Needs)
+	f = wire.Conditioned(f, c.Needs)
 	if c.spoiltByCommit(f) {
 		f.Symptom = f.After(f.Symptom)
 		f.Cause = "the COMMIT of an ACK affects other deliveries"
@@ -305,7 +320,7 @@ func (c counterexample) name(f conformance.Finding) conformance.Finding {
 // delivery is then lost, comes again or cannot be acknowledged depends on the ack mode and on the next frame.
 func (c counterexample) spoiltByCommit(f conformance.Finding) bool {
 	ack := slices.IndexFunc(c.Moves, func(m move) bool { return m.Op == opAck && m.Tx > 0 })
-	if ack < 0 || c.Racy || slices.ContainsFunc(c.Needs, func(n triage.Need) bool { return n.Of != "" || n.Character }) {
+	if ack < 0 || c.Racy || slices.ContainsFunc(c.Needs, func(n triage.Need) bool { return n.Of != "" || n.Character || wire.IsOfSetting(n) }) {
 		return false
 	}
 	kinds := []conformance.SymptomKind{conformance.SymptomMissing, conformance.SymptomDuplicate, conformance.SymptomRefused}
@@ -334,6 +349,9 @@ func (x *search) report(c counterexample, res conformance.CaseResult, f conforma
 	if h, custom := headerIn(c.Moves, func(h header) bool { return h.Custom && h.Name != "" }); custom {
 		x.t.Note("dictionary", "this is no defect if the broker documents the header %s", wire.Quoted(string(h.Name), 80))
 		f.Verdict = conformance.Lax
+	}
+	if x.onReport != nil {
+		x.onReport(c)
 	}
 	x.t.Steps(c)
 	x.t.Adopt(res, c.name(f))

@@ -3,6 +3,7 @@ package property
 import (
 	"slices"
 
+	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/internal/vary"
 	"github.com/assay/assay/conformance/stomptest/internal/grammar"
 )
@@ -73,6 +74,10 @@ func (s scene) Allows(m move) bool {
 	}
 	if m.Op == opWatch || m.Op == opEnd {
 		return true
+	}
+	if m.Op == opSetting {
+		_, err := scenario.ParseSetting(m.Setting)
+		return err == nil
 	}
 	if m.Op == opPause {
 		return m.Seconds > 0 && m.Seconds <= longestPause
@@ -208,7 +213,7 @@ func (s scene) After(m move) scene {
 		s.ended = true
 		return s
 	}
-	if m.Op == opWatch || m.Op == opPause {
+	if m.Op == opWatch || m.Op == opPause || m.Op == opSetting {
 		return s
 	}
 	c := &s.conns[m.Conn]

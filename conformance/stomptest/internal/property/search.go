@@ -28,6 +28,8 @@ type search struct {
 	t                *conformance.T
 	shared           casecontext.Search
 	known            *triggers
+	others           *triggers            // what the generators without settings know, for a preset with settings
+	onReport         func(counterexample) // may be nil
 	redelivers       bool
 	pairs            *metPairs
 	mutesUnsubscribe bool     // the target gives no receipt for it
@@ -56,8 +58,9 @@ type outcome struct {
 	pairs                                                                 pairSet
 	points                                                                []string
 	// playedAll says that nothing cut the session short. Unlike ended, it also holds for a shrunk session that has no opEnd.
-	playedAll    bool
-	redeliveries redeliveries
+	playedAll      bool
+	settingsMatter bool // the session has broken a condition of its settings, and shows nothing
+	redeliveries   redeliveries
 }
 
 // whyUnfinished says what stopped a session before its end.
@@ -89,6 +92,10 @@ func newPlainSearch(t *conformance.T, p preset) *search {
 	x := &search{
 		preset: p, abilities: abilitiesOf(s, p.peers), t: t, shared: casecontext.From(t.Context()).Search,
 		known: casecontext.Shared[triggers](t.Context(), triggersKey{}), early: map[string]int{},
+	}
+	if p.settings != nil {
+		// A race of plain sessions is known by few needs, and would pass for the explanation of what a setting does.
+		x.others, x.known = x.known, casecontext.Shared[triggers](t.Context(), settingTriggersKey{})
 	}
 	if p.sample {
 		x.known = &triggers{} // a sample that fails beside the others is played again alone, and has to find the same
@@ -148,6 +155,10 @@ func (x *search) playOn(moves []move, hasty, reuses bool, needless func() bool) 
 		o.over = cmp.Or(o.res.Reason, "the target stopped reading")
 		return o
 	}
+	if why := d.s.SettingsMatter(); why != "" {
+		o.over, o.settingsMatter = why, true
+		return o
+	}
 	o.found, o.points = triage.Deviations(o.res), d.observer.points
 	if f := d.judge.found; !d.judge.lost && (f == nil || f.symptom.Subject != monitor.Bodies) {
 		// The dialogue has compared each body. The monitor does not know that they all differ, and may take a second copy for a changed next one.
@@ -197,7 +208,7 @@ func (x *search) playOn(moves []move, hasty, reuses bool, needless func() bool) 
 // report records the departure of a dialogue, if it has one. The monitor adds its findings when the trial ends.
 func (d *dialogue) report() {
 	f := d.judge.found
-	if f == nil {
+	if f == nil || d.s.SettingsMatter() != "" {
 		return
 	}
 	d.s.Step()
@@ -233,9 +244,14 @@ func (x *search) explore() {
 		if x.plan != nil {
 			count = planned.size()
 		}
+		if x.settings != nil {
+			width = min(2, width) // other cases run beside it
+		}
 	case x.once:
 		count, width = planned.size(), 1
 	case x.shared.Until.IsZero():
+	case x.settings != nil:
+		count, width = x.t.Sessions(mostPerRound), max(1, x.t.Parallel()/6)
 	case x.whole:
 		count, width = x.t.Sessions(mostPerRound), max(1, x.t.Parallel()*3/4/versions)
 	case planned.size() > 0:
@@ -289,6 +305,9 @@ func (x *search) next(planned *plan, r *rand.Rand) (moves []move, own *rand.Rand
 			moves = x.possible(x.known.Avoid(moves, x.version, r))
 		}
 		return moves, rand.New(rand.NewPCG(r.Uint64(), 0))
+	}
+	if x.settings != nil {
+		return x.possible(x.known.Avoid(x.drawWithSettings(r), x.version, r)), rand.New(rand.NewPCG(r.Uint64(), 0))
 	}
 	draw := func() []move {
 		plain := x.draw(r)
@@ -394,13 +413,18 @@ func encode(moves []move) []byte {
 	return data
 }
 
-func (p preset) run(_ context.Context, t *conformance.T) {
-	x := newSearch(t, p)
+func (p preset) run(_ context.Context, t *conformance.T) { newSearch(t, p).run() }
+
+func (x *search) run() {
+	p, t := x.preset, x.t
 	t.Untested(x.untested(wire.NewT(t))...)
 	t.Untested(p.unreachedLaws()...)
 	if raw := t.Replaying(); raw != nil {
 		x.replay(raw)
 		return
+	}
+	if p.settings != nil {
+		x.findUsableSettings()
 	}
 	if p.slow {
 		if !x.exploreSlowly() {
@@ -446,6 +470,9 @@ func (x *search) conclude() {
 	undecided := x.t.Inconclusive
 	if x.sample {
 		undecided = x.t.Unsupported // other cases have said why, or it is no defect
+	}
+	if x.settings != nil {
+		undecided = x.t.Unsupported // what ends sessions with and without settings is for the other generators to report
 	}
 	switch {
 	case x.sample && x.complete && x.played == 0:

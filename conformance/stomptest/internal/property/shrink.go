@@ -64,6 +64,7 @@ func (s shrinker) reduce() []feature {
 	s.try(unhurried(s.Least))
 	needs := slices.Concat(s.reduceTexts(), s.reduceNumbers())
 	s.dropMoves()
+	needs = append(slices.DeleteFunc(settingFeatures(s.Least), func(f feature) bool { return s.try(f.remove(s.Least)) }), needs...)
 	for _, f := range plainFeatures {
 		if f.in(s.Least) && !s.try(f.remove(s.Least)) {
 			needs = append(needs, f)
@@ -78,6 +79,7 @@ func (s shrinker) reduce() []feature {
 	slices.SortStableFunc(needs, func(a, b feature) int { return one(a.weak) - one(b.weak) })
 	if s.Late() {
 		needs = append(textTraitsIn(s.Least), needs...) // there was no time to reduce the texts
+		slices.SortStableFunc(needs, func(a, b feature) int { return one(isOfSetting(b)) - one(isOfSetting(a)) })
 	}
 	return needs
 }

@@ -65,7 +65,7 @@ func (r *renamer) rename(groups []string) string {
 		// Letters and digits suit every broker.
 		r.names = append(r.names, repro.Name{Token: token, Text: repro.TextOf("assay" + token + "x"), Unique: true})
 		r.short[long], r.places[token] = "{"+token+"}", map[string]Place{"q": Queue, "t": Topic}[prefix]
-	case prefix == "tx": // some brokers share these between connections
+	case prefix == "tx", prefix == "once": // some brokers share transactions between connections, and the names of a setting outlast them
 		token := r.next(prefix)
 		r.names = append(r.names, repro.Name{Token: token, Text: repro.TextOf(token + "x"), Unique: true})
 		r.short[long] = "{" + token + "}"

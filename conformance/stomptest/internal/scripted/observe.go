@@ -49,6 +49,8 @@ type Observation struct {
 	Partial bool
 	// Closed says that the broker has closed a connection, which a crash would do too.
 	Closed bool
+	// Silent says that the latest expectation has waited in vain.
+	Silent bool
 }
 
 // An observer collects the observation of a play.
@@ -131,7 +133,7 @@ func (o *observer) sends(f *wire.Frame) {
 // sees takes what an expectation has come to.
 func (o *observer) sees(r wire.Reply) {
 	if o != nil {
-		o.timed = o.timed || r.Timed
+		o.timed, o.Silent = o.timed || r.Timed, r.Timed
 	}
 }
 

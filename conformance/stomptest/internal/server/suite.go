@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/internal/suitedef"
 	"github.com/assay/assay/conformance/internal/vary"
 	"github.com/assay/assay/conformance/stomptest/internal/property"
@@ -15,6 +16,19 @@ import (
 
 // Suite returns the suite that judges a STOMP server: laws of the roles codec and server.
 func Suite() *conformance.Suite {
+	suite, err := withFeatures(scripted.OwnFeatures())
+	if err != nil {
+		panic(err) // a mistake in an embedded file, which every test of the suite meets
+	}
+	return suite
+}
+
+// withFeatures returns the suite whose sessions get the settings of those features.
+func withFeatures(features []*scenario.Scenario) (*conformance.Suite, error) {
+	settings, err := scenario.SettingsOf(features)
+	if err != nil {
+		return nil, err
+	}
 	written := inListedOrder(slices.Concat(
 		library.Cases(casePrefix, ownScenarios(), false),
 		connectCases(),
@@ -53,8 +67,8 @@ func Suite() *conformance.Suite {
 		Laws:         suitedef.LawsOf("stomp"),
 		Section:      wire.Section{},
 		Schemes:      []string{"tcp", "tls", "ws", "wss"},
-		Cases:        slices.Concat(written, property.Cases(), []conformance.Case{varied.Sample()}),
-		Generators:   append(generators(), varied.Generator()),
+		Cases:        slices.Concat(written, property.SettingCases(settings), property.Cases(), []conformance.Case{varied.Sample()}),
+		Generators:   slices.Concat(generators(), []conformance.Case{varied.Generator(), property.SettingGenerator(settings)}, settingGenerators(written, features, settings)),
 		Subprotocols: wire.Subprotocols,
 		Reference:    reference.Start,
 		SelfTest:     []string{"stomp/server/{negotiate,send,subscribe}/*"},
@@ -68,7 +82,7 @@ func Suite() *conformance.Suite {
 		Cleanup:      wire.Cleanup,
 		Parallel:     32,
 		Death:        "STOMP-DISCONNECT-004",
-	}
+	}, nil
 }
 
 func probe(ctx context.Context, t *conformance.T) conformance.Capabilities {

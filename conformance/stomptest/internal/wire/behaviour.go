@@ -57,20 +57,26 @@ type Behaviour struct {
 	found         syncmap.Map  // by Once
 	emptied       syncmap.Map  // by Emptied
 	unrefused     syncmap.Map  // the kinds of invalid frame that got no ERROR
+	accepted      syncmap.Map  // by acceptanceKey
+	unfit         syncmap.Map  // by unfitKey
 	failsSplits   atomic.Bool  // an experiment has failed for nothing but a frame in two packets
 	shortIDs      atomic.Int64
 	errs          atomic.Bool // an ERROR has arrived in some case
 
-	mu      sync.Mutex
-	undrawn map[string]bool // destinations that may still hold messages
-	undo    []Undo
+	mu       sync.Mutex
+	undrawn  map[string]bool // destinations that may still hold messages
+	undo     []Undo
+	declared map[string][]Header // by destination, since the last cleanup
 
 	// RealNames is held by the one play that uses an application's own destinations.
 	RealNames longlock.Mutex
 }
 
 func newBehaviour() *Behaviour {
-	return &Behaviour{best: "1.2", unreceipted: map[string]bool{}, refused: map[string]string{}, absent: map[string]string{}, undrawn: map[string]bool{}}
+	return &Behaviour{
+		best: "1.2", unreceipted: map[string]bool{}, refused: map[string]string{}, absent: map[string]string{}, undrawn: map[string]bool{},
+		declared: map[string][]Header{},
+	}
 }
 
 func (b *Behaviour) note(key, format string, args ...any) {

@@ -48,6 +48,7 @@ func (b *Behaviour) Emptied(destination string) { b.emptied.LoadOrStore(destinat
 // Cleanup removes what the run has left on the target, and says what may remain.
 func Cleanup(_ context.Context, t *conformance.T) string {
 	s := NewT(t)
+	defer s.Known.forgetDeclarations()
 	remains, undone := s.undoAll()
 	text := s.takeLeftovers()
 	if undone && text == "" && !s.Section().RealNames {

@@ -69,7 +69,7 @@ func (p *Conn) SendAll(frames ...*Frame) {
 // Raw writes octets as they are. A write that fails is no finding by itself: what the target did to
 // the connection shows when the case reads.
 func (p *Conn) Raw(octets []byte) {
-	octets = p.T.varying.outgoing(p, octets)
+	octets = p.T.settings.outgoing(p, p.T.varying.outgoing(p, octets))
 	if p.T.Known.paced {
 		p.awaitRead(p.T.Timing().Reply, sleepAMoment)
 	}
@@ -230,6 +230,7 @@ func (p *Conn) Pull(deadline time.Time) bool {
 		if p.traffic != nil {
 			p.traffic.producer.received(f)
 		}
+		p.T.settings.received(p, f)
 		if p.traffic != nil && isAside(f) {
 			p.traffic.receivedAside(f)
 			continue

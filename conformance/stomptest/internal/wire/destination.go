@@ -108,7 +108,7 @@ func (s *T) WithProfile(f *Frame) *Frame {
 		return f
 	}
 	with := *f
-	with.Headers = slices.Concat(f.Headers, s.Section().Headers.of(f.Command), s.formHeaders(f))
+	with.Headers = slices.Concat(f.Headers, s.Section().Headers.of(f.Command), s.formHeaders(f), s.declaration(f))
 	return &with
 }
 

@@ -61,6 +61,11 @@ var headlineRules = []func(*inquiry){
 func (s *T) offerExplanation() {
 	ledger, generated := sync.OnceValue(s.ledger), s.Generated || s.varying != nil
 	s.Explain(func(t *conformance.T, f conformance.Finding) conformance.Explanation {
+		// The generator has found what the failure needs. An experiment would change the headers of a setting, which are neutral only as they are.
+		if s.settings != nil && f.Kind != conformance.SymptomCrash && f.Conditional {
+			casecontext.From(t.Context()).Reproduce(NewT(t).reproducer(f.Symptom, nil, source{s.recorder, s.suspicions[f.Symptom].on}))
+			return conformance.Explanation{Symptom: f.Symptom}
+		}
 		if f.Subject == OfUser || s.shared && f.Kind != conformance.SymptomCrash {
 			return conformance.Explanation{Symptom: f.Symptom}
 		}

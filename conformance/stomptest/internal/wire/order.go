@@ -98,7 +98,7 @@ func (p *Conn) writeAside(f *Frame) {
 	if p.T.Known.paced {
 		p.awaitRead(p.T.WithoutUtmost(p.T.Timing().Reply), sleepAMoment)
 	}
-	octets := p.Encode(f)
+	octets := p.T.settings.outgoing(p, p.Encode(f))
 	_ = p.traffic.monitored.Wrote(conformance.ClientSide, octets, time.Now()) // the frame is valid
 	p.traffic.undrawn[f.Get("destination")]++
 	p.traffic.producer.wrote(p.T, f)

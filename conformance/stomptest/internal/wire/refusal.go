@@ -69,7 +69,7 @@ func (w *refusalWatch) wrote(frames []*Frame, written *Reader) {
 
 // plainConnect reports whether f is the profile's CONNECT. A client that promises heart-beats may have missed one.
 func (s *T) plainConnect(f *Frame) bool {
-	headers := slices.DeleteFunc(slices.Clone(f.Headers), func(h Header) bool { return h.Name == "heart-beat" && h.Value == "0,0" })
+	headers := slices.DeleteFunc(slices.Clone(s.settings.ownHeaders(f)), func(h Header) bool { return h.Name == "heart-beat" && h.Value == "0,0" })
 	return f.Command == "CONNECT" && len(f.Body) == 0 && slices.Equal(headers, s.ConnectFrame(f.Get("accept-version")).Headers)
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/conformance/internal/repro"
+	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/internal/transport"
 	"github.com/assay/assay/conformance/stomptest/internal/codec"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
@@ -71,6 +72,9 @@ func (s *T) reproducer(symptom conformance.Symptom, needs []need, sources ...sou
 			}
 			f := s.finding(symptom, ref)
 			from.describe(f, needs)
+			if played := from.recorder.s; played.settings != nil {
+				s.allowForSettings(f, played)
+			}
 			if r, outcome, err = reproduce.Program(f); err == nil {
 				break
 			}
@@ -90,7 +94,7 @@ func (s *T) finding(symptom conformance.Symptom, ref *conformance.Reference) *re
 	}
 	f.OnReference = func(r *repro.Repro) repro.Outcome { return playOnReference(s.Context(), r, ref) }
 	f.OnTarget = func(r *repro.Repro, places map[string]reproduce.Place) repro.Outcome {
-		outcome := s.playOnTarget(r, places)
+		outcome := s.playOnTarget(r, places, targetPlay{})
 		if symptom.Kind == conformance.SymptomCrash {
 			outcome.Shows = s.Killed() && outcome.Shows
 		}
@@ -199,7 +203,35 @@ func loginValues(r *repro.Repro, login []Header) map[string]string {
 	return values
 }
 
-func (s *T) playOnTarget(r *repro.Repro, places map[string]reproduce.Place) (outcome repro.Outcome) {
+// allowForSettings has the subscriptions of a finding's programs removed. The reference has none of a vendor's features, so for those the
+// target itself says what is to be expected, when it gets the same program without the settings.
+func (s *T) allowForSettings(f *reproduce.Finding, played *T) {
+	f.OnTarget = func(r *repro.Repro, places map[string]reproduce.Place) repro.Outcome {
+		return s.playOnTarget(r, places, targetPlay{lasts: true})
+	}
+	if !played.shared {
+		return
+	}
+	f.OnReference = func(r *repro.Repro) repro.Outcome {
+		plain, places := *r, map[string]reproduce.Place{}
+		plain.Steps = slices.Clone(r.Steps)
+		for i, step := range plain.Steps {
+			plain.Steps[i].Text = repro.TextOf(played.settings.withoutSettings(step.Text.Raw()))
+		}
+		for _, n := range r.Names {
+			places[n.Token] = map[string]reproduce.Place{"q": reproduce.Queue, "t": reproduce.Topic}[scenario.KindOf(n.Token)]
+		}
+		return s.playOnTarget(&plain, places, targetPlay{lasts: true, quick: s.Timing().Reply / 2})
+	}
+}
+
+// A targetPlay says how a program is played.
+type targetPlay struct {
+	lasts bool          // its subscriptions may outlast it
+	quick time.Duration // see [repro.Peer]
+}
+
+func (s *T) playOnTarget(r *repro.Repro, places map[string]reproduce.Place, how targetPlay) (outcome repro.Outcome) {
 	s.Try(func(ctx context.Context, t *conformance.T) {
 		x := NewT(t)
 		values := loginValues(r, s.secretHeaders())
@@ -211,15 +243,21 @@ func (s *T) playOnTarget(r *repro.Repro, places map[string]reproduce.Place) (out
 				r.Names[i].Text = repro.TextOf(values[n.Token]) // the script uses the listed destinations that it was played on
 			}
 		}
-		peer := repro.Peer{Dial: casecontext.From(ctx).Dial, Values: values}
-		outcome = r.Play(ctx, peer)
+		peer := repro.Peer{Dial: casecontext.From(ctx).Dial, Values: values, Quick: how.quick}
+		play := func(ctx context.Context) repro.Outcome {
+			if how.lasts {
+				x.removeSubscriptionsOf(r, values)
+			}
+			return r.Play(ctx, peer)
+		}
+		outcome = play(ctx)
 		outcome.Again = func(ctx context.Context) repro.Outcome {
 			for _, n := range r.Names {
 				if n.Unique {
 					values[n.Token] = x.valueOf(n, places[n.Token])
 				}
 			}
-			return r.Play(ctx, peer)
+			return play(ctx)
 		}
 	})
 	return outcome

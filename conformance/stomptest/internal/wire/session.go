@@ -27,6 +27,7 @@ type T struct {
 
 	recorder   *recorder  // nil: the suite plays the broker
 	varying    *variation // nil: the case is played as it is written
+	settings   *settings  // nil: it has none
 	markers    *markers
 	lease      *lease // nil unless the profile lists destinations
 	controls   []control
@@ -53,6 +54,8 @@ func asCase(run func(*T), shared bool) func(context.Context, *conformance.T) {
 		s := NewT(t)
 		s.shared = shared
 		s.recorder, s.varying = newRecorder(s), newVariation(s)
+		s.useChosenSettings()
+		defer func() { s.settings.count() }()
 		defer s.offerExplanation()
 		defer s.doubtSilence()
 		defer s.recorder.report()

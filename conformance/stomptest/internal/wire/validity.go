@@ -73,7 +73,8 @@ func (c *clientState) wellFormed(f *Frame) bool {
 	s, version := c.conn.T, c.conn.Version
 	known, isCommand := commandHeaders[f.Command]
 	head := (&Frame{Command: f.Command, Headers: f.Headers}).Encode(version)
-	if !isCommand || len(f.Faults) > 0 || len(f.Headers) > fewHeaders || !bytes.HasPrefix(f.Raw, head[:len(head)-1]) {
+	headers := s.settings.ownHeaders(f) // the target has accepted each setting alone
+	if !isCommand || len(f.Faults) > 0 || len(headers) > fewHeaders || !bytes.HasPrefix(f.Raw, head[:len(head)-1]) {
 		return false
 	}
 	if length, counted := f.Lookup("content-length"); counted && length != strconv.Itoa(len(f.Body)) {
@@ -82,10 +83,10 @@ func (c *clientState) wellFormed(f *Frame) bool {
 	if len(f.Body) > 0 && f.Command != "SEND" || len(f.Body) > cmp.Or(s.Known.MaxBody, probedBody) || !utf8.Valid(f.Body) && !s.Has(BinaryBodies) {
 		return false
 	}
-	for i, h := range f.Headers {
+	for i, h := range headers {
 		text := h.Name + h.Value
 		switch {
-		case slices.ContainsFunc(f.Headers[:i], func(earlier Header) bool { return earlier.Name == h.Name }):
+		case slices.ContainsFunc(headers[:i], func(earlier Header) bool { return earlier.Name == h.Name }):
 			return false
 		case slices.Contains(s.Section().Headers.of(f.Command), h), h.Name == "destination" && slices.Contains(known, h.Name):
 		case h.Name == "receipt" && (!s.Has(Receipts) || h.Value == ""),
