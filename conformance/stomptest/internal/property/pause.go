@@ -72,10 +72,10 @@ func (d *dialogue) excused() string {
 	return ""
 }
 
-// trial runs a session with the time for its pauses.
+// trial runs a session with the time for its pauses, and with the laws of the model even where its case cites only that of settings.
 func (x *search) trial(moves []move, run func(context.Context, *conformance.T)) conformance.CaseResult {
 	lasts := pausesIn(moves)
-	if lasts == 0 {
+	if lasts == 0 && x.settings == nil {
 		return x.t.Try(run)
 	}
 	c := x.asCase()

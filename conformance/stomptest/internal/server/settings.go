@@ -11,6 +11,7 @@ import (
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/longlock"
 	"github.com/assay/assay/conformance/internal/scenario"
+	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/internal/vary"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/scripted"
@@ -34,6 +35,13 @@ func settingGenerators(written []conformance.Case, features []*scenario.Scenario
 	ofFeatures, byID := ofCases, map[string]*scenario.Scenario{}
 	ofFeatures.Name, ofFeatures.Title, ofFeatures.All, ofFeatures.AtOnce = "features", "features go on working with settings that should change nothing", nil, 8
 	ofFeatures.Dimensions = wire.SettingDimensions(settings, func(in conformance.Instance, kind string) bool { return byID[in.Case.ID].Takes(kind) })
+	ofFeatures.Conditioned = func(f conformance.Finding, needs []triage.Need) conformance.Finding {
+		// The headline of a loss or a refusal is that of any session, so a condition has to name the feature.
+		if sc := byID[f.Check]; sc != nil && f.Kind != conformance.SymptomUnexpected {
+			needs = append(slices.Clip(needs), wire.NeedOfFeature(sc))
+		}
+		return wire.Conditioned(f, needs)
+	}
 	for _, sc := range features {
 		for i := range sc.Spellings {
 			if !sc.Restarts() && goesBeyondTheCases(sc) {
@@ -56,11 +64,15 @@ type spelledFeature struct {
 	spelling *scenario.Spelling
 }
 
+// id puts all features in one group, so that each is played as often as any other.
+func (f spelledFeature) id() string {
+	return "stomp/feature/" + strings.ReplaceAll(strings.TrimSuffix(f.Name+"/"+f.spelling.Name, "/"), "/", ".")
+}
+
 // asCase returns a case that fails if the feature works without the chosen settings, and not with them.
 func (f spelledFeature) asCase() conformance.Case {
 	return conformance.Case{
-		// They share one group, so that each is played as often as any other.
-		ID:    "stomp/feature/" + strings.ReplaceAll(strings.TrimSuffix(f.Name+"/"+f.spelling.Name, "/"), "/", "."),
+		ID: f.id(),
 		Title: cmp.Or(f.Title, f.Name), Laws: []string{wire.SettingLaw, lawDelivered}, Alone: f.Alone, Long: f.Waiting > 0, Waits: 3 * f.Waiting,
 		Needs: conformance.Needs{Options: append([]string{wire.Delivery}, f.Needs...), Transports: f.Transports},
 		Run: func(ctx context.Context, t *conformance.T) {
@@ -118,7 +130,7 @@ func (f spelledFeature) works(t *conformance.T) bool {
 func (f spelledFeature) judge(t *conformance.T) {
 	seen, res := f.play(t.Context(), t)
 	found := conformance.Finding{
-		Law: wire.SettingLaw, Verdict: conformance.Lax, Reason: "a feature works with a setting that cannot matter to it",
+		Law: wire.SettingLaw, Check: f.id(), Verdict: conformance.Lax, Reason: "a feature works with a setting that cannot matter to it",
 		Expected: "every step of " + f.File + " holds", Seen: strings.TrimSpace(seen.Detail + " " + seen.Answer), Timed: seen.Silent || seen.Closed,
 		Symptom: monitor.Fault(conformance.SymptomUnexpected, f.Name, conformance.Misbehaves, "The feature "+f.Name+" stops working"),
 	}
@@ -129,13 +141,11 @@ func (f spelledFeature) judge(t *conformance.T) {
 		t.Adopt(res)
 		return
 	case seen.Course == scripted.Refused:
-		found.Kind, found.Subject, found.Consequence = conformance.SymptomRefused, "", conformance.RefusesValid
+		found.Symptom = monitor.Fault(conformance.SymptomRefused, "", conformance.RefusesValid, "Refuses a valid frame")
 	case seen.Course != scripted.Deviated:
 		t.Unsupported("%s", cmp.Or(seen.Detail, res.Reason, "a connection has stood still"))
 	case seen.Silent && f.awaitsMessageAt(seen.Line):
-		found.Law, found.Verdict = lawDelivered, conformance.Fail
-		found.Symptom = monitor.Lost
-		found.Headline += " of the feature " + f.Name
+		found.Law, found.Verdict, found.Symptom = lawDelivered, conformance.Fail, monitor.Lost
 	}
 	t.Adopt(res, found)
 }

@@ -21,7 +21,16 @@ func NeedOf(setting scenario.Setting) triage.Need {
 	return triage.Need{When: setting.Name(), Family: settingFamily + setting.Kind}
 }
 
-// IsOfSetting reports whether [NeedOf] has made a need.
+// NeedOfFeature is the same for a feature, whose findings are one defect with those of its own settings.
+func NeedOfFeature(sc *scenario.Scenario) triage.Need {
+	kind := sc.Name
+	if len(sc.Settings) > 0 {
+		kind = sc.Settings[0].Kind
+	}
+	return triage.Need{When: "the feature " + sc.Name + " is used", Family: settingFamily + kind}
+}
+
+// IsOfSetting reports whether a need is one of those.
 func IsOfSetting(n triage.Need) bool { return strings.HasPrefix(n.Family, settingFamily) }
 
 // Conditioned is [triage.Conditioned] for a finding that may need settings. Such a finding does not show without them, so no defect of
@@ -44,7 +53,7 @@ func Conditioned(f conformance.Finding, needs []triage.Need) conformance.Finding
 	slices.Sort(families)
 	f.Cause, f.ExplainedBy = "needs "+strings.Join(families, ", "), ""
 	switch {
-	case f.Law == SettingLaw && f.Kind != conformance.SymptomRefused:
+	case f.Law == SettingLaw && f.Kind == conformance.SymptomUnexpected:
 		// That a feature does its job no longer is another defect than what the same setting does to plain messages.
 		f.Cause = f.Base() + " " + f.Cause
 	case len(families) > 1:
