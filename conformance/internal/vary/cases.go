@@ -28,6 +28,10 @@ type Cases struct {
 	Sampled int
 	// AtOnce is how many play side by side.
 	AtOnce int
+	// HighestVersion has the cases played only in the highest version of the target.
+	HighestVersion bool
+	// Wait says that most of the cases wait for a while, so that only those marked Long are kept for the beginning of a round.
+	Wait bool
 	// Name and Title are those of a further generator of the group; empty: those of the first.
 	Name, Title string
 	// Conditioned, if not nil, takes the place of [triage.Conditioned].

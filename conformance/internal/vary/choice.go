@@ -23,6 +23,9 @@ type Dimension struct {
 	Fits func(conformance.Instance) bool
 	// Draw returns a value that is legal for the target and the version; empty if there is none.
 	Draw func(t *conformance.T, version string, r *rand.Rand) string
+	// Values, if not nil, takes the place of Draw for a dimension with few values. A case gets each of them before it is left to chance
+	// whether it gets any.
+	Values func(t *conformance.T, version string) []string
 	// Word, if not nil, is like Draw for a word of the dictionary. Only a campaign calls it.
 	Word func(t *conformance.T, version string, r *rand.Rand) string
 	// Reduce returns the simplest value for which shows holds, and what about it the failure needs. shows holds for value, and does not

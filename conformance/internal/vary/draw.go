@@ -19,9 +19,13 @@ type memory struct {
 	plays    map[string]int  // by the id of an instance
 	retired  map[string]bool // instances that the target cannot play, or that deviate as they are written
 	slow     map[string]bool // instances that take seconds
+	held     map[tried]bool
 	triggers triage.Known[input, choice]
 	waiting  []input // failures that an earlier round has not pursued
 }
+
+// tried is one of the [Dimension.Values] in an instance.
+type tried struct{ id, value string }
 
 // candidates returns the instances that can be varied, by the group of their case.
 func (s *search) candidates() (groups [][]conformance.Instance) {
@@ -44,7 +48,8 @@ func (s *search) candidates() (groups [][]conformance.Instance) {
 			if unlisted(in) && s.Portable != nil && !s.Portable(in) {
 				continue
 			}
-			if spoken := s.t.Capabilities().Versions; v == "" || spoken == nil || slices.Contains(spoken, v) {
+			spoken := s.t.Capabilities().Versions
+			if v == "" || spoken == nil || slices.Contains(spoken, v) && (!s.HighestVersion || v == slices.Max(spoken)) {
 				groups[at] = append(groups[at], in)
 			}
 		}
@@ -65,7 +70,13 @@ func (s *search) draw(r *rand.Rand, early bool) (input, bool) {
 	// Some inputs make nearly every choice, and some few: one choice may hide what another would show.
 	share := 0.25 + 0.75*r.Float64()
 	for _, d := range s.Dimensions {
-		if r.Float64() < share && (d.Fits == nil || d.Fits(instance)) {
+		switch drawn := r.Float64() < share; {
+		case d.Fits != nil && !d.Fits(instance):
+		case d.Values != nil:
+			if value := s.nextValue(d, instance, drawn, r); value != "" {
+				in.Choices[d.Name] = Text(value)
+			}
+		case drawn:
 			if value := d.Draw(s.t, instance.Version, r); value != "" {
 				in.Choices[d.Name] = Text(s.orWord(d, instance.Version, value))
 			}
@@ -76,6 +87,21 @@ func (s *search) draw(r *rand.Rand, early bool) (input, bool) {
 		in = s.triggers.Avoid(in, "", r)
 	}
 	return in, true
+}
+
+// nextValue returns the first value with which an instance has not held yet. If there is none, it returns any if the dimension is drawn.
+func (s *search) nextValue(d Dimension, in conformance.Instance, drawn bool, r *rand.Rand) string {
+	values := d.Values(s.t, in.Version)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	// A value that fails, or that the case never comes to use, must not keep the others from their turn.
+	if at := slices.IndexFunc(values, func(value string) bool { return !s.held[tried{in.ID(), value}] }); at >= 0 && s.plays[in.ID()] <= 2*len(values) {
+		return values[at]
+	}
+	if !drawn || values == nil {
+		return ""
+	}
+	return values[r.IntN(len(values))]
 }
 
 // orWord replaces one drawn value in four with a word. The sample and the saved inputs of go test -fuzz have to stay what they are.
@@ -113,6 +139,7 @@ func (s *search) pick(r *rand.Rand, early bool) (best conformance.Instance, ok b
 	defer s.mu.Unlock()
 	if s.plays == nil {
 		s.plays, s.retired, s.slow = map[string]int{}, map[string]bool{}, map[string]bool{}
+		s.held = map[tried]bool{}
 	}
 	const tries = 8
 	for try := 0; try < 50*tries && !ok; try++ {
@@ -158,6 +185,11 @@ func (s *search) count(o outcome) {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.slow[o.ID] = o.Millis > float64(s.t.Timing().Reply.Milliseconds())/2
+	for _, d := range s.Dimensions {
+		if d.Values != nil && o.Verdict.Decided() && len(o.found) == 0 {
+			s.held[tried{o.ID, string(o.Choices[d.Name])}] = true
+		}
+	}
+	s.slow[o.ID] = !s.Wait && o.Millis > float64(s.t.Timing().Reply.Milliseconds())/2
 	s.retired[o.ID] = s.retired[o.ID] || o.Verdict == conformance.Unsupported && o.Attempts == 0
 }

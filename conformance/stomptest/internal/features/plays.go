@@ -21,10 +21,7 @@ type seen struct {
 	transcript []conformance.Record
 }
 
-// same leaves out where a refusal was noticed, which is a race.
-func (a seen) same(b seen) bool {
-	return a.Course == b.Course && a.Detail == b.Detail && (a.Line == b.Line || a.Course == scripted.Refused)
-}
+func (a seen) same(b seen) bool { return a.Same(b.Observation) }
 
 func (a seen) String() string {
 	switch a.Course {

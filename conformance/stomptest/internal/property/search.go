@@ -496,6 +496,9 @@ func (x *search) conclude() {
 		// A finding that the baseline lists may be among the sessions that a slow target has left no time for.
 		x.t.Untested(x.laws()...)
 	}
+	if x.settings != nil && (x.ended == 0 || x.sample && !x.complete) {
+		x.t.Untested(wire.SettingLaw)
+	}
 	if x.recordsInterpreted && x.version != "1.0" {
 		interpretationsOf(x.t).report(x.t)
 	}

@@ -72,6 +72,9 @@ func (x *search) findUsableSettings() {
 		if why := unused[setting.Name()]; why != "" {
 			x.t.Note("not used", "%s: %s", setting.Label, why)
 		}
+		if unused[setting.Name()] == wire.Unanswered && x.sample {
+			x.t.Untested(wire.SettingLaw) // a finding that the baseline lists may need this setting
+		}
 	}
 	if usable == nil {
 		x.t.Unsupported("no setting can be used; of %s: %s", x.settings[0].Label, unused[x.settings[0].Name()])
@@ -176,7 +179,8 @@ func (x *search) drawWithSettings(r *rand.Rand) []move {
 	var settings []scenario.Setting
 	kinds := wire.ByKind(x.settings)
 	for range generate.OneOf(r, 1, 2, 2, 2, 3, 5) {
-		if setting := generate.OneOf(r, generate.OneOf(r, kinds...)...); wire.MeetsAll(setting, settings) {
+		setting := generate.OneOf(r, generate.OneOf(r, kinds...)...)
+		if !slices.ContainsFunc(settings, func(other scenario.Setting) bool { return !setting.Meets(other) }) {
 			settings = append(settings, setting)
 		}
 	}

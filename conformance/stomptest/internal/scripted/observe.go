@@ -53,6 +53,11 @@ type Observation struct {
 	Silent bool
 }
 
+// Same leaves out where a refusal was noticed, which is a race.
+func (a Observation) Same(b Observation) bool {
+	return a.Course == b.Course && a.Detail == b.Detail && (a.Line == b.Line || a.Course == Refused)
+}
+
 // An observer collects the observation of a play.
 type observer struct {
 	*Observation

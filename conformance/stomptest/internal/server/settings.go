@@ -25,7 +25,7 @@ var deliveryGroups = []string{"send", "subscribe", "unsubscribe", "ack", "nack",
 func settingGenerators(written []conformance.Case, features []*scenario.Scenario, settings []scenario.Setting) []conformance.Case {
 	ofCases := vary.Cases{
 		Group: casePrefix + "varied", Name: "settings", Title: "the cases hold with settings that should change nothing", Law: wire.SettingLaw,
-		AtOnce: 3, Conditioned: wire.Conditioned, Dimensions: wire.SettingDimensions(settings, func(conformance.Instance, string) bool { return true }),
+		AtOnce: 3, HighestVersion: true, Conditioned: wire.Conditioned, Dimensions: wire.SettingDimensions(settings, func(conformance.Instance, string) bool { return true }),
 	}
 	for _, c := range written {
 		if slices.Contains(deliveryGroups, path.Base(path.Dir(c.ID))) {
@@ -34,6 +34,7 @@ func settingGenerators(written []conformance.Case, features []*scenario.Scenario
 	}
 	ofFeatures, byID := ofCases, map[string]*scenario.Scenario{}
 	ofFeatures.Name, ofFeatures.Title, ofFeatures.All, ofFeatures.AtOnce = "features", "features go on working with settings that should change nothing", nil, 8
+	ofFeatures.Wait = true
 	ofFeatures.Dimensions = wire.SettingDimensions(settings, func(in conformance.Instance, kind string) bool { return byID[in.Case.ID].Takes(kind) })
 	ofFeatures.Conditioned = func(f conformance.Finding, needs []triage.Need) conformance.Finding {
 		// The headline of a loss or a refusal is that of any session, so a condition has to name the feature.
@@ -69,16 +70,16 @@ func (f spelledFeature) id() string {
 	return "stomp/feature/" + strings.ReplaceAll(strings.TrimSuffix(f.Name+"/"+f.spelling.Name, "/"), "/", ".")
 }
 
-// asCase returns a case that fails if the feature works without the chosen settings, and not with them.
+// asCase returns a case that fails if the chosen settings keep the feature from doing what it does without them.
 func (f spelledFeature) asCase() conformance.Case {
 	return conformance.Case{
-		ID: f.id(),
+		ID:    f.id(),
 		Title: cmp.Or(f.Title, f.Name), Laws: []string{wire.SettingLaw, lawDelivered}, Alone: f.Alone, Long: f.Waiting > 0, Waits: 3 * f.Waiting,
 		Needs: conformance.Needs{Options: append([]string{wire.Delivery}, f.Needs...), Transports: f.Transports},
 		Run: func(ctx context.Context, t *conformance.T) {
 			casecontext.From(ctx).Unrepeatable() // each play sees to stalls itself
-			if !f.works(t) {
-				t.Unsupported("the feature does not work without settings")
+			if !f.hasEffect(t) {
+				t.Unsupported("the broker does not have the feature")
 			}
 			f.judge(t)
 		},
@@ -100,51 +101,59 @@ func (f spelledFeature) play(ctx context.Context, t *conformance.T) (seen script
 // A plainPlay is what a feature has come to without settings.
 type plainPlay struct {
 	playing longlock.Mutex
-	course  scripted.Course
+	seen    scripted.Observation
 }
 
-func (f spelledFeature) withoutSettings(t *conformance.T) scripted.Course {
+func (f spelledFeature) withoutSettings(t *conformance.T) scripted.Observation {
 	plain := casecontext.Shared[plainPlay](t.Context(), f)
 	plain.playing.Lock()
 	defer plain.playing.Unlock()
-	if plain.course == scripted.Undecided {
-		seen, _ := f.play(vary.Without(t.Context()), t)
-		plain.course = seen.Course
+	if plain.seen.Course == scripted.Undecided {
+		plain.seen, _ = f.play(vary.Without(t.Context()), t)
 	}
-	return plain.course
+	return plain.seen
 }
 
-// works is false also for steps that hold without the spelling. They then rest on a choice of the broker, which a setting may change.
-func (f spelledFeature) works(t *conformance.T) bool {
+// isIgnoredIn reports whether a play has gone as the steps do without the spelling.
+func (f spelledFeature) isIgnoredIn(t *conformance.T, seen scripted.Observation) bool {
+	return !f.Uncontrolled && seen.Same(spelledFeature{Scenario: f.Scenario}.withoutSettings(t))
+}
+
+// hasEffect reports whether the feature works without settings, or at least does something. Steps that hold without the spelling too
+// rest on a choice of the broker, which a setting may change.
+func (f spelledFeature) hasEffect(t *conformance.T) bool {
 	s := wire.NewT(t)
-	if !s.MakesUpNames() || f.Versions != nil && !slices.Contains(f.Versions, s.Best()) || f.withoutSettings(t) != scripted.Held {
+	if !s.MakesUpNames() || f.Versions != nil && !slices.Contains(f.Versions, s.Best()) {
 		return false
 	}
-	if f.Uncontrolled {
-		return true
+	plain := f.withoutSettings(t)
+	if f.Uncontrolled || plain.Course != scripted.Held && plain.Course != scripted.Deviated {
+		return plain.Course == scripted.Held
 	}
 	control := spelledFeature{Scenario: f.Scenario}.withoutSettings(t)
-	return control != scripted.Held && control != scripted.Undecided
+	return control.Course != scripted.Held && control.Course != scripted.Undecided && !plain.Same(control)
 }
 
+// judge holds a feature that works to its steps. Of one that does something else, it asks only that no setting turns it off.
 func (f spelledFeature) judge(t *conformance.T) {
 	seen, res := f.play(t.Context(), t)
+	plain := f.withoutSettings(t)
 	found := conformance.Finding{
-		Law: wire.SettingLaw, Check: f.id(), Verdict: conformance.Lax, Reason: "a feature works with a setting that cannot matter to it",
-		Expected: "every step of " + f.File + " holds", Seen: strings.TrimSpace(seen.Detail + " " + seen.Answer), Timed: seen.Silent || seen.Closed,
+		Law: wire.SettingLaw, Check: f.id(), Verdict: conformance.Lax, Reason: "a feature does the same with a setting that cannot matter to it",
+		Expected: cmp.Or(plain.Detail, "every step holds"), Seen: strings.TrimSpace(seen.Detail + " " + seen.Answer), Timed: seen.Silent || seen.Closed,
 		Symptom: monitor.Fault(conformance.SymptomUnexpected, f.Name, conformance.Misbehaves, "The feature "+f.Name+" stops working"),
 	}
 	found.Effect = seen.Detail
-	switch {
-	case seen.Course == scripted.Held:
+	switch works := plain.Course == scripted.Held; {
+	case seen.Course == scripted.Held && works, seen.Same(plain):
 		t.Step()
 		t.Adopt(res)
 		return
-	case seen.Course == scripted.Refused:
+	case works && seen.Course == scripted.Refused:
 		found.Symptom = monitor.Fault(conformance.SymptomRefused, "", conformance.RefusesValid, "Refuses a valid frame")
-	case seen.Course != scripted.Deviated:
-		t.Unsupported("%s", cmp.Or(seen.Detail, res.Reason, "a connection has stood still"))
-	case seen.Silent && f.awaitsMessageAt(seen.Line):
+	case seen.Course != scripted.Deviated, !works && !f.isIgnoredIn(t, seen):
+		t.Unsupported("%s", cmp.Or(seen.Detail, res.Reason, "the play says nothing of the feature"))
+	case works && seen.Silent && f.awaitsMessageAt(seen.Line):
 		found.Law, found.Verdict, found.Symptom = lawDelivered, conformance.Fail, monitor.Lost
 	}
 	t.Adopt(res, found)

@@ -99,7 +99,7 @@ func (s *T) useChosenSettings() {
 			vary.Spoil(s.Context()) // only a replay offers such a one
 			continue
 		}
-		if _, unfit := s.Known.unfit.Load(s.unfitKey(setting)); !unfit && MeetsAll(setting, all) {
+		if _, unfit := s.Known.unfit.Load(s.unfitKey(setting)); !unfit {
 			all = append(all, setting)
 		}
 	}
@@ -108,13 +108,8 @@ func (s *T) useChosenSettings() {
 	}
 }
 
-// MeetsAll reports whether a session with some settings can get one more.
-func MeetsAll(setting scenario.Setting, others []scenario.Setting) bool {
-	return !slices.ContainsFunc(others, func(other scenario.Setting) bool { return !setting.Meets(other) })
-}
-
 func (x *settings) breaks(setting scenario.Setting, why string) {
-	x.broken = cmp.Or(x.broken, setting.Name()+", which may matter because "+why)
+	x.broken = cmp.Or(x.broken, "it may matter that "+setting.Name()+": "+why)
 	if x.used != nil {
 		x.s.Known.unfit.LoadOrStore(x.s.unfitKey(setting), true)
 		vary.Spoil(x.s.Context())
@@ -318,7 +313,7 @@ func (x *settings) follow(p *Conn, f *Frame, sub *settingSubscription, added []H
 		place.subscribers[p], place.needsAcks = true, place.needsAcks || needsAcks(f)
 		x.subscriptions = append(x.subscriptions, sub)
 		for _, setting := range x.all {
-			if sub.names[setting.Name()] != nil && setting.Headers("UNSUBSCRIBE") != nil {
+			if sub.destination != "" && sub.names[setting.Name()] != nil && setting.Headers("UNSUBSCRIBE") != nil {
 				x.removeAtCleanup(setting, sub, added)
 			}
 		}

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -62,7 +63,7 @@ func (l lasting) remove(s *T) (removed bool) {
 
 // removeAtCleanup is for a setting with headers for UNSUBSCRIBE. The session may end before that frame, or the broker refuse it.
 func (x *settings) removeAtCleanup(setting scenario.Setting, sub *settingSubscription, added []Header) {
-	l := lasting{id: sub.id, destination: sub.destination, connect: x.connects[sub.conn], subscribe: added}
+	l := lasting{id: cmp.Or(sub.id, "cleanup"), destination: sub.destination, connect: x.connects[sub.conn], subscribe: added}
 	names := sub.names[setting.Name()]
 	for _, h := range setting.Headers("UNSUBSCRIBE") {
 		value := func(name string) string { return names[name] }

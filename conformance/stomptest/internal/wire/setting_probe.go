@@ -2,11 +2,10 @@ package wire
 
 import (
 	"cmp"
-	"math/rand/v2"
 	"slices"
+	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/generate"
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/longlock"
 	"github.com/assay/assay/conformance/internal/scenario"
@@ -19,9 +18,17 @@ import (
 // An acceptance is what the plainest session has shown of a setting in one version.
 type acceptance struct {
 	playing longlock.Mutex
-	known   bool
 	why     string // it is not used
+	// A busy broker may be late, so a silence stands only once it has come back mostSilences times, well apart.
+	certain  bool
+	silences int
+	tried    time.Time
 }
+
+const mostSilences = 3
+
+// Unanswered is why a setting is not used on a broker that may only have been slow.
+const Unanswered = "the broker gives no answer to it"
 
 type acceptanceKey struct{ version, setting string }
 
@@ -75,18 +82,22 @@ func (s *T) whyUnusable(version string, setting scenario.Setting) string {
 	a := shared.(*acceptance)
 	a.playing.Lock()
 	defer a.playing.Unlock()
-	if !a.known {
-		a.why = "the session that tries it could not be played"
-		alone := conformance.Case{ID: casecontext.From(s.Context()).ID, Run: Run(func(s *T) { a.why, a.known = s.tryAlone(setting) })}
-		res := s.TryCase(vary.Without(s.Context()), conformance.Instance{Case: &alone, Version: version})
-		a.known = a.known && !res.OutOfTime && s.Context().Err() == nil
+	if a.certain || a.silences > 0 && time.Since(a.tried) < 5*s.Profile().Timing().Reply {
+		return a.why
+	}
+	a.why = Unanswered
+	alone := conformance.Case{ID: casecontext.From(s.Context()).ID, Run: Run(func(s *T) { a.why, a.certain = s.tryAlone(setting) })}
+	s.TryCase(vary.Without(s.Context()), conformance.Instance{Case: &alone, Version: version})
+	if !a.certain && s.Context().Err() == nil {
+		a.silences, a.tried = a.silences+1, time.Now()
+		a.certain = a.silences == mostSilences
 	}
 	return a.why
 }
 
 // tryAlone sends one message to each kind of destination that a setting is for. A broker that delivers it at only one of them has
 // understood the setting, so that the other is worth a finding.
-func (s *T) tryAlone(setting scenario.Setting) (why string, known bool) {
+func (s *T) tryAlone(setting scenario.Setting) (why string, certain bool) {
 	s.useSettings([]scenario.Setting{setting})
 	s.settings.accepted = false
 	var places []string
@@ -132,11 +143,11 @@ func (s *T) tryAlone(setting scenario.Setting) (why string, known bool) {
 	}
 	switch {
 	case o.Timed:
-		return "the broker gives no answer to it", true
+		return Unanswered, false
 	case o.Frame == nil:
 		return "the broker refuses it: " + o.Objection(), true
 	case !delivered:
-		return "the broker delivers nothing with it", true
+		return "the broker delivers nothing with it", false
 	}
 	return "", true
 }
@@ -148,13 +159,12 @@ func SettingDimensions(all []scenario.Setting, takes func(in conformance.Instanc
 		dimensions = append(dimensions, vary.Dimension{
 			Name: settingFamily + kind,
 			Fits: func(in conformance.Instance) bool { return takes(in, kind) },
-			Draw: func(t *conformance.T, version string, r *rand.Rand) string {
-				// With every kind at once, one setting would hide what another does.
-				leftOut, setting := r.IntN(2) == 0 && len(ofKind) < 4, generate.OneOf(r, ofKind...)
-				if leftOut || NewT(t).whyUnusable(version, setting) != "" {
-					return ""
+			Values: func(t *conformance.T, version string) (texts []string) {
+				usable, _ := NewT(t).Usable(version, ofKind)
+				for _, setting := range usable {
+					texts = append(texts, setting.Text)
 				}
-				return setting.Text
+				return texts
 			},
 			Reduce: func(text string, _ func(string) bool) (string, []triage.Need) {
 				setting, _ := scenario.ParseSetting(text) // it has been played
