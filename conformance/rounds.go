@@ -30,6 +30,7 @@ func (r *run) campaign(ctx context.Context, generators []Instance) {
 	for _, in := range generators {
 		cfg.Generators = append(cfg.Generators, campaign.Generator{
 			Case: in.Case.ID, Version: in.Version, Alone: in.Case.Alone, Endless: in.Case.Endless, Idles: in.Case.Idles && !in.Case.Alone,
+			Opens: in.Case.Opens,
 		})
 	}
 	if err := campaign.Run(ctx, rounds{r, generators}, cfg); err != nil {

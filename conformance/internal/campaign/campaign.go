@@ -37,6 +37,8 @@ type campaign[R any] struct {
 	unconfirmed []unconfirmed[R]
 	played      []*round[R] // the latest, of which the target may still die
 	err         error
+	unlisted    int           // rounds so far with a new finding that the baseline does not know
+	opening     time.Duration // that went to the findings of the generators that come first
 
 	background []*confirmation[R]
 	mustAwait  bool       // no round may run beside them
@@ -105,14 +107,15 @@ const wholeRounds = time.Second
 // end returns when the search is over. Time that goes to findings does not count, up to a limit: a target may crash in every round.
 func (c *campaign[R]) end() time.Time {
 	if len(c.Health.Crashes.All()) > 0 {
-		return c.Coverage.after(c.For, c.For/2)
+		return c.Coverage.after(c.For, c.opening+c.For/2)
 	}
-	return c.Coverage.after(c.For, max(c.For, 4*c.Patience))
+	return c.Coverage.after(c.For, c.opening+max(c.For, 4*c.Patience))
 }
 
 // playInStep plays one round of every generator at a time, and checks the target's health after each. Those that need the target to
 // themselves take turns, within their share of the time.
 func (c *campaign[R]) playInStep(ctx context.Context, all []*generator[R]) {
+	c.open(ctx, all)
 	idle := c.startIdle(ctx, all)
 	defer idle.await(ctx)
 	var spentAlone time.Duration

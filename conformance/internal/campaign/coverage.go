@@ -23,6 +23,7 @@ type Coverage struct {
 	began      time.Time
 	suspended  time.Time // zero: the search goes on
 	confirming time.Duration
+	limit      time.Duration // of the time searched; 0: none
 	rounds     int
 	sessions   int
 	points     map[uint64]struct{}
@@ -113,7 +114,8 @@ func (c *Coverage) searched() time.Duration {
 		return 0
 	}
 	latest := result.Search{Growth: c.growth}.Latest()
-	return max(cmp.Or(c.suspended, time.Now()).Sub(c.began)-c.confirming, time.Duration(latest.Seconds*float64(time.Second)))
+	searched := max(cmp.Or(c.suspended, time.Now()).Sub(c.began)-c.confirming, time.Duration(latest.Seconds*float64(time.Second)))
+	return min(searched, cmp.Or(c.limit, searched))
 }
 
 func (c *Coverage) elapsed() time.Duration {

@@ -50,6 +50,7 @@ type Generator struct {
 	Alone         bool
 	Endless       bool // a round goes on for as long as it is allowed to
 	Idles         bool // it plays one round, which mostly waits
+	Opens         bool // its first rounds come before those of the others
 }
 
 // ID returns the id of its results.

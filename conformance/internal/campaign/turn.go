@@ -119,6 +119,9 @@ func (c *campaign[R]) finish(ctx context.Context, rounds []*round[R]) {
 	// Of several rounds with one finding the first is reported, so the shortest go first.
 	slices.SortStableFunc(rounds, func(a, b *round[R]) int { return c.runner.Describe(a.res).Size - c.runner.Describe(b.res).Size })
 	for _, o := range rounds {
+		if o.confirming || c.needsConfirming(o) {
+			c.unlisted++
+		}
 		if c.tally(o) && !c.confirmInBackground(ctx, o) {
 			if c.needsConfirming(o) {
 				c.awaitOver()

@@ -102,9 +102,14 @@ func (x *search) failureOf(o outcome) *failure {
 // pursue shrinks the first failure of a session, and reports it unless it has turned out to be known or a delay.
 func (x *search) pursue(o outcome) (reported bool) {
 	o = x.withoutNeedlessSettings(x.steadier(o))
-	if x.settings != nil && !sendsSettings(o.moves) && (x.sample || x.others.Explains(kindOf(o.found[0]), o.moves, x.version)) {
-		x.t.Note("shows without settings too", "%s", o.found[0].Base())
-		return false
+	if x.settings != nil && !sendsSettings(o.moves) {
+		if x.sample {
+			x.t.Note("shows without settings too", "%s", o.found[0].Base())
+			return false
+		}
+		// It is then like any failure of the other generators, which need not shrink it again.
+		defer func(own *triggers) { x.known = own }(x.known)
+		x.known = x.others
 	}
 	f := x.failureOf(o)
 	if x.t.Input() != nil {

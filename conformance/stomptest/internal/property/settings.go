@@ -43,7 +43,7 @@ func SettingGenerator(all []scenario.Setting) conformance.Case {
 			return x.withEachSetting(burstSession, againSession, returnSession, transactionSession)
 		},
 	}.asCase()
-	c.Endless, c.Laws = true, []string{wire.SettingLaw}
+	c.Endless, c.Opens, c.Laws = true, true, []string{wire.SettingLaw}
 	return c
 }
 

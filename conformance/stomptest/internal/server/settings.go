@@ -33,7 +33,7 @@ func settingGenerators(written []conformance.Case, features []*scenario.Scenario
 		}
 	}
 	ofFeatures, byID := ofCases, map[string]*scenario.Scenario{}
-	ofFeatures.Name, ofFeatures.Title, ofFeatures.All, ofFeatures.AtOnce = "features", "features go on working with settings that should change nothing", nil, 8
+	ofFeatures.Name, ofFeatures.Title, ofFeatures.All, ofFeatures.AtOnce = "features", "features go on working with settings that should change nothing", nil, 12
 	ofFeatures.Wait = true
 	ofFeatures.Dimensions = wire.SettingDimensions(settings, func(in conformance.Instance, kind string) bool { return byID[in.Case.ID].Takes(kind) })
 	ofFeatures.Conditioned = func(f conformance.Finding, needs []triage.Need) conformance.Finding {
@@ -51,7 +51,9 @@ func settingGenerators(written []conformance.Case, features []*scenario.Scenario
 			}
 		}
 	}
-	return []conformance.Case{ofCases.Generator(), ofFeatures.Generator()}
+	generators := []conformance.Case{ofCases.Generator(), ofFeatures.Generator()}
+	generators[1].Opens = true
+	return generators
 }
 
 // goesBeyondTheCases is false for what STOMP itself defines.
