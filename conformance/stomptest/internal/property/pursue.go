@@ -170,8 +170,8 @@ func (x *search) pursue(o outcome) (reported bool) {
 	if learnt.Unfinished {
 		found.Needs = triage.Unnamed(found.Needs)
 	}
-	if ofSettings != nil && (!steady || learnt.Unfinished) {
-		found.Needs, found.Suspect = worthNaming(ofSettings, finding), ""
+	if ofSettings != nil {
+		found.Needs, found.Suspect = append(worthNaming(ofSettings, finding), besideSettings(found.Needs, f.Input)...), ""
 	}
 	var all []triage.Need
 	for _, need := range needs {

@@ -213,7 +213,12 @@ func (s scene) After(m move) scene {
 		s.ended = true
 		return s
 	}
-	if m.Op == opWatch || m.Op == opPause || m.Op == opSetting {
+	if m.Op == opSetting {
+		setting, _ := scenario.ParseSetting(m.Setting) // Allows has read it
+		s.noLoopback = s.noLoopback || setting.Needs(scenario.OthersSend)
+		return s
+	}
+	if m.Op == opWatch || m.Op == opPause {
 		return s
 	}
 	c := &s.conns[m.Conn]

@@ -276,7 +276,11 @@ const racePlays, leastRaces = 2 * triage.RacyPlays, 6
 func (x *search) settingsNeeded(f *failure, learnt triage.Result[feature]) (needed []feature) {
 	switch learnt.Shows {
 	case triage.Always:
-		return slices.DeleteFunc(slices.Clone(learnt.Needs), func(need feature) bool { return !isOfSetting(need) })
+		if !slices.ContainsFunc(learnt.Needs, isOfSetting) {
+			return nil
+		}
+		// One whose control was not decided is named too, or the headline would blame the others for more than they do.
+		return settingFeatures(f.Input)
 	case triage.Never:
 		return nil
 	}
@@ -290,6 +294,14 @@ func (x *search) settingsNeeded(f *failure, learnt triage.Result[feature]) (need
 		}
 	}
 	return needed
+}
+
+// besideSettings returns the other needs of a session, without those that the conditions of its settings imply.
+func besideSettings(needs []triage.Need, moves []move) []triage.Need {
+	_, sent := settingsOf(moves)
+	return slices.DeleteFunc(needs, func(n triage.Need) bool {
+		return wire.IsOfSetting(n) || n.When == "" || n.Family == "topic" && anyNeeds(sent, scenario.Topics)
+	})
 }
 
 // withoutNeedlessSettings returns the outcome of the same session without its settings, if that has the failure too.

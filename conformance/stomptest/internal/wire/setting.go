@@ -314,7 +314,7 @@ func (x *settings) follow(p *Conn, f *Frame, sub *settingSubscription, added []H
 		x.subscriptions = append(x.subscriptions, sub)
 		for _, setting := range x.all {
 			if sub.destination != "" && sub.names[setting.Name()] != nil && setting.Headers("UNSUBSCRIBE") != nil {
-				x.removeAtCleanup(setting, sub, added)
+				x.removeAtCleanup(setting, sub)
 			}
 		}
 	}

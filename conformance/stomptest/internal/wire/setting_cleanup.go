@@ -62,13 +62,15 @@ func (l lasting) remove(s *T) (removed bool) {
 }
 
 // removeAtCleanup is for a setting with headers for UNSUBSCRIBE. The session may end before that frame, or the broker refuse it.
-func (x *settings) removeAtCleanup(setting scenario.Setting, sub *settingSubscription, added []Header) {
-	l := lasting{id: cmp.Or(sub.id, "cleanup"), destination: sub.destination, connect: x.connects[sub.conn], subscribe: added}
-	names := sub.names[setting.Name()]
-	for _, h := range setting.Headers("UNSUBSCRIBE") {
-		value := func(name string) string { return names[name] }
-		l.unsubscribe = append(l.unsubscribe, Header{Name: h.Name.Expand(value), Value: h.Value.Expand(value)})
+func (x *settings) removeAtCleanup(setting scenario.Setting, sub *settingSubscription) {
+	spelled := func(command string) (headers []Header) {
+		value := func(name string) string { return sub.names[setting.Name()][name] }
+		for _, h := range setting.Headers(command) {
+			headers = append(headers, Header{Name: h.Name.Expand(value), Value: h.Value.Expand(value)})
+		}
+		return headers
 	}
+	l := lasting{cmp.Or(sub.id, "cleanup"), sub.destination, x.connects[sub.conn], spelled("SUBSCRIBE"), spelled("UNSUBSCRIBE")}
 	accepted := x.accepted
 	x.s.Known.AtCleanup(func(s *T) []string {
 		// A broker that refuses the setting has nothing to remove.
