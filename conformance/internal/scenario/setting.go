@@ -27,6 +27,9 @@ const (
 	AutoAck Condition = "auto-ack" // only the subscriptions that need no ACK
 )
 
+// RemovedLater keeps the headers for UNSUBSCRIBE to the cleanup, for a broker that removes no subscription which is in use.
+const RemovedLater Condition = "removed-later"
+
 // These have to hold for each destination that gets a setting.
 const (
 	OneSubscriber Condition = "one-subscriber" // at a time
@@ -40,6 +43,7 @@ const (
 
 var conditions = []string{
 	string(Queues), string(Topics), string(AutoAck), string(OneSubscriber), string(OthersSend), string(Emptied), string(DistinctIDs),
+	string(RemovedLater),
 }
 
 // Name completes "when" in a headline.

@@ -67,6 +67,7 @@ func (x *search) findUsableSettings() {
 	usable, unused := s.Usable(x.version, x.settings)
 	if !x.sample {
 		s.AimAtSettings(x.settings)
+		s.UndoSoFar()
 	}
 	for _, setting := range x.settings {
 		if why := unused[setting.Name()]; why != "" {

@@ -53,6 +53,12 @@ func settingGenerators(written []conformance.Case, features []*scenario.Scenario
 	}
 	generators := []conformance.Case{ofCases.Generator(), ofFeatures.Generator()}
 	generators[1].Opens = true
+	for i, g := range generators {
+		generators[i].Run = func(ctx context.Context, t *conformance.T) {
+			wire.NewT(t).UndoSoFar()
+			g.Run(ctx, t)
+		}
+	}
 	return generators
 }
 

@@ -20,8 +20,15 @@ func (b *Behaviour) AtCleanup(undo Undo) {
 	b.undo = append(b.undo, undo)
 }
 
-// undoAll returns what may remain, and whether there was anything to undo.
-func (s *T) undoAll() (remains []string, undone bool) {
+// UndoSoFar is for a generator that leaves more than one cleanup could remove within its deadline. What fails is left to the cleanup.
+func (s *T) UndoSoFar() {
+	if s.Replaying() == nil {
+		s.undoAll(s.Known.AtCleanup)
+	}
+}
+
+// undoAll returns what may remain, and whether there was anything to undo. failed, if not nil, gets each that has not succeeded.
+func (s *T) undoAll(failed func(Undo)) (remains []string, undone bool) {
 	const atOnce = 8
 	s.Known.mu.Lock()
 	all := s.Known.undo
@@ -33,7 +40,9 @@ func (s *T) undoAll() (remains []string, undone bool) {
 		running.Go(func() {
 			slots <- struct{}{}
 			defer func() { <-slots }()
-			left[i] = undo(s)
+			if left[i] = undo(s); failed != nil && (left[i] != nil || s.Context().Err() != nil) {
+				failed(undo)
+			}
 		})
 	}
 	running.Wait()
@@ -49,7 +58,7 @@ func (b *Behaviour) Emptied(destination string) { b.emptied.LoadOrStore(destinat
 func Cleanup(_ context.Context, t *conformance.T) string {
 	s := NewT(t)
 	defer s.Known.forgetDeclarations()
-	remains, undone := s.undoAll()
+	remains, undone := s.undoAll(nil)
 	text := s.takeLeftovers()
 	if undone && text == "" && !s.Section().RealNames {
 		text = destinationsRemain

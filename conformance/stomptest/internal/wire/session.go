@@ -55,7 +55,7 @@ func asCase(run func(*T), shared bool) func(context.Context, *conformance.T) {
 		s.shared = shared
 		s.recorder, s.varying = newRecorder(s), newVariation(s)
 		s.useChosenSettings()
-		defer func() { s.settings.count() }()
+		defer func() { s.settings.finish() }()
 		defer s.offerExplanation()
 		defer s.doubtSilence()
 		defer s.recorder.report()

@@ -46,6 +46,8 @@ type settingSubscription struct {
 	conn            *Conn
 	id, destination string
 	unsubscribed    bool
+	receipt         string // of its UNSUBSCRIBE
+	confirmed       bool   // that has come
 	// names has the fresh names of each setting that it has got, by the setting's name. Its UNSUBSCRIBE repeats them.
 	names map[string]map[string]string
 }
@@ -148,7 +150,7 @@ func (x *settings) change(p *Conn, f *Frame) {
 		if sub = x.subscription(p, f.Get("id"), destination); sub == nil {
 			return
 		}
-		sub.unsubscribed, destination = true, sub.destination
+		sub.unsubscribed, sub.receipt, destination = true, f.Get("receipt"), sub.destination
 	case "DISCONNECT":
 		x.gone[p] = true
 	}
@@ -161,6 +163,8 @@ func (x *settings) change(p *Conn, f *Frame) {
 		}
 		names := map[string]string{}
 		switch {
+		case f.Command == "UNSUBSCRIBE" && setting.Needs(scenario.RemovedLater):
+			names = nil
 		case f.Command == "UNSUBSCRIBE":
 			names = sub.names[setting.Name()]
 		case f.Command == "SUBSCRIBE" && setting.Needs(scenario.AutoAck) && needsAcks(f):
@@ -312,21 +316,20 @@ func (x *settings) follow(p *Conn, f *Frame, sub *settingSubscription, added []H
 		place := x.place(sub.destination)
 		place.subscribers[p], place.needsAcks = true, place.needsAcks || needsAcks(f)
 		x.subscriptions = append(x.subscriptions, sub)
-		for _, setting := range x.all {
-			if sub.destination != "" && sub.names[setting.Name()] != nil && setting.Headers("UNSUBSCRIBE") != nil {
-				x.removeAtCleanup(setting, sub)
-			}
-		}
 	}
 }
 
 // received takes in a frame of the target.
 func (x *settings) received(p *Conn, f *Frame) {
-	if x == nil || f.Command != "MESSAGE" {
+	if x == nil {
 		return
 	}
 	for _, sub := range slices.Backward(x.subscriptions) {
-		if sub.conn == p && sub.id == f.Get("subscription") {
+		switch {
+		case sub.conn != p:
+		case f.Command == "RECEIPT" && sub.receipt != "" && sub.receipt == f.Get("receipt-id"):
+			sub.confirmed = true
+		case f.Command == "MESSAGE" && sub.id == f.Get("subscription"):
 			x.place(sub.destination).delivered++
 			return
 		}
@@ -364,9 +367,12 @@ func (x *settings) withoutSettings(written string) string {
 	return out.String()
 }
 
-// count adds the settings that have met to the coverage of the run.
-func (x *settings) count() {
-	if x == nil || x.broken != "" || x.s.Context().Err() != nil {
+// finish sees to what the session leaves on the target, and adds the settings that have met to the coverage of the run.
+func (x *settings) finish() {
+	if x == nil {
+		return
+	}
+	if x.removeLater(); x.broken != "" || x.s.Context().Err() != nil {
 		return
 	}
 	var together [][]string

@@ -36,49 +36,82 @@ func (b *Behaviour) forgetDeclarations() {
 	clear(b.declared)
 }
 
-// A lasting subscription is one that may outlive its connection.
-type lasting struct {
-	id, destination                 string
-	connect, subscribe, unsubscribe []Header // beyond the usual ones
+// A lastingClient is a connection whose subscriptions may outlive it.
+type lastingClient struct {
+	connect       []Header // beyond the usual ones
+	subscriptions []lasting
 }
 
-// remove resumes the subscription and ends it. It uses the broker's highest version: in 1.0, ActiveMQ Classic removes a durable
-// subscription only if that has the name of its client.
-func (l lasting) remove(s *T) (removed bool) {
+type lasting struct {
+	id, destination        string
+	subscribe, unsubscribe []Header // beyond the usual ones
+}
+
+// remove uses the broker's highest version: in 1.0, ActiveMQ Classic removes a durable subscription only if that has the name of its client.
+func (c lastingClient) remove(s *T) (removed bool) {
 	with := func(f *Frame, headers []Header) *Frame {
 		f.Headers = append(f.Headers, headers...)
 		return f
 	}
 	s.Try(func(_ context.Context, t *conformance.T) {
 		s := NewT(t)
-		p := s.Open("cleanup")
-		p.Version = slices.Max(s.Known.Versions)
-		p.Send(with(s.ConnectFrame(p.Version), l.connect))
-		removed = p.Await(Is("CONNECTED"), s.Timing().Reply).Frame != nil &&
-			p.Ask(with(NewFrame("SUBSCRIBE", "id", l.id, "destination", l.destination), l.subscribe)).Frame != nil &&
-			p.Ask(with(NewFrame("UNSUBSCRIBE", "id", l.id), l.unsubscribe)).Frame != nil
+		var p *Conn
+		failures := 0
+		for _, l := range c.subscriptions {
+			// Where a client has a name, the UNSUBSCRIBE of any subscription can name the lasting one, which must then not be in use.
+			if len(c.connect) > 0 {
+				l.subscribe = nil
+			}
+			if p == nil {
+				p = s.Open("cleanup")
+				p.Version = slices.Max(s.Known.Versions)
+				p.Send(with(s.ConnectFrame(p.Version), c.connect))
+				if p.Await(Is("CONNECTED"), s.Timing().Reply).Frame == nil {
+					return
+				}
+			}
+			if p.Ask(with(NewFrame("SUBSCRIBE", "id", l.id, "destination", l.destination), l.subscribe)).Frame == nil ||
+				p.Ask(with(NewFrame("UNSUBSCRIBE", "id", l.id), l.unsubscribe)).Frame == nil {
+				p.Close()
+				p, failures = nil, failures+1
+			}
+		}
+		removed = failures == 0
 	})
 	return removed
 }
 
-// removeAtCleanup is for a setting with headers for UNSUBSCRIBE. The session may end before that frame, or the broker refuse it.
-func (x *settings) removeAtCleanup(setting scenario.Setting, sub *settingSubscription) {
-	spelled := func(command string) (headers []Header) {
-		value := func(name string) string { return sub.names[setting.Name()][name] }
-		for _, h := range setting.Headers(command) {
-			headers = append(headers, Header{Name: h.Name.Expand(value), Value: h.Value.Expand(value)})
+// removeLater has the subscriptions removed that a setting has made to last, unless the session was seen to do so itself.
+func (x *settings) removeLater() {
+	for _, setting := range x.all {
+		clients := map[*Conn]*lastingClient{}
+		for _, sub := range x.subscriptions {
+			names := sub.names[setting.Name()]
+			if names == nil || setting.Headers("UNSUBSCRIBE") == nil || sub.destination == "" || sub.confirmed && !setting.Needs(scenario.RemovedLater) {
+				continue
+			}
+			spelled := func(command string) (headers []Header) {
+				value := func(name string) string { return names[name] }
+				for _, h := range setting.Headers(command) {
+					headers = append(headers, Header{Name: h.Name.Expand(value), Value: h.Value.Expand(value)})
+				}
+				return headers
+			}
+			c := cmp.Or(clients[sub.conn], &lastingClient{connect: x.connects[sub.conn]})
+			c.subscriptions = append(c.subscriptions, lasting{cmp.Or(sub.id, "cleanup"), sub.destination, spelled("SUBSCRIBE"), spelled("UNSUBSCRIBE")})
+			clients[sub.conn] = c
 		}
-		return headers
+		accepted := x.accepted
+		for _, c := range clients {
+			x.s.Known.AtCleanup(func(s *T) []string {
+				// A broker that refuses the setting has nothing to remove.
+				if !c.remove(s) && accepted {
+					return []string{"subscriptions for which " + setting.Name()}
+				}
+				return nil
+			})
+		}
 	}
-	l := lasting{cmp.Or(sub.id, "cleanup"), sub.destination, x.connects[sub.conn], spelled("SUBSCRIBE"), spelled("UNSUBSCRIBE")}
-	accepted := x.accepted
-	x.s.Known.AtCleanup(func(s *T) []string {
-		// A broker that refuses the setting has nothing to remove.
-		if !l.remove(s) && accepted {
-			return []string{"subscriptions for which " + setting.Name()}
-		}
-		return nil
-	})
 }
 
 // removeSubscriptionsOf is for a program that was made of a session with settings. Which of its subscriptions last is not known, so
@@ -88,7 +121,7 @@ func (s *T) removeSubscriptionsOf(r *repro.Repro, values map[string]string) {
 	for token, value := range values {
 		pairs = append(pairs, "{"+token+"}", value)
 	}
-	connects := map[string][]Header{}
+	clients := map[string]*lastingClient{}
 	for _, step := range r.Steps {
 		reader := Reader{Version: s.Best()}
 		for _, f := range reader.Feed([]byte(strings.NewReplacer(pairs...).Replace(step.Text.Raw())), time.Time{}) {
@@ -101,17 +134,20 @@ func (s *T) removeSubscriptionsOf(r *repro.Repro, values map[string]string) {
 				return has
 			})
 			if f.Command == "CONNECT" {
-				connects[step.Conn] = further
+				clients[step.Conn] = &lastingClient{connect: further}
 			}
-			if f.Command == "SUBSCRIBE" && len(further) > 0 {
-				l := lasting{f.Get("id"), f.Get("destination"), connects[step.Conn], further, further}
-				s.Known.AtCleanup(func(s *T) []string {
-					if l.remove(s) {
-						s.Known.Emptied(l.destination)
-					}
-					return nil
-				})
+			if c := clients[step.Conn]; c != nil && f.Command == "SUBSCRIBE" && len(further) > 0 {
+				c.subscriptions = append(c.subscriptions, lasting{f.Get("id"), f.Get("destination"), further, further})
 			}
 		}
+	}
+	for _, c := range clients {
+		s.Known.AtCleanup(func(s *T) []string {
+			c.remove(s)
+			for _, l := range c.subscriptions {
+				s.Known.Emptied(l.destination)
+			}
+			return nil
+		})
 	}
 }
