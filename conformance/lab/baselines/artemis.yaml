@@ -217,6 +217,11 @@ entries:
   checks: "STOMP-SEND-001#3"
   reason: the connection is closed after a SEND that cannot be processed
   link: STOMP-SEND-001
+- case: stomp/server/settings/prefetch
+  verdict: fail
+  checks: "STOMP-SUBSCRIBE-001#missing"
+  reason: Does not deliver a message when SUBSCRIBE has activemq.prefetchSize:1 under ack:auto
+  link: STOMP-SUBSCRIBE-001
 - case: stomp/server/subscribe/destination-is-required@1.1
   verdict: fail
   fingerprint: 2429eb181587
