@@ -41,9 +41,9 @@ func TestCountsOfTheCatalogue(t *testing.T) {
 		}
 	}
 	want := map[string]int{
-		"all": 891, "withdrawn": 2,
-		"stomp": 293, "stomp MUST": 108, "stomp SHOULD": 24, "stomp MAY": 15, "stomp REFERENCE": 146,
-		"stomp codec": 86, "stomp client": 47, "stomp server": 56, "stomp reference-client": 104,
+		"all": 892, "withdrawn": 2,
+		"stomp": 294, "stomp MUST": 108, "stomp SHOULD": 25, "stomp MAY": 15, "stomp REFERENCE": 146,
+		"stomp codec": 86, "stomp client": 47, "stomp server": 57, "stomp reference-client": 104,
 		"eventbus": 211, "eventbus MUST": 171, "eventbus SHOULD": 29, "eventbus MAY": 2, "eventbus REFERENCE": 9,
 		"eventbus bus": 98, "eventbus sse-server": 23, "eventbus sse-client": 48, "eventbus reducer": 10, "eventbus stream-server": 21,
 		"eventbus stream-proxy": 11, "eventbus seed": 192, "eventbus later": 19,

@@ -30,7 +30,9 @@ func FuzzBroker(f *testing.F, url string, o suitetest.Options) {
 var brokerInputs = gofuzz.Inputs{
 	SeedBytes: 41,
 	Slow:      named("heart-beats", "pauses", "counts"),
-	OnlyByID:  named("words", "related", "many", "hurried", "pauses", "counts", "repeats", "bystanders", "growth", "overflow", "at-the-end"),
+	OnlyByID: named(
+		"words", "related", "many", "hurried", "pauses", "counts", "repeats", "bystanders", "growth", "overflow", "at-the-end", "settings", "features",
+	),
 	SeedCount: func(in conformance.Instance) int {
 		if strings.Contains(in.ID(), "/property/") {
 			return 12 // the model's sessions are quick, and have the most to vary

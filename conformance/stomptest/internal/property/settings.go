@@ -260,10 +260,8 @@ func (a abilities) fitted(moves []move, settings []scenario.Setting) (kept []mov
 // endingAckedSubscriptions makes room for the subscriber that empties a queue at the end of a session.
 func (s scene) endingAckedSubscriptions() (moves []move) {
 	for conn, c := range s.conns {
-		for slot, sub := range c.subs {
-			if sub.open && sub.mode != "auto" {
-				moves = append(moves, move{Op: opUnsubscribe, Conn: conn, Sub: slot})
-			}
+		if slices.ContainsFunc(c.subs[:], func(sub sceneSub) bool { return sub.open && sub.mode != "auto" }) {
+			moves = append(moves, move{Op: opDisconnect, Conn: conn})
 		}
 	}
 	return moves

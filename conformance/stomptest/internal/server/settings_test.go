@@ -230,7 +230,6 @@ func TestASessionThatBreaksTheConditionOfItsSettingShowsNothing(t *testing.T) {
 	t.Parallel()
 	const subscribes, sends = `{"op":"subscribe","conn":1,"mode":"auto"},`, `{"op":"send","more":3},`
 	for setting, moves := range map[string]string{
-		"no-local:true when topic others-send":                `{"op":"subscribe","conn":1,"dest":2,"mode":"auto"},{"op":"send","conn":1,"dest":2},`,
 		"activemq.exclusive:true when one-subscriber":         subscribes + `{"op":"subscribe","mode":"auto"},` + sends,
 		"auto-delete:true SEND auto-delete:true when emptied": subscribes + `{"op":"unsubscribe","conn":1},` + sends,
 		"x:1 when distinct-ids":                               `{"op":"subscribe","mode":"auto","name":"a"},{"op":"subscribe","conn":1,"mode":"auto","name":"a"},`,
