@@ -69,7 +69,7 @@ func TestVersionCountsOfStomp(t *testing.T) {
 			}
 		}
 	}
-	want := map[string]int{"1.0": 185 + 1 + 15, "1.1": 185 + 1 + 64 + 7, "1.2": 185 + 64 + 21}
+	want := map[string]int{"1.0": 186 + 1 + 15, "1.1": 186 + 1 + 64 + 7, "1.2": 186 + 64 + 21}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("laws per version differ (-want +got):\n%s", diff)
 	}
