@@ -56,7 +56,8 @@ func (c *campaign) prepare(ctx context.Context, s streams, t *runFlags, suite *c
 		c.restart = target.KillAndRestart
 		return cfg, stop, err
 	}
-	cfg.Command, cfg.Setup = cfg.Command+" lab:"+name, setup{Access: t.Access, Lab: name, Scenarios: t.Scenarios, Features: t.Features, Store: c.lab.Persistent}.encode()
+	cfg.Command += " lab:" + name
+	cfg.Setup = setup{Access: t.Access, Lab: name, Scenarios: t.Scenarios, Features: t.Features, Store: c.lab.Persistent}.encode()
 	stop, err = labrun.Start(ctx, s.err, name, c.lab, suite, &cfg)
 	c.restart = cfg.Revive
 	return cfg, stop, err

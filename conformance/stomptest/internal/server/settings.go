@@ -25,7 +25,8 @@ var deliveryGroups = []string{"send", "subscribe", "unsubscribe", "ack", "nack",
 func settingGenerators(written []conformance.Case, features []*scenario.Scenario, settings []scenario.Setting) []conformance.Case {
 	ofCases := vary.Cases{
 		Group: casePrefix + "varied", Name: "settings", Title: "the cases hold with settings that should change nothing", Law: wire.SettingLaw,
-		AtOnce: 3, HighestVersion: true, Conditioned: wire.Conditioned, Dimensions: wire.SettingDimensions(settings, func(conformance.Instance, string) bool { return true }),
+		AtOnce: 3, HighestVersion: true, Conditioned: wire.Conditioned,
+		Dimensions: wire.SettingDimensions(settings, func(conformance.Instance, string) bool { return true }),
 	}
 	for _, c := range written {
 		if slices.Contains(deliveryGroups, path.Base(path.Dir(c.ID))) {

@@ -62,13 +62,14 @@ func withFeatures(features []*scenario.Scenario) (*conformance.Suite, error) {
 	varied := vary.Cases{
 		Group: "stomp/server/varied", Law: "STOMP-SEND-004", All: written, Dimensions: wire.Dimensions(), Versions: wire.AllVersions, Sampled: 30, AtOnce: 20,
 	}
+	ofSettings := append([]conformance.Case{property.SettingGenerator(settings)}, settingGenerators(written, features, settings)...)
 	return &conformance.Suite{
 		Name: "stomp", Protocol: "stomp", Title: "STOMP",
 		Laws:         suitedef.LawsOf("stomp"),
 		Section:      wire.Section{},
 		Schemes:      []string{"tcp", "tls", "ws", "wss"},
 		Cases:        slices.Concat(written, property.SettingCases(settings), property.Cases(), []conformance.Case{varied.Sample()}),
-		Generators:   slices.Concat(generators(), []conformance.Case{varied.Generator(), property.SettingGenerator(settings)}, settingGenerators(written, features, settings)),
+		Generators:   slices.Concat(generators(), []conformance.Case{varied.Generator()}, ofSettings),
 		Subprotocols: wire.Subprotocols,
 		Reference:    reference.Start,
 		SelfTest:     []string{"stomp/server/{negotiate,send,subscribe}/*"},
