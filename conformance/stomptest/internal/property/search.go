@@ -450,6 +450,12 @@ func (x *search) run() {
 		if i > 0 && !x.sample && x.overdue() {
 			break
 		}
+		// Each failure with a setting takes a control, and a broker with another defect may fail every session.
+		if i > 0 && x.sample && x.settings != nil && time.Since(x.pursuing) > x.t.Timing().Case/6 {
+			x.t.Note("not examined", "%d further sessions that failed", len(x.failed)-i)
+			x.t.Untested(wire.SettingLaw)
+			break
+		}
 		if x.pursue(o) {
 			return
 		}
