@@ -41,9 +41,9 @@ func TestCountsOfTheCatalogue(t *testing.T) {
 		}
 	}
 	want := map[string]int{
-		"all": 891, "withdrawn": 2,
-		"stomp": 293, "stomp MUST": 108, "stomp SHOULD": 24, "stomp MAY": 15, "stomp REFERENCE": 146,
-		"stomp codec": 86, "stomp client": 47, "stomp server": 56, "stomp reference-client": 104,
+		"all": 892, "withdrawn": 2,
+		"stomp": 294, "stomp MUST": 108, "stomp SHOULD": 25, "stomp MAY": 15, "stomp REFERENCE": 146,
+		"stomp codec": 86, "stomp client": 47, "stomp server": 57, "stomp reference-client": 104,
 		"eventbus": 211, "eventbus MUST": 171, "eventbus SHOULD": 29, "eventbus MAY": 2, "eventbus REFERENCE": 9,
 		"eventbus bus": 98, "eventbus sse-server": 23, "eventbus sse-client": 48, "eventbus reducer": 10, "eventbus stream-server": 21,
 		"eventbus stream-proxy": 11, "eventbus seed": 192, "eventbus later": 19,
@@ -69,7 +69,7 @@ func TestVersionCountsOfStomp(t *testing.T) {
 			}
 		}
 	}
-	want := map[string]int{"1.0": 185 + 1 + 15, "1.1": 185 + 1 + 64 + 7, "1.2": 185 + 64 + 21}
+	want := map[string]int{"1.0": 186 + 1 + 15, "1.1": 186 + 1 + 64 + 7, "1.2": 186 + 64 + 21}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("laws per version differ (-want +got):\n%s", diff)
 	}

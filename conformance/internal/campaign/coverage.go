@@ -23,11 +23,14 @@ type Coverage struct {
 	began      time.Time
 	suspended  time.Time // zero: the search goes on
 	confirming time.Duration
+	limit      time.Duration // of the time searched; 0: none
 	rounds     int
 	sessions   int
 	points     map[uint64]struct{}
 	goals      map[string]struct{}
 	growth     []result.Growth
+	settings   []result.Setting
+	met        map[[2]string]int // sessions, by the names of two settings
 }
 
 var pointSeed = maphash.MakeSeed()
@@ -94,6 +97,7 @@ func (c *Coverage) Summary() result.Search {
 	defer c.mu.Unlock()
 	s := result.Search{
 		Seconds: c.searched().Seconds(), Confirming: c.confirming.Seconds(), Rounds: c.rounds, Sessions: c.sessions, Growth: slices.Clone(c.growth),
+		Settings: c.settingsSoFar(),
 	}
 	for goal := range c.goals {
 		if _, reached := c.points[maphash.String(pointSeed, goal)]; !reached {
@@ -110,7 +114,8 @@ func (c *Coverage) searched() time.Duration {
 		return 0
 	}
 	latest := result.Search{Growth: c.growth}.Latest()
-	return max(cmp.Or(c.suspended, time.Now()).Sub(c.began)-c.confirming, time.Duration(latest.Seconds*float64(time.Second)))
+	searched := max(cmp.Or(c.suspended, time.Now()).Sub(c.began)-c.confirming, time.Duration(latest.Seconds*float64(time.Second)))
+	return min(searched, cmp.Or(c.limit, searched))
 }
 
 func (c *Coverage) elapsed() time.Duration {

@@ -5,7 +5,10 @@ package vary
 
 import (
 	"context"
+	"maps"
 	"math/rand/v2"
+	"slices"
+	"strings"
 	"sync"
 
 	"github.com/assay/assay/conformance"
@@ -20,6 +23,9 @@ type Dimension struct {
 	Fits func(conformance.Instance) bool
 	// Draw returns a value that is legal for the target and the version; empty if there is none.
 	Draw func(t *conformance.T, version string, r *rand.Rand) string
+	// Values, if not nil, takes the place of Draw for a dimension with few values. A case gets each of them before it is left to chance
+	// whether it gets any.
+	Values func(t *conformance.T, version string) []string
 	// Word, if not nil, is like Draw for a word of the dictionary. Only a campaign calls it.
 	Word func(t *conformance.T, version string, r *rand.Rand) string
 	// Reduce returns the simplest value for which shows holds, and what about it the failure needs. shows holds for value, and does not
@@ -73,6 +79,23 @@ func Choice(ctx context.Context, dimension string) string {
 	defer v.mu.Unlock()
 	v.used[dimension] = true
 	return string(v.choices[dimension])
+}
+
+// Offered returns the values for the dimensions whose names begin with prefix. Unlike [Choice], it does not count them as used.
+func Offered(ctx context.Context, prefix string) (values []string) {
+	if v := variationOf(ctx); v != nil {
+		for _, name := range slices.Sorted(maps.Keys(v.choices)) {
+			if strings.HasPrefix(name, prefix) {
+				values = append(values, string(v.choices[name]))
+			}
+		}
+	}
+	return values
+}
+
+// Without returns a context for a trial that gets none of the choices.
+func Without(ctx context.Context) context.Context {
+	return context.WithValue(ctx, variationKey{}, (*variation)(nil))
 }
 
 // Spoil says that a choice has not fitted the case after all, so that its result means nothing.

@@ -21,10 +21,7 @@ type seen struct {
 	transcript []conformance.Record
 }
 
-// same leaves out where a refusal was noticed, which is a race.
-func (a seen) same(b seen) bool {
-	return a.Course == b.Course && a.Detail == b.Detail && (a.Line == b.Line || a.Course == scripted.Refused)
-}
+func (a seen) same(b seen) bool { return a.Same(b.Observation) }
 
 func (a seen) String() string {
 	switch a.Course {
@@ -43,7 +40,7 @@ func (p probe) play(t *conformance.T, restart func() error) (s seen) {
 	res := t.Try(func(ctx context.Context, trial *conformance.T) {
 		// A trial may be played again, and then needs new names.
 		play := scripted.Play{Scenario: p.Scenario, Steps: p.steps(), Names: map[string]string{}, Restart: restart}
-		defer p.rememberCleanup(wire.NewT(trial).Known, play.Names, &s.Observation)
+		defer play.UndoAtCleanup(wire.NewT(trial).Known, p.spelling, &s.Observation)
 		scripted.Observe(play, &s.Observation)(ctx, trial)
 	})
 	if res.OutOfTime {

@@ -15,8 +15,9 @@ import (
 
 // triggers are the failures that a run knows, in any preset and version.
 type (
-	triggers    = triage.Known[[]move, feature]
-	triggersKey struct{}
+	triggers           = triage.Known[[]move, feature]
+	triggersKey        struct{}
+	settingTriggersKey struct{}
 )
 
 func kindOf(f conformance.Finding) triage.Kind {
@@ -79,7 +80,7 @@ func (x *search) failureOf(o outcome) *failure {
 		}
 		again := x.playOn(moves, hasty, false, func() bool { return x.shared.TooLateFor(first) })
 		again.found = slices.DeleteFunc(again.found, func(other conformance.Finding) bool { return !sameFailure(first, other) })
-		if (!again.connected || again.abandoned) && len(again.found) == 0 {
+		if (!again.connected || again.abandoned || again.settingsMatter) && len(again.found) == 0 {
 			return triage.Undecided, again
 		}
 		return triage.If(len(again.found) > 0), again
@@ -100,7 +101,16 @@ func (x *search) failureOf(o outcome) *failure {
 
 // pursue shrinks the first failure of a session, and reports it unless it has turned out to be known or a delay.
 func (x *search) pursue(o outcome) (reported bool) {
-	o = x.steadier(o)
+	o = x.withoutNeedlessSettings(x.steadier(o))
+	if x.settings != nil && !sendsSettings(o.moves) {
+		if x.sample {
+			x.t.Note("shows without settings too", "%s", o.found[0].Base())
+			return false
+		}
+		// It is then like any failure of the other generators, which need not shrink it again.
+		defer func(own *triggers) { x.known = own }(x.known)
+		x.known = x.others
+	}
 	f := x.failureOf(o)
 	if x.t.Input() != nil {
 		x.pursueForTest(f)
@@ -138,6 +148,13 @@ func (x *search) pursue(o outcome) (reported bool) {
 		return false
 	}
 	release(needs, true)
+	var ofSettings []feature
+	if x.settings != nil && (x.sample || sendsSettings(f.Input)) {
+		if ofSettings = x.settingsNeeded(f, learnt); ofSettings == nil {
+			x.t.Note("not seen to need a setting", "%s", finding.Base())
+			return false
+		}
+	}
 	if steady && x.refusesInterpreted(f.Input, finding) {
 		return false
 	}
@@ -152,6 +169,9 @@ func (x *search) pursue(o outcome) (reported bool) {
 	}
 	if learnt.Unfinished {
 		found.Needs = triage.Unnamed(found.Needs)
+	}
+	if ofSettings != nil {
+		found.Needs, found.Suspect = append(worthNaming(ofSettings, finding), besideSettings(found.Needs, f.Input)...), ""
 	}
 	var all []triage.Need
 	for _, need := range needs {
@@ -293,7 +313,7 @@ func (c counterexample) name(f conformance.Finding) conformance.Finding {
 	if f.Kind == conformance.SymptomRefused {
 		f.Symptom = f.After(c.faultsBehindRefusal()...)
 	}
-	f = triage.Conditioned(f, c.Needs)
+	f = wire.Conditioned(f, c.Needs)
 	if c.spoiltByCommit(f) {
 		f.Symptom = f.After(f.Symptom)
 		f.Cause = "the COMMIT of an ACK affects other deliveries"
@@ -305,7 +325,7 @@ func (c counterexample) name(f conformance.Finding) conformance.Finding {
 // delivery is then lost, comes again or cannot be acknowledged depends on the ack mode and on the next frame.
 func (c counterexample) spoiltByCommit(f conformance.Finding) bool {
 	ack := slices.IndexFunc(c.Moves, func(m move) bool { return m.Op == opAck && m.Tx > 0 })
-	if ack < 0 || c.Racy || slices.ContainsFunc(c.Needs, func(n triage.Need) bool { return n.Of != "" || n.Character }) {
+	if ack < 0 || c.Racy || slices.ContainsFunc(c.Needs, func(n triage.Need) bool { return n.Of != "" || n.Character || wire.IsOfSetting(n) }) {
 		return false
 	}
 	kinds := []conformance.SymptomKind{conformance.SymptomMissing, conformance.SymptomDuplicate, conformance.SymptomRefused}
@@ -334,6 +354,9 @@ func (x *search) report(c counterexample, res conformance.CaseResult, f conforma
 	if h, custom := headerIn(c.Moves, func(h header) bool { return h.Custom && h.Name != "" }); custom {
 		x.t.Note("dictionary", "this is no defect if the broker documents the header %s", wire.Quoted(string(h.Name), 80))
 		f.Verdict = conformance.Lax
+	}
+	if x.onReport != nil {
+		x.onReport(c)
 	}
 	x.t.Steps(c)
 	x.t.Adopt(res, c.name(f))

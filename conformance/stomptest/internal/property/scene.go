@@ -3,6 +3,7 @@ package property
 import (
 	"slices"
 
+	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/internal/vary"
 	"github.com/assay/assay/conformance/stomptest/internal/grammar"
 )
@@ -73,6 +74,10 @@ func (s scene) Allows(m move) bool {
 	}
 	if m.Op == opWatch || m.Op == opEnd {
 		return true
+	}
+	if m.Op == opSetting {
+		_, err := scenario.ParseSetting(m.Setting)
+		return err == nil
 	}
 	if m.Op == opPause {
 		return m.Seconds > 0 && m.Seconds <= longestPause
@@ -206,6 +211,11 @@ func (s scene) After(m move) scene {
 	s.count(m)
 	if m.Op == opEnd {
 		s.ended = true
+		return s
+	}
+	if m.Op == opSetting {
+		setting, _ := scenario.ParseSetting(m.Setting) // Allows has read it
+		s.noLoopback = s.noLoopback || setting.Needs(scenario.OthersSend)
 		return s
 	}
 	if m.Op == opWatch || m.Op == opPause {

@@ -49,6 +49,13 @@ type Observation struct {
 	Partial bool
 	// Closed says that the broker has closed a connection, which a crash would do too.
 	Closed bool
+	// Silent says that the latest expectation has waited in vain.
+	Silent bool
+}
+
+// Same leaves out where a refusal was noticed, which is a race.
+func (a Observation) Same(b Observation) bool {
+	return a.Course == b.Course && a.Detail == b.Detail && (a.Line == b.Line || a.Course == Refused)
 }
 
 // An observer collects the observation of a play.
@@ -131,7 +138,7 @@ func (o *observer) sends(f *wire.Frame) {
 // sees takes what an expectation has come to.
 func (o *observer) sees(r wire.Reply) {
 	if o != nil {
-		o.timed = o.timed || r.Timed
+		o.timed, o.Silent = o.timed || r.Timed, r.Timed
 	}
 }
 
