@@ -77,7 +77,8 @@ func (h *history) probeWitness(first *subscriber, caps *conformance.Capabilities
 	case second != nil && divisionOf(first, second, opening, alone) != undivided:
 		h.known.feed.divided, h.known.feed.interval = true, medianGap(lead)
 	case len(compared) < leastCompared:
-		lacks("%s is too slow to compare two streams in time; %s", rate(h.known.perEvent), raiseCase(4*(leadBatches+leastCompared)*h.known.perEvent))
+		needed := max(2*h.allowance(), 2*(leadBatches+leastCompared)*h.known.perEvent)
+		lacks("with %s, the feed is too slow or too irregular to compare two streams in time; %s", rate(h.known.perEvent), raiseCase(needed))
 	case perSecond > maxEventRate || perSecond*h.known.feed.size > maxOctetRate:
 		lacks("%s, of %d bytes each, is more than Assay compares", rate(h.known.perEvent), h.known.feed.size)
 	case !h.findIdentity(first, second, events):
