@@ -40,13 +40,21 @@ func (w *T) logIn(open Request) (string, *url.URL) {
 	return id, w.streamURL(open, st)
 }
 
-// maxSearchedText is how much of an answer that is no JSON is searched for tokens. A body without end would otherwise cost seconds.
-const maxSearchedText = 256 << 10
+// How much of an answer that is no JSON is searched for tokens, which takes seconds for a megabyte. One that is longer than Assay keeps
+// of any answer is a flood, and no login.
+const (
+	maxSearchedText  = 256 << 10
+	maxSearchedFlood = 16 << 10
+)
 
 // learn tells the masker the tokens in the answer to a login, and returns the session's id; empty if it has none.
 func (r Request) learn(masker *mask.Masker, answer *Response, body []byte) (id string) {
 	id = answer.value(r.SessionHeader, r.Session, body)
-	if !json.Valid(body) {
+	switch {
+	case json.Valid(body):
+	case len(body) >= maxAnswer:
+		body = body[:maxSearchedFlood]
+	default:
 		body = body[:min(len(body), maxSearchedText)]
 	}
 	tokens := append(mask.IssuedInBody(string(body)), id)
