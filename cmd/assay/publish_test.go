@@ -51,6 +51,11 @@ func TestACommandPublishesTheTextAsData(t *testing.T) {
 	if status != 2 || !strings.Contains(text, "no access with") || strings.Contains(text, secret) {
 		t.Errorf("a command that fails: exit %d: %s", status, text)
 	}
+	command := `true -a ` + secret + `; printf '%s\0' "$ASSAY_TEXT" >>` + conformance.Quote(file)
+	status, text = said(t, "init", "sse-server", server.URL, "--publish", command, "-o", filepath.Join(dir, "profile.yaml"))
+	if status != 0 || !strings.Contains(text, "--publish") || strings.Contains(text, secret) {
+		t.Errorf("the next command of init: exit %d: %s", status, text)
+	}
 }
 
 func TestACommandThatWouldDamageTheTextIsRefused(t *testing.T) {
