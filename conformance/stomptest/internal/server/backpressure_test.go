@@ -22,6 +22,8 @@ import (
 type backpressure struct {
 	bytes, messages int  // that fill a queue; 0: no such limit
 	stopsReading    bool // otherwise it only withholds the RECEIPT of SEND and COMMIT
+	// alarm, once it is set, stops the reading of each connection behind the write that has its first SEND, as in RabbitMQ.
+	alarm *syncatomic.Bool
 }
 
 // A throttle applies backpressure to one connection.
@@ -66,9 +68,14 @@ type throttledConn struct {
 	reader wire.Reader
 	staged map[string][]string // queues, by transaction
 	filled []string            // by the frame before
+	sent   bool
 }
 
 func (c *throttledConn) Write(octets []byte) (int, error) {
+	if c.alarm != nil && c.alarm.Load() && c.sent {
+		return len(octets), nil
+	}
+	c.sent = c.sent || bytes.HasPrefix(octets, []byte("SEND"))
 	for piece := range bytes.SplitAfterSeq(octets, []byte{0}) {
 		for _, f := range c.reader.Feed(piece, time.Time{}) {
 			queues := c.addsTo(f)
@@ -183,6 +190,23 @@ func TestWithheldReceiptIsNotLost(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestResourceAlarmIsNoLostReceipt(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		s := setup{backpressure: backpressure{alarm: new(syncatomic.Bool)}}
+		c := conformance.Case{ID: "stomp/server/receipt/alarm", Laws: []string{"STOMP-RECEIPT-001"}, Versions: wire.Only12}
+		c.Run = wire.Run(func(w *wire.T) {
+			s.backpressure.alarm.Store(true)
+			p, queue := w.Connect("producer"), w.Queue()
+			p.Confirmed(wire.NewFrame("SEND", "destination", queue).Carrying("m"))
+			p.Send(wire.NewFrame("SUBSCRIBE", "id", "1", "destination", queue, "receipt", "last"))
+			p.Receipt("STOMP-RECEIPT-001", "the frame is confirmed", "last")
+		})
+		if res := suitetest.One(t, Suite().WithCases(c), s.start(t), c.ID+"@1.2"); res.Verdict != conformance.Inconclusive {
+			t.Error(suitetest.Told(res))
+		}
+	})
 }
 
 func TestVeryLargeFrameMayWaitForAConsumer(t *testing.T) {

@@ -185,7 +185,7 @@ func (e *flowExperiment) drainUntil(answered func() bool) {
 			continue
 		}
 		// A connection for each, so that a name which the target refuses does not keep the others full.
-		p := e.unmonitored.trySession("drain")
+		p := e.unmonitored.TrySession("drain")
 		if p == nil {
 			break
 		}
@@ -215,7 +215,7 @@ func (e *flowExperiment) drainUntil(answered func() bool) {
 
 // repeatOnNewConnection sends as much as a producer that cannot be relieved. If the new one has to wait too, it is the one to watch.
 func (e *flowExperiment) repeatOnNewConnection(sends []sentBody) {
-	p := e.unmonitored.trySession("drain-sender")
+	p := e.unmonitored.TrySession("drain-sender")
 	if p == nil {
 		return
 	}
@@ -247,18 +247,22 @@ func (e *flowExperiment) repeatOnNewConnection(sends []sentBody) {
 // requireAnyReceipt ends the case if the target makes every producer wait, as for a limit on all its queues together. No drain of
 // this case's destinations lifts that.
 func (e *flowExperiment) requireAnyReceipt() {
-	p := e.unmonitored.trySession("drain-control")
+	p := e.unmonitored.TrySession("drain-control")
 	if p == nil {
 		return
 	}
 	defer p.Close()
 	e.s.Known.MayHold(e.unmonitored.syncSink())
-	// Several, since a faulty target may lose one of these too.
-	for i := range drainMarkers {
-		p.Send(NewFrame("SEND", "destination", e.unmonitored.syncSink(), "receipt", strconv.Itoa(i)).Carrying("sync"))
-	}
-	if e.s.Receipts("SEND") && p.Await(Is("RECEIPT"), e.patience).Timed {
-		casecontext.From(e.s.Context()).Unanswered()
-		e.s.Inconclusive("the broker opens sessions, and no longer confirms any SEND; it may apply flow control because its memory or disk is full")
+	// A broker learns from its first SEND that a connection is a producer. RabbitMQ confirms that one, and only then stops reading.
+	for _, turn := range []string{"first", "later"} {
+		// Several, since a faulty target may lose one of these too.
+		for i := range drainMarkers {
+			p.Send(NewFrame("SEND", "destination", e.unmonitored.syncSink(), "receipt", turn+strconv.Itoa(i)).Carrying("sync"))
+		}
+		ofTurn := func(f *Frame) bool { return f.Command == "RECEIPT" && strings.HasPrefix(f.Get("receipt-id"), turn) }
+		if e.s.Receipts("SEND") && p.Await(ofTurn, e.patience).Timed {
+			casecontext.From(e.s.Context()).Unanswered()
+			e.s.Inconclusive("the broker opens sessions, and no longer confirms what they send; it may apply flow control because its memory or disk is full")
+		}
 	}
 }
