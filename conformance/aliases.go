@@ -187,6 +187,9 @@ type ProfileTLS = profile.ProfileTLS
 //	}
 type ProfileWebSocket = profile.ProfileWebSocket
 
+// ProfileLeak says what the group leak reads of the server of a [Profile].
+type ProfileLeak = profile.Leak
+
 // Further types of package [profile].
 type (
 	Section  = profile.Section

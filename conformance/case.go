@@ -42,6 +42,9 @@ type Case struct {
 	// Last marks a case that plays a fixed sample of generated input, alone and after all others. It can leave out what they have
 	// found. Its finding is confirmed by its steps; see [T.Steps].
 	Last bool
+	// Final marks a Last case that reads the gauges of the target, and may restart it. It runs after the other Last cases, which need an
+	// old target, and with nothing beside it. It also ends a campaign. On the reference it runs only if [Selection.Only] selects it.
+	Final bool
 	// Apart marks a case whose findings need an input that no other case has, so that a Last case does not take its own for those.
 	Apart bool
 	// Monitored marks a case that only provokes, and leaves the judging to a monitor. All its findings count as [Break.Monitored].

@@ -52,6 +52,10 @@ type Config struct {
 	// Exits, if not nil, returns how the target's process has ended each time that it did so unasked, since the last call. An end by a
 	// panic, an uncaught exception or a fatal signal is a defect even if it does not repeat.
 	Exits func() []child.ExitError
+	// Processes, if not nil, returns the ids of the target's processes, whose descriptors, threads and memory the group leak reads.
+	Processes func() []int
+	// InProcess says that the target may run in this process, so that the group leak reads its goroutines and its live heap.
+	InProcess bool
 	// Progress, if not nil, is called after every case. It must not block.
 	Progress func(Progress)
 	// Running, if not nil, is called with the ids of the cases that are running, oldest first, whenever those change. It must not block.
@@ -94,7 +98,7 @@ func (cfg Config) targetProcess() casecontext.Target {
 	}
 	target := casecontext.Target{Kill: cfg.Kill, Revive: cfg.Revive, Pause: cfg.Pause}
 	if cfg.launched != nil {
-		target.Command = cfg.launched.String()
+		target.Command, target.Startup = cfg.launched.String(), cfg.launched.Startup()
 	}
 	return target
 }
@@ -110,6 +114,9 @@ func (cfg Config) Validate(suite *Suite) error {
 	}
 	if info, err := os.Stat(cfg.Out); err == nil && !info.IsDir() {
 		return fmt.Errorf("out %s is a file, not a folder", cfg.Out)
+	}
+	if _, err := r.newMeter(); err != nil {
+		return err
 	}
 	_, err = dial.New(suite.carrier(cfg.Target), cfg.Profile, nil)
 	return err

@@ -34,6 +34,8 @@ type Conn struct {
 	write  time.Duration
 	tap    *func([]byte) // nil: only the transcript sees what is written; a pointer keeps Conn comparable
 
+	narrow bool // its buffers are to stay small
+
 	asked    atomic.Pointer[time.Time] // the latest write
 	awaiting *T                        // is told of the first bytes that arrive; nil after that
 }
@@ -43,7 +45,7 @@ const manyConnections = 50
 
 // newConn records s, and closes it with the case.
 func (t *T) newConn(name string, s transport.Stream, record *Transcript) *Conn {
-	c := &Conn{Name: name, stream: s, log: transcript.Conn{Transcript: record, Name: name}, write: t.timing.Reply, awaiting: t}
+	c := &Conn{Name: name, stream: s, log: transcript.Conn{Transcript: record, Name: name}, write: t.timing.Reply, awaiting: t, narrow: t.narrow}
 	if tap := casecontext.TapOf(t.ctx); tap != nil {
 		c.tap = new(func(p []byte) { tap(name, t.env.masker.Text(wholeLines(p))) })
 	}
@@ -97,7 +99,12 @@ func (c *Conn) Hold() {
 
 // SetReadBuffer fixes the size of the socket's receive buffer, which Linux would enlarge to many megabytes for a fast reader. Call it
 // before much has been read.
-func (c *Conn) SetReadBuffer(bytes int) error { return transport.SetReadBuffer(c.stream, bytes) }
+func (c *Conn) SetReadBuffer(bytes int) error {
+	if c.narrow {
+		return nil
+	}
+	return transport.SetReadBuffer(c.stream, bytes)
+}
 
 // Release resumes reading after Hold.
 func (c *Conn) Release() {

@@ -47,15 +47,22 @@ func (r *run) endCampaign(ctx context.Context, last []Instance) {
 // judgeLast records the results of the cases that come last. They mostly wait, so they are tried side by side. One that does not pass
 // there runs alone, and then knows what those before it have found.
 func (r *run) judgeLast(ctx context.Context, last []Instance) {
-	if len(last) > 1 && !r.oneByOne() {
-		var jobs []job
-		for _, in := range last {
+	var final []Instance
+	var jobs []job
+	for _, in := range last {
+		if in.Case.Final {
+			final = append(final, in)
+		} else {
 			jobs = append(jobs, job{in: in, optional: true})
 		}
+	}
+	last = slices.DeleteFunc(last, func(in Instance) bool { return in.Case.Final })
+	if len(last) > 1 && !r.oneByOne() {
 		r.earlier = r.foundBefore(last)
 		unpassed := r.judgeTogether(ctx, jobs)
 		last = slices.DeleteFunc(last, func(in Instance) bool { return !slices.Contains(unpassed, in) })
 	}
+	last = append(last, final...)
 	for i, in := range last {
 		toCome := last[i:]
 		if !r.isListed(in) {

@@ -29,8 +29,8 @@ type LaunchOptions struct {
 // A Launched is a target that [Launch] has started. Calls of its methods must not overlap.
 type Launched struct{ target *launch.Target }
 
-// Launch starts the target of cfg and returns when it answers. It sets Revive, Kill, Pause, Output and Exits of cfg, so that a run with cfg
-// can restart the target and report its output. ctx bounds only the start; the caller must call [Launched.Stop]. An error quotes the last
+// Launch starts the target of cfg and returns when it answers. It sets Revive, Kill, Pause, Output, Exits and Processes of cfg, so that a run
+// with cfg can restart the target and report its output. ctx bounds only the start; the caller must call [Launched.Stop]. An error quotes the last
 // lines of the output, masked.
 //
 // On Linux the calling process is a child subreaper (PR_SET_CHILD_SUBREAPER) while a launched target runs: all its orphaned descendants
@@ -68,6 +68,7 @@ func Launch(ctx context.Context, suite *Suite, cfg *Config, o LaunchOptions) (*L
 	}
 	cfg.launched, cfg.Revive, cfg.Output = l, l.Revive, l.Service.Output
 	cfg.Kill, cfg.Pause, cfg.Exits = l.Service.Kill, l.Service.Pause, l.Service.Exits
+	cfg.Processes = l.Service.PIDs
 	return &Launched{l}, nil
 }
 

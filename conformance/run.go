@@ -66,6 +66,9 @@ func Run(ctx context.Context, suite *Suite, cfg Config) (*Result, error) {
 		return nil, err
 	}
 	defer stop()
+	if err := r.readInitialGauges(ctx); err != nil {
+		return nil, err
+	}
 	closeResult, err := r.createResult()
 	if err != nil {
 		return nil, err
@@ -178,7 +181,6 @@ type run struct {
 	chosen    int      // how many of them
 	file      *os.File // of the result; nil: the run has no folder
 	writer    *Writer
-	started   time.Time
 	programs  evidence.Programs
 	causes    confirm.Causes
 	doubted   atomic.Int32 // see maxDoubted
@@ -241,8 +243,10 @@ func newRun(suite *Suite, cfg Config, laws *spec.Catalogue) (*run, error) {
 		return nil, &FaultError{Case: "suite " + suite.Name, Cause: err}
 	}
 	r := &run{
-		environment: &environment{suite: suite, cfg: cfg, laws: laws, throttle: pool.NewThrottle(cfg.Parallel), dictionary: words.New(cfg.Words)},
-		started:     time.Now(), counts: Counts{}, timing: cfg.Profile.Timing(),
+		environment: &environment{
+			suite: suite, cfg: cfg, laws: laws, throttle: pool.NewThrottle(cfg.Parallel), dictionary: words.New(cfg.Words), started: time.Now(),
+		},
+		counts: Counts{}, timing: cfg.Profile.Timing(),
 	}
 	r.health.Restart, r.programs.Restartable = cfg.Revive, cfg.Revive != nil
 	r.health.Started()
@@ -386,6 +390,8 @@ func (r *run) idle(i int, alive bool) string {
 		return "not selected"
 	case in.Case.Explores && r.cfg.For == 0 && !r.cfg.Target.Reference() && len(r.cfg.Selection.Only) == 0:
 		return "explores: runs on this target when --only names it"
+	case in.Case.Final && r.cfg.Target.Reference() && len(r.cfg.Selection.Only) == 0:
+		return "measures the process that the reference shares with Assay: runs when --only names it"
 	case alive && in.Case.Needs.Reference && !r.cfg.Target.Reference():
 		return "about the interface of the reference, which this target is not"
 	default:

@@ -132,6 +132,11 @@ func (s *Suite) Understands(p Profile) error {
 	return nil
 }
 
+// ReadsGauges reports whether the suite has a case that reads the gauges of [Profile.Leak].
+func (s *Suite) ReadsGauges() bool {
+	return slices.ContainsFunc(s.Cases, func(c Case) bool { return c.Final })
+}
+
 // Ignores returns the keys that p sets and the suite does not read.
 func (s *Suite) Ignores(p Profile) (keys []string) {
 	if s.whole != nil {
@@ -139,6 +144,9 @@ func (s *Suite) Ignores(p Profile) (keys []string) {
 	}
 	if len(p.Versions) > 0 && len(versionsOf(Instances(s.Cases))) == 0 {
 		keys = append(keys, "versions")
+	}
+	if !reflect.ValueOf(p.Leak).IsZero() && !s.ReadsGauges() {
+		keys = append(keys, "leak")
 	}
 	if p.TLS != (ProfileTLS{}) && slices.Equal(s.Schemes, []string{"exec"}) {
 		keys = append(keys, "tls")

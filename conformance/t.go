@@ -21,9 +21,11 @@ import (
 	"github.com/assay/assay/conformance/internal/campaign"
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/dial"
+	"github.com/assay/assay/conformance/internal/gauge"
 	"github.com/assay/assay/conformance/internal/liveness"
 	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/conformance/internal/neterr"
+	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/repro"
 	"github.com/assay/assay/conformance/internal/stall"
 	"github.com/assay/assay/conformance/internal/syncmap"
@@ -90,6 +92,7 @@ type T struct {
 	reproduce repro.Maker // for the finding that is being explained
 
 	onAdapterExit func(lastError string)
+	narrow        bool          // the connections that it opens have small buffers
 	unrepeatable  bool          // a stall does not void it
 	isLoad        atomic.Bool   // it has opened many connections
 	diesAfter     time.Duration // of the case that is explained
@@ -116,6 +119,8 @@ type environment struct {
 	caps      Capabilities
 	reference *Reference
 	masker    *mask.Masker
+	meter     *gauge.Meter
+	started   time.Time
 	testees   *pool.Processes        // of *Testee; nil unless the target is a testee's command
 	skipped   atomic.Pointer[string] // the first step that the current attempt of a replay has left out
 	atEnd     []func()               // added by the probe
@@ -169,6 +174,9 @@ func newT(ctx context.Context, env *environment, a attempt) *T {
 		AllowRemote:   env.cfg.AllowRemote,
 		TimeLimit:     env.cfg.TimeLimit,
 		DialAt:        t.dialAt,
+		Narrow:        t.dialNarrowly,
+		Meter:         env.meter,
+		Spare:         env.cfg.spare(env.started),
 		Attach:        t.attach,
 		Target:        env.cfg.targetProcess(),
 		Client:        t.clientProcess,
@@ -259,6 +267,9 @@ func (t *T) TryDialHTTP2(name string) (*Conn, error) { return t.tryDial(name, t.
 func (t *T) tryDial(name string, dial func(context.Context) (transport.Stream, error)) (*Conn, error) {
 	ctx, cancel := context.WithTimeout(t.ctx, t.timing.Reply)
 	defer cancel()
+	if t.narrow {
+		ctx = network.Narrow(ctx)
+	}
 	if err := t.env.health.Connect(t.inst.Case.healthCheck); err != nil {
 		t.denied.Store(&err)
 		return nil, err
@@ -283,6 +294,11 @@ func (t *T) dialAt(url string) (restore func(), err error) {
 		t.elsewhere, err = dial.New(target, t.Profile(), nil)
 	}
 	return func() { t.elsewhere = nil }, err
+}
+
+func (t *T) dialNarrowly() (restore func()) {
+	t.narrow = true
+	return func() { t.narrow = false }
 }
 
 func (t *T) dialer() *transport.Dialer {

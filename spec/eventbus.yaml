@@ -2290,6 +2290,16 @@
   statement: "Where a profile names two users with events of their own, no stream of one brings an event of the other."
   source: "decision; background: HTML standard: 9.2.3 Processing model"
   check: "Publish as both. Read live, in a replay, and with the other user's Last-Event-ID."
+- id: EVENTBUS-DELIVERY-011
+  role: stream-server
+  level: SHOULD
+  basis: assay
+  versions: [seed, later]
+  since: seed
+  title: A server keeps nothing of clients that have left
+  statement: "Within a bounded time, a server releases what it has held for a client, however that client has left."
+  source: "decision; background: the event bus's rule that a subscriber which is evicted or aborts is disposed of"
+  check: "Let clients come and leave in rounds of growing size, and read the server's gauges. It is a fail if the user has named the gauge or stated the time."
 - id: EVENTBUS-PROXY-001
   role: stream-proxy
   level: MUST
@@ -2401,3 +2411,13 @@
   statement: "What the official SDKs assemble from a relayed stream of OpenAI chat completions, Anthropic messages or OpenAI Responses has the upstream's text, reasoning, refusal, tool calls, usage and reason for ending. An error is passed on, and an answer that broke off does not get a reason for ending."
   source: "decision; background: the stream readers of the openai and anthropic SDKs"
   check: "Play valid answers and ones that fail, and read both sides with the model of their format. What only the documentation asks for is lax, and what a translation cannot express is recorded. Chunks may be merged, split or translated."
+- id: EVENTBUS-PROXY-012
+  role: stream-proxy
+  level: SHOULD
+  basis: assay
+  versions: [seed, later]
+  since: seed
+  title: A proxy keeps nothing of streams that have ended
+  statement: "Within a bounded time, a proxy releases what it has held for a stream, whichever side has ended it."
+  source: "decision; background: the event bus's rule that a subscriber which is evicted or aborts is disposed of"
+  check: "End streams in rounds of growing size, and read the proxy's gauges. It is a fail if the user has named the gauge or stated the time."

@@ -2311,6 +2311,15 @@
   statement: "The transport's disconnect call stops timer, socket, waiters and queue whether its receipt arrives, times out or fails."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (waitFor timeout row); moonstomp transport/tcp.cjs"
   check: "Answered, unanswered (5 s) and reset cases all end Closed with no timer, no waiter and a closed socket."
+- id: STOMP-DISCONNECT-008
+  role: server
+  versions: ["1.0", "1.1", "1.2"]
+  level: SHOULD
+  basis: assay
+  title: "A server keeps nothing of what has ended"
+  statement: "Within a bounded time, a server releases what it has held for a connection, a subscription or a transaction that has ended."
+  source: "decision; background: STOMP 1.0/1.1/1.2 spec: DISCONNECT, UNSUBSCRIBE"
+  check: "Begin and end each in rounds of growing size, and read the server's gauges. It is a fail if the user has named the gauge or stated the time."
 # ---- CLIENT
 - id: STOMP-CLIENT-001
   role: reference-client

@@ -36,6 +36,8 @@ type access struct {
 
 	// Delivery is copied from the commands that have those flags.
 	Delivery deliveryFlags `kong:"-" json:",omitzero"`
+	// So is Leak.
+	Leak leakFlags `kong:"-" json:",omitzero"`
 }
 
 // profile loads a profile and applies the flags.
@@ -63,6 +65,9 @@ func (a access) profile(name string, suite *conformance.Suite) (conformance.Prof
 		if err := checkPublishCommand(a.Publish, suite); err != nil {
 			return p, err
 		}
+	}
+	if err := a.Leak.apply(&p, suite); err != nil {
+		return p, err
 	}
 	headers := &p.WebSocket.Header
 	if slices.Contains(suite.Schemes, "http") {
@@ -116,7 +121,7 @@ func (a access) over(earlier access) access {
 		Data: cmp.Or(a.Data, earlier.Data), Publish: cmp.Or(a.Publish, earlier.Publish), Origin: cmp.Or(a.Origin, earlier.Origin), Subprotocol: a.Subprotocol,
 		Login: cmp.Or(a.Login, earlier.Login), Passcode: cmp.Or(a.Passcode, earlier.Passcode),
 		CA: cmp.Or(a.CA, earlier.CA), Cert: cmp.Or(a.Cert, earlier.Cert), Key: cmp.Or(a.Key, earlier.Key),
-		RealNames: a.RealNames || earlier.RealNames, Delivery: a.Delivery.over(earlier.Delivery),
+		RealNames: a.RealNames || earlier.RealNames, Delivery: a.Delivery.over(earlier.Delivery), Leak: a.Leak.over(earlier.Leak),
 	}
 }
 
@@ -207,5 +212,5 @@ func (a access) words() (words []string) {
 	if a.RealNames {
 		words = append(words, "--real-names")
 	}
-	return append(words, a.Delivery.words()...)
+	return slices.Concat(words, a.Leak.words(), a.Delivery.words())
 }

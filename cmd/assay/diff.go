@@ -90,7 +90,7 @@ func (c *diffCommand) Run(ctx context.Context, s streams) error {
 		return exit.Usage(err)
 	}
 	defer release()
-	suite = suite.WithCases(slices.DeleteFunc(suite.Cases, func(c conformance.Case) bool { return c.Explores })...)
+	suite = suite.WithCases(slices.DeleteFunc(suite.Cases, func(c conformance.Case) bool { return c.Explores || c.Final })...)
 	bar := newProgress(s, "diff")
 	d := brokerdiff.Diff{Suite: suite, Report: c.Campaign.writeReports}
 	if c.Only == nil && c.Skip == nil {

@@ -36,6 +36,7 @@ type fuzzCommand struct {
 	Launch        startFlags    `embed:""`
 	Campaign      campaign      `embed:""`
 	Access        access        `embed:"" group:"Access"`
+	Leak          leakFlags     `embed:"" group:"Leaks"`
 	Delivery      deliveryFlags `embed:"" group:"Delivery"`
 	DeliveryCases deliveryCases `embed:"" group:"Delivery"`
 }
@@ -73,7 +74,7 @@ func (c *fuzzCommand) Run(ctx context.Context, s streams) error {
 	}
 	suite := whole.Campaign()
 	t := &runFlags{Protocol: c.Suite, Target: c.Target, Command: c.Command, Profile: c.Profile, Version: c.Version, Only: c.Only, Skip: c.Skip, Parallel: c.Parallel, Listen: c.Listen, Launch: c.Launch, Access: c.Access, Delivery: c.Delivery}
-	t.Baseline, t.WriteBaseline, t.DeliveryCases, t.Features = c.Baseline, c.WriteBaseline, c.DeliveryCases, c.Features
+	t.Baseline, t.WriteBaseline, t.DeliveryCases, t.Features, t.Leak = c.Baseline, c.WriteBaseline, c.DeliveryCases, c.Features, c.Leak
 	if c.List {
 		return t.list(suite, conformance.Config{Selection: conformance.Selection{Only: c.Only, Skip: c.Skip, Version: c.Version}}, s)
 	}

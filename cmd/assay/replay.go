@@ -35,6 +35,7 @@ type replayCommand struct {
 
 	Launch   startFlags    `embed:""`
 	Access   access        `embed:"" group:"Access"`
+	Leak     leakFlags     `embed:"" group:"Leaks"`
 	Delivery deliveryFlags `embed:"" group:"Delivery"`
 }
 
@@ -130,7 +131,7 @@ func (c *replayCommand) Run(ctx context.Context, s streams) error {
 
 // takeCommand makes one target of the words of a command, as test does.
 func (c *replayCommand) takeCommand(suite *conformance.Suite) error {
-	c.Access.Delivery = c.Delivery
+	c.Access.Delivery, c.Access.Leak = c.Delivery, c.Leak
 	if len(c.Command) == 0 {
 		return nil
 	}

@@ -41,6 +41,7 @@ type runFlags struct {
 
 	Launch        startFlags    `embed:""`
 	Access        access        `embed:"" group:"Access"`
+	Leak          leakFlags     `embed:"" group:"Leaks"`
 	Delivery      deliveryFlags `embed:"" group:"Delivery"`
 	DeliveryCases deliveryCases `embed:"" group:"Delivery"`
 
@@ -70,6 +71,7 @@ func (c *runFlags) config(suite *conformance.Suite) (conformance.Config, error) 
 		}
 	}
 	c.takeBroker(suite)
+	c.Access.Leak = c.Leak
 	if cfg.Target, err = c.target(suite); err != nil {
 		return cfg, err
 	}

@@ -68,7 +68,7 @@ func (c *runFlags) refuseMissingTarget(suite *conformance.Suite, cfg conformance
 
 // serverFlag returns the first flag that says how to get into a server; empty if there is none.
 func (a access) serverFlag() string {
-	a.Delivery = deliveryFlags{}
+	a.Delivery, a.Leak.Gauge, a.Leak.Release = deliveryFlags{}, nil, 0
 	if words := a.words(); words != nil {
 		return words[0]
 	}

@@ -17,7 +17,7 @@ type testCommand struct {
 	runFlags `embed:""`
 	For      time.Duration `help:"End after this time, with the basic cases played first. Default: when all cases are judged." placeholder:"D"`
 
-	AllowRemote bool `help:"sse-server: also run the cases that can exhaust a server, if it is not on this machine."`
+	AllowRemote bool `help:"Also run the cases that can exhaust a server, if it is not on this machine: departure/churn of sse-server, and the group leak."`
 }
 
 // Help is shown below the flags.
@@ -38,6 +38,7 @@ func (testCommand) Help() string {
   assay test substrate ws://127.0.0.1:7801/ --profile peer.yaml
   assay test substrate -- node adapter.mjs             judge the engine that adapter.mjs drives
   assay test sse-server http://127.0.0.1:8000/events   judge any server of Server-Sent Events
+  assay test sse-server http://127.0.0.1:8000/events --metrics http://127.0.0.1:8000/metrics --only 'leak/*'
   assay test sse-proxy http://127.0.0.1:8080/events --listen 127.0.0.1:9000
   assay test sse-client -- node adapter.mjs            judge the reader of event streams that adapter.mjs drives
   assay test delivery --expect exactly-once,ordered -- node driver.mjs

@@ -79,6 +79,9 @@ func (r *Running) ReadyAfter() time.Duration { return time.Duration(r.ready.Load
 // PID is the process id of the broker itself.
 func (r *Running) PID() int { return r.service.Server().PID() }
 
+// PIDs returns the ids of all of the broker's processes.
+func (r *Running) PIDs() []int { return r.service.PIDs() }
+
 // Alive reports whether the broker's process runs. A broker that hangs is alive; see Ready.
 func (r *Running) Alive() bool { return r.service.Server().Alive() }
 

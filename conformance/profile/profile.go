@@ -31,6 +31,7 @@ type Profile struct {
 	Baseline  string           `yaml:"baseline"`
 	TLS       ProfileTLS       `yaml:"tls"`
 	WebSocket ProfileWebSocket `yaml:"websocket"`
+	Leak      Leak             `yaml:"leak"`
 	// Sections hold protocol-specific settings, at most one of each type. In a file, their keys are at the top level.
 	Sections []Section `yaml:"-"`
 	// Secrets are masked in all results, as are the secrets of the sections. Values read from the environment are added here.
@@ -159,6 +160,9 @@ func (p Profile) Validate() error {
 			return err
 		}
 	}
+	if err := p.Leak.validate(); err != nil {
+		return fmt.Errorf("leak: %w", err)
+	}
 	return p.Timing().Validate()
 }
 
@@ -186,9 +190,9 @@ func (p Profile) Path(name string) string {
 	return filepath.Join(filepath.Dir(p.File), name)
 }
 
-// AllSecrets returns what is masked in results: Secrets, those of the sections, and the credentials in the WebSocket's headers.
+// AllSecrets returns what is masked in results: Secrets, those of the sections, and the credentials in the WebSocket's headers and in Leak.
 func (p Profile) AllSecrets() []string {
-	all := slices.Concat(p.Secrets, mask.Configured(p.WebSocket.Header))
+	all := slices.Concat(p.Secrets, mask.Configured(p.WebSocket.Header), p.Leak.secrets())
 	for _, s := range p.Sections {
 		if s, ok := s.(interface{ Secrets() []string }); ok {
 			all = append(all, s.Secrets()...)

@@ -37,7 +37,7 @@ func (p *terminal) brief(t *Target) {
 			p.clipped(n.Key + ": " + n.Value)
 		}
 	}
-	told := []string{"idle stream", "replay buffer", "subscriber queue", "new streams", "replay", "feed", "an id above the newest", "too slow"}
+	told := []string{"idle stream", "replay buffer", "subscriber queue", "new streams", "replay", "feed", "an id above the newest", "too slow", "leak"}
 	printed := map[conformance.Note]bool{}
 	for _, c := range t.Cases {
 		for _, n := range c.Notes {

@@ -17,7 +17,7 @@ import (
 )
 
 // TestServer serves h on loopback and tests the event stream at path, with one subtest per case. Delivery and replay are tested if the
-// profile has a [Section] that says how to publish.
+// profile has a [Section] that says how to publish. The group leak reads the goroutines and the live heap of this process.
 //
 // A violated MUST or an inconclusive result fails the subtest. A violated SHOULD or an informational result is logged. Cases that do
 // not apply are skipped.
@@ -28,7 +28,9 @@ func TestServer(t *testing.T, h http.Handler, path string, o suitetest.Options) 
 		t.Fatal(err)
 	}
 	t.Cleanup(stop)
-	suitetest.Run(t, sseserver.Suite(), o.Config(suitetest.Target(t, "http://"+address+path)))
+	cfg := o.Config(suitetest.Target(t, "http://"+address+path))
+	cfg.InProcess = true
+	suitetest.Run(t, sseserver.Suite(), cfg)
 }
 
 // FuzzServer runs generated sessions against the event stream that h serves at path, on a network in memory. The profile needs a
@@ -63,7 +65,9 @@ func TestProxy(t *testing.T, build func(upstream *url.URL) http.Handler, path st
 		t.Fatal(err)
 	}
 	t.Cleanup(proxy.Stop)
-	suitetest.Run(t, sseproxy.Suite(proxy.Upstream), o.Config(suitetest.Target(t, "http://"+proxy.Address+path)))
+	cfg := o.Config(suitetest.Target(t, "http://"+proxy.Address+path))
+	cfg.InProcess = true
+	suitetest.Run(t, sseproxy.Suite(proxy.Upstream), cfg)
 }
 
 // TestClient tests a Go event stream client. The cases act as its server on loopback. Subtests pass and fail as in [TestServer].

@@ -10,7 +10,7 @@ import (
 )
 
 // TestBroker tests the server at url (tcp://, tls://, ws:// or wss://), with one subtest per case. An empty url selects the reference
-// broker. Start the broker on a loopback address first.
+// broker. Start the broker on a loopback address first. If it runs in this process, the group leak reads its goroutines and live heap.
 //
 // A violated MUST or an inconclusive result fails the subtest. A violated SHOULD or an informational result is logged. Cases that do
 // not apply are skipped. With [suitetest.Options.Scenarios] it plays those, and Assay's own cases only if Only selects them.
@@ -26,7 +26,9 @@ func TestBroker(t *testing.T, url string, o suitetest.Options) {
 			o.Only = []string{ScenarioCases}
 		}
 	}
-	suitetest.Run(t, suite, o.Config(suitetest.Target(t, url)))
+	cfg := o.Config(suitetest.Target(t, url))
+	cfg.InProcess = true
+	suitetest.Run(t, suite, cfg)
 }
 
 // TestClient tests a client by acting as its broker. command is the program and arguments of a testee (spec/testee.md), which is

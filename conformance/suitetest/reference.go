@@ -18,12 +18,18 @@ func Calibrate(t *testing.T, suite *conformance.Suite, cfg conformance.Config, a
 	cfg.Target = Target(t, "ref")
 	first, pointless := runWithProbe(t, suite, cfg)
 	verdicts := map[string]conformance.Verdict{}
+	// A Final case runs on the reference only when it is named, and would then measure all the tests of this process.
+	for _, c := range suite.Cases {
+		if c.Final {
+			cfg.Selection.Skip = append(slices.Clip(cfg.Selection.Skip), c.ID)
+		}
+	}
 	for _, c := range first.Cases {
 		verdicts[c.ID] = c.Verdict
 		switch c.Verdict {
 		case conformance.Pass, conformance.Info, conformance.Unsupported:
 		default:
-			if !ruledOut(suite, c, pointless) {
+			if !ruledOut(suite, c, pointless) && !slices.Contains(cfg.Selection.Skip, c.ID) {
 				t.Errorf("%s is %s", c.ID, Told(c))
 			}
 		}

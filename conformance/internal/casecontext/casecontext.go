@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/child"
+	"github.com/assay/assay/conformance/internal/gauge"
 	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/conformance/internal/repro"
 	"github.com/assay/assay/conformance/internal/transport"
@@ -62,6 +63,12 @@ type Values struct {
 	TimeLimit time.Duration
 	// DialAt has the case's connections go to another URL than the target's, until restore is called.
 	DialAt func(url string) (restore func(), err error)
+	// Narrow gives the connections that the case opens small buffers, until restore is called.
+	Narrow func() (restore func())
+	// Meter reads the gauges of the target.
+	Meter *gauge.Meter
+	// Spare is the time that a campaign has for a case that ends it; 0 in any other run.
+	Spare time.Duration
 	// Target controls the process of the target.
 	Target Target
 	// Client returns the process of the case's testee or adapter; nil if it has none.
@@ -79,10 +86,17 @@ type Values struct {
 
 // A Target is the process of a server that Assay has started. Otherwise Kill and Pause are nil. Only a case that runs alone may call them.
 type Target struct {
-	Command string // masked; empty if no command line has started it
+	Command string        // masked; empty if no command line has started it
+	Startup time.Duration // that it takes to answer; 0: not known
 	Kill    func()
 	Revive  func(context.Context) error
 	Pause   func() (resume func(), err error)
+}
+
+// Restart kills the target and starts it again, also if ctx ends meanwhile: the end of a case must not leave it dead.
+func (t Target) Restart(ctx context.Context) error {
+	t.Kill()
+	return t.Revive(context.WithoutCancel(ctx))
 }
 
 type key struct{}

@@ -58,6 +58,9 @@ func (l *Target) quoted(err error) error {
 // String returns the command, masked.
 func (l *Target) String() string { return l.Masker.With(mask.Command, l.Command) }
 
+// Startup returns the longest time that the target has taken to answer.
+func (l *Target) Startup() time.Duration { return l.startup }
+
 // Listening reports whether anything accepts connections at the address.
 func (l *Target) Listening(ctx context.Context) bool {
 	c, err := network.DialWithin(ctx, l.Address, time.Second)

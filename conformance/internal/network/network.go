@@ -52,7 +52,7 @@ func Dial(ctx context.Context, address string) (Conn, error) {
 	if n := From(ctx); n != nil {
 		return n.Dial(ctx, address)
 	}
-	c, err := new(net.Dialer).DialContext(ctx, "tcp", address)
+	c, err := (&net.Dialer{ControlContext: Prepare}).DialContext(ctx, "tcp", address)
 	if err != nil {
 		return nil, err
 	}

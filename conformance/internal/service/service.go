@@ -129,6 +129,17 @@ func (s *Service) Processes() []*child.Process {
 	return s.procs
 }
 
+// PIDs returns the ids of those processes and, on Linux, of all that they have started.
+func (s *Service) PIDs() []int {
+	procs := s.Processes()
+	grouped, left := members(s.marker, procs)
+	all := slices.Concat(grouped, left)
+	for _, p := range procs {
+		all = append(all, p.PID())
+	}
+	return all
+}
+
 // Server returns the process of the last command.
 func (s *Service) Server() *child.Process {
 	procs := s.Processes()

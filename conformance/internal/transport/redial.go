@@ -55,12 +55,12 @@ var errDropped = errors.New("the handshake got no answer")
 func (r *redialer) attempt(ctx context.Context, address string, least time.Duration) (c network.Conn, dropped bool, err error) {
 	attempt, giveUp := context.WithCancelCause(ctx)
 	defer giveUp(nil)
-	var dialer net.Dialer
+	dialer := net.Dialer{ControlContext: network.Prepare}
 	fastest := r.fastest.Load()
 	if fastest > 0 {
-		dialer.Control = func(_, _ string, socket syscall.RawConn) error {
+		dialer.ControlContext = func(ctx context.Context, family, address string, socket syscall.RawConn) error {
 			go watchHandshake(attempt, socket, least+4*time.Duration(fastest), giveUp)
-			return nil
+			return network.Prepare(ctx, family, address, socket)
 		}
 	}
 	began := time.Now()

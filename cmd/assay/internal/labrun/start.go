@@ -48,7 +48,9 @@ func Start(ctx context.Context, stderr io.Writer, name string, o lab.Options, su
 	cfg.Listen = running.Targets[at].Upstream
 	if cfg.Profile.File == "" {
 		realNames := conformance.SectionOf[stomptest.Section](cfg.Profile).RealNames
+		leak := cfg.Profile.Leak
 		cfg.Profile = labProfile(running, running.Targets[at])
+		cfg.Profile.Leak = leak
 		for i, section := range cfg.Profile.Sections {
 			if stomp, is := section.(stomptest.Section); is {
 				stomp.RealNames = realNames
@@ -56,7 +58,7 @@ func Start(ctx context.Context, stderr io.Writer, name string, o lab.Options, su
 			}
 		}
 	}
-	cfg.Output, cfg.Exits = running.Output, running.Exits
+	cfg.Output, cfg.Exits, cfg.Processes = running.Output, running.Exits, running.PIDs
 	cfg.Revive = func(ctx context.Context) error {
 		running.Kill()
 		return running.Restart(ctx)

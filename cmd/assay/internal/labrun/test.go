@@ -139,7 +139,7 @@ func (c *Test) endpoint(running *lab.Running, e lab.Endpoint) (*conformance.Resu
 	}
 	return c.judge(running.Suite, baselineName(running, e), running.Version, running.Name+":"+e.Transport, conformance.Config{
 		Target: target, Listen: e.Upstream, Profile: labProfile(running, e), Revive: running.Restart, Output: running.Output, Exits: running.Exits,
-		Command: fmt.Sprintf("assay lab test %s:%s", running.Name, e.Transport),
+		Processes: running.PIDs, Command: fmt.Sprintf("assay lab test %s:%s", running.Name, e.Transport),
 	})
 }
 

@@ -12,6 +12,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/mask"
+	"github.com/assay/assay/conformance/profile"
 )
 
 // A Gap says how a server announces lost events.
@@ -35,7 +36,7 @@ type Limits struct {
 // Bounds of [Limits].
 const (
 	maxLimit   = 40_000
-	MaxRelease = 15 * time.Minute
+	MaxRelease = profile.MaxRelease
 )
 
 // LimitsOrDefaults returns the limits that apply. The default release outlasts a rate limit that counts by the minute.

@@ -250,3 +250,12 @@ func (p Section) Secrets() []string {
 	}
 	return slices.DeleteFunc(all, func(secret string) bool { return secret == "{session}" })
 }
+
+// RequestHeader returns the headers of every request that belongs to no session.
+func (p Section) RequestHeader() http.Header {
+	header := http.Header{}
+	for name, value := range (Request{}).withHeaders(p.HTTP.Header, false).Header {
+		header.Set(name, value)
+	}
+	return header
+}

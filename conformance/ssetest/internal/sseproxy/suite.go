@@ -33,6 +33,7 @@ const (
 	lawApart    = monitor.LawApart
 	lawOthers   = "EVENTBUS-PROXY-010"
 	lawAnswer   = "EVENTBUS-PROXY-011"
+	lawLeak     = "EVENTBUS-PROXY-012"
 )
 
 // anyEvents is the option of cases that send more than text; spec/profile.md explains it.
@@ -49,7 +50,7 @@ func Suite(upstream net.Listener) *conformance.Suite {
 		Name: "sse-proxy", Protocol: "eventbus", Title: "SSE proxy", Schemes: []string{"http", "https"}, Proxies: true, Parallel: 12,
 		Laws:       suitedef.LawsOf("eventbus"),
 		Section:    wire.Section{},
-		Cases:      cases,
+		Cases:      append(slices.Clip(cases), leakCase()),
 		Generators: []conformance.Case{generator(), answerGenerator(), variedGenerator(cases)},
 		Reference:  func(ctx context.Context) (*conformance.Reference, error) { return Serve(ctx, referenceProxy) },
 		SelfTest:   []string{"eventbus/proxy/intact/*"},

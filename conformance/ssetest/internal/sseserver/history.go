@@ -72,9 +72,14 @@ type history struct {
 }
 
 func newHistory(w *wire.T) *history {
+	speak(w) // the login needs the version of HTTP
+	return newHistoryIn(w, w.Open())
+}
+
+func newHistoryIn(w *wire.T, session *wire.Session) *history {
 	known := speak(w)
 	h := &history{
-		T: w, session: w.Open(), known: known, prefix: w.Unique("assay") + "-n", refused: map[int]bool{}, concurrent: map[int]int{}, began: time.Now(),
+		T: w, session: session, known: known, prefix: w.Unique("assay") + "-n", refused: map[int]bool{}, concurrent: map[int]int{}, began: time.Now(),
 		monitor: monitor.New(monitor.Config{}), policy: monitor.Policy{Known: known.shown}, around: map[int][2]string{}, alone: map[int]string{},
 		readers: map[string]*subscriber{}, seen: map[int]*wire.Event{}, resumedAt: map[string]cursor{}, counts: map[string]int{},
 	}

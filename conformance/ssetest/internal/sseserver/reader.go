@@ -1,7 +1,6 @@
 package sseserver
 
 import (
-	"context"
 	"maps"
 	"regexp"
 	"slices"
@@ -175,12 +174,9 @@ const skippedRestart = "a restart. If the finding needs a restart, stop the serv
 func (h *history) restartTarget() {
 	// A restart would hide that the target has died.
 	alive(h.T)
-	target := casecontext.From(h.Context()).Target
-	target.Kill()
 	h.memory().record.Store(nil)
 	h.memory().publishedAtRestart.Store(h.memory().published.Load())
-	// The end of the case must not leave the target dead.
-	if err := target.Revive(context.WithoutCancel(h.Context())); err != nil {
+	if err := casecontext.From(h.Context()).Target.Restart(h.Context()); err != nil {
 		h.Inconclusive("the target did not start again: %v", err)
 	}
 }

@@ -32,6 +32,7 @@ const (
 	lawAnnounce   = "EVENTBUS-DELIVERY-008"
 	lawDeparture  = "EVENTBUS-DELIVERY-009"
 	lawPrivate    = "EVENTBUS-DELIVERY-010"
+	lawLeak       = "EVENTBUS-DELIVERY-011"
 )
 
 // Options that cases need; spec/profile.md explains them.
@@ -66,7 +67,7 @@ func Suite() *conformance.Suite {
 		Name: "sse-server", Protocol: "eventbus", Title: "SSE server",
 		Laws:       suitedef.LawsOf("eventbus"),
 		Section:    wire.Section{},
-		Cases:      replayingAge(cases),
+		Cases:      append(replayingAge(cases), leakCase()),
 		Generators: replayingAge(drawn),
 		Schemes:    []string{"http", "https"},
 		Reference:  reference,

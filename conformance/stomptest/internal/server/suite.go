@@ -68,7 +68,7 @@ func withFeatures(features []*scenario.Scenario) (*conformance.Suite, error) {
 		Laws:         suitedef.LawsOf("stomp"),
 		Section:      wire.Section{},
 		Schemes:      []string{"tcp", "tls", "ws", "wss"},
-		Cases:        slices.Concat(written, property.SettingCases(settings), property.Cases(), []conformance.Case{varied.Sample()}),
+		Cases:        slices.Concat(written, property.SettingCases(settings), property.Cases(), []conformance.Case{varied.Sample(), leakCase()}),
 		Generators:   slices.Concat(generators(), []conformance.Case{varied.Generator()}, ofSettings),
 		Subprotocols: wire.Subprotocols,
 		Reference:    reference.Start,

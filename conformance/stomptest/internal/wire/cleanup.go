@@ -84,7 +84,7 @@ func (s *T) takeLeftovers() string {
 	var conns []*Conn
 	unreached := s.Known.unreached
 	for batches := slices.Collect(slices.Chunk(left, drainAtOnce)); len(batches) > 0; batches = batches[1:] {
-		some, p := batches[0], s.trySession("cleanup")
+		some, p := batches[0], s.TrySession("cleanup")
 		if p == nil {
 			unreached += len(slices.Concat(batches...))
 			break

@@ -11,7 +11,7 @@ const turns = 4
 // has had the close deadline to notice. ok is false if the experiment could not be made. It gives no verdict.
 func (s *T) TakenByDeparted(leave func(*Conn)) (taken int, ok bool) {
 	queue := s.Queue()
-	departed, consumer, producer := s.trySession("departed"), s.trySession("consumer"), s.trySession("producer")
+	departed, consumer, producer := s.TrySession("departed"), s.TrySession("consumer"), s.TrySession("producer")
 	if departed == nil || consumer == nil || producer == nil {
 		return 0, false
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/vary"
 	"github.com/assay/assay/conformance/stomptest/internal/grammar"
 )
@@ -71,6 +72,20 @@ func (s *T) syncSink() string {
 		s.sink = s.Sink()
 	}
 	return s.sink
+}
+
+// SharingNames returns a function that makes a T for each of many trials, which run one after another. They all synchronise through the
+// same destinations, where each would otherwise make its own, which a broker keeps.
+func (s *T) SharingNames() func(*conformance.T) *T {
+	sink, forMarkers := s.syncSink(), ""
+	if !s.Receipts("SEND") {
+		forMarkers = s.Topic()
+	}
+	return func(t *conformance.T) *T {
+		trial := NewT(t)
+		trial.sink, trial.forMarkers = sink, forMarkers
+		return trial
+	}
 }
 
 // MakesUpNames reports whether a case may make up a destination, as by adding to the name of one.

@@ -41,10 +41,10 @@ func (s *T) drain(all []*existing) (taken int) {
 // drainSome empties destinations side by side. A target that refuses may allow a connection only a few subscriptions.
 func (s *T) drainSome(some []*existing) (taken int, problem string, reached bool) {
 	for perConn := cmp.Or(int(s.Known.drainsPerConn.Load()), drainAtOnce); ; perConn /= 4 {
-		sender := s.trySession("drain-sender")
+		sender := s.TrySession("drain-sender")
 		var receivers []*Conn
 		for range slices.Chunk(some, perConn) {
-			receivers = append(receivers, s.trySession("drain"))
+			receivers = append(receivers, s.TrySession("drain"))
 		}
 		reached, problem = sender != nil && !slices.Contains(receivers, nil), "the target opens no session"
 		refused := false

@@ -57,7 +57,7 @@ func (s *T) probeForms() (queue, topic *trial) {
 	}
 	defer func() {
 		// Only a form leads to the case that reports a death. A target that has died again is the runner's to judge.
-		if died && len(s.Known.forms) == 0 && s.trySession("probe-alive") != nil {
+		if died && len(s.Known.forms) == 0 && s.TrySession("probe-alive") != nil {
 			s.Inconclusive("the target died twice while it was probed, and not of the same frames after a restart")
 		}
 	}()

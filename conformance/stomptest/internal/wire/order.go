@@ -158,12 +158,12 @@ func (s *T) CatchUp(waiting ...*Conn) (prompt bool) {
 }
 
 // greet opens a session, and gives no verdict.
-func greet(_ context.Context, t *conformance.T) { NewT(t).trySession("control") }
+func greet(_ context.Context, t *conformance.T) { NewT(t).TrySession("control") }
 
 // awaitGreeting waits until the target opens a session, for as long as an answer is only late.
 func awaitGreeting(t *conformance.T) {
 	for n, opened := 0, false; n < liveness.Patience && !opened; n++ {
-		t.Try(func(_ context.Context, t *conformance.T) { opened = NewT(t).trySession("control") != nil })
+		t.Try(func(_ context.Context, t *conformance.T) { opened = NewT(t).TrySession("control") != nil })
 	}
 }
 

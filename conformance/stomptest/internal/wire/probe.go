@@ -103,8 +103,8 @@ func (s *T) ProbeVersions(caps *conformance.Capabilities) {
 	}
 }
 
-// trySession opens a session in the best version. It returns nil, and gives no verdict, if the target grants none.
-func (s *T) trySession(name string) *Conn { return s.trySessionIn(s.Known.best, name) }
+// TrySession opens a session in the best version. It returns nil, and gives no verdict, if the target grants none.
+func (s *T) TrySession(name string) *Conn { return s.trySessionIn(s.Known.best, name) }
 
 func (s *T) trySessionIn(version, name string) *Conn {
 	c, err := s.TryDial(name)

@@ -40,7 +40,7 @@ func (s *T) probeBehaviour(caps *conformance.Capabilities, further []sessionExpe
 	}
 	for _, experiment := range append([]sessionExperiment{s.probeOrder, s.probeLoopback, s.probeAcks, s.probeNack, s.probeAckOf10, s.probeByteStream}, further...) {
 		s.Recycle()
-		if sender, receiver := s.trySession("probe-sender"), s.trySession("probe-receiver"); sender != nil && receiver != nil {
+		if sender, receiver := s.TrySession("probe-sender"), s.TrySession("probe-receiver"); sender != nil && receiver != nil {
 			experiment(sender, receiver)
 			sender.Close()
 			receiver.Close()
@@ -96,7 +96,7 @@ func (s *T) probeReceipts(commands ...string) {
 			continue
 		}
 		frames[len(frames)-1].With("receipt", "probe")
-		p := s.trySession("probe-" + strings.ToLower(command))
+		p := s.TrySession("probe-" + strings.ToLower(command))
 		if p == nil {
 			break
 		}
@@ -145,7 +145,7 @@ func (s *T) tryDestinations() (queue, topic *trial) {
 		}
 		t.destination = map[*trial]func() string{queue: s.Queue, topic: s.Topic}[t]()
 		t.copies = map[string]int{}
-		t.conns = []*Conn{s.trySession("probe-sender"), s.trySession("probe-a"), s.trySession("probe-b")}
+		t.conns = []*Conn{s.TrySession("probe-sender"), s.TrySession("probe-a"), s.TrySession("probe-b")}
 		if slices.Contains(t.conns, nil) {
 			t.conns = nil
 		}
@@ -393,7 +393,7 @@ func (s *T) probeSettling(p *Conn, command string, m *Frame) {
 // probeByteStream finds out whether frames and WebSocket messages are independent. Many servers take one message for one frame, and
 // no specification forbids that.
 func (s *T) probeByteStream(sender, receiver *Conn) {
-	p := s.trySession("probe-stream")
+	p := s.TrySession("probe-stream")
 	if p == nil {
 		return
 	}
@@ -434,7 +434,7 @@ func (s *T) probeLimits(first, second *Conn) {
 	s.Known.MaxBody, body = largest(first, "body", (*Frame).Carrying, 256, 512, 4097, probedBody)
 	s.Known.MaxHeader, header = largest(second, "header", func(f *Frame, v string) *Frame { return f.With("long", v).Carrying("x") }, 100, probedHeader)
 	s.Known.note("limits", "%s; %s", body, header)
-	if third := s.trySession("probe-headers"); third != nil {
+	if third := s.TrySession("probe-headers"); third != nil {
 		defer third.Close()
 		s.Known.MaxHeaders, _ = largest(third, "list of headers", withHeaders, 4, 8, 16, 40)
 	}

@@ -26,7 +26,7 @@ func (s *T) checkForPause() {
 	}
 	if check.conn == nil {
 		unmonitored := &T{T: s.T, Known: s.Known, lease: s.lease}
-		if check.conn = unmonitored.trySession("probe-pause"); check.conn == nil {
+		if check.conn = unmonitored.TrySession("probe-pause"); check.conn == nil {
 			return
 		}
 	}

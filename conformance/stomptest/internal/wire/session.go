@@ -32,6 +32,7 @@ type T struct {
 	lease      *lease // nil unless the profile lists destinations
 	controls   []control
 	sink       string
+	forMarkers string // empty: a fresh topic
 	asWritten  bool
 	shared     bool      // see RunShared
 	heldUp     bool      // flow control has ended the case

@@ -71,7 +71,7 @@ func (s *T) attempt(name string, former *Conn) attempt {
 }
 
 func (s *T) attemptWithin(name string, former *Conn, pause, within time.Duration) attempt {
-	sender, subscriber := s.trySession("sender"), s.trySession("subscriber")
+	sender, subscriber := s.TrySession("sender"), s.TrySession("subscriber")
 	if sender == nil || subscriber == nil {
 		return attempt{}
 	}

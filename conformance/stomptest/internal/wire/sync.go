@@ -82,7 +82,11 @@ func (s *T) openMarkers() bool {
 	if s.markers != nil {
 		return true
 	}
-	m, sender := &markers{s.trySession("markers"), s.Topic()}, s.trySession("markers-sender")
+	m := &markers{s.TrySession("markers"), s.forMarkers}
+	if m.destination == "" {
+		m.destination = s.Topic()
+	}
+	sender := s.TrySession("markers-sender")
 	if m.conn == nil || sender == nil {
 		return false
 	}

@@ -1,0 +1,208 @@
+package leak
+
+import (
+	"cmp"
+	"net"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/gauge"
+)
+
+const (
+	// defaultRelease outlasts a sweep that runs every minute.
+	defaultRelease = 65 * time.Second
+	// firstRounds is the time for the first rounds of all cycles, which is all that a sound server mostly gets.
+	firstRounds = 2 * time.Second
+)
+
+// A run is one attempt of the case.
+type run struct {
+	Server
+	t       *conformance.T
+	runner  casecontext.Values
+	law     string
+	open    func(*conformance.T) Server
+	meter   gauge.Meter
+	cycles  []*cycle
+	release time.Duration
+	// time is that of each first round, and scale multiplies its size.
+	time  time.Duration
+	scale int
+
+	waited     bool // for a release
+	blind      bool // no gauge has shown the clients of the first cycle
+	latest     gauge.Reading
+	resident   *series         // the first growth of resident memory that was too small to pursue
+	seenToFall map[string]bool // gauges of unknown meaning that have risen with clients, and fallen when those left
+	explained  map[string]bool // gauges that have a finding
+	doubted    map[string]bool
+	mayCount   map[string]bool // gauges of unknown meaning that have grown with the cycles
+}
+
+// inProcess keeps parallel tests from reading each other's cycles.
+var inProcess sync.Mutex
+
+const howToGauge = "there is no gauge to read. Pass --start, so that Assay reads the descriptors, threads and memory of the server (on Linux); " +
+	"--metrics URL, for a Prometheus or JSON page; or --gauge-command 'COMMAND', which prints a number"
+
+func judge(t *conformance.T, law string, open func(*conformance.T) Server) {
+	r := &run{
+		t: t, runner: casecontext.From(t.Context()), law: law, open: open, scale: 1,
+		seenToFall: map[string]bool{}, explained: map[string]bool{}, doubted: map[string]bool{}, mayCount: map[string]bool{},
+	}
+	r.meter = *r.runner.Meter
+	r.requireSetUp()
+	if r.meter.InProcess {
+		inProcess.Lock()
+		defer inProcess.Unlock()
+		r.meter.Sources = append(slices.Clip(r.meter.Sources), gauge.OfRuntime)
+	}
+	if now := r.read(); r.isWorn(now) {
+		r.restart()
+	} else {
+		r.connect()
+	}
+	r.release = cmp.Or(time.Duration(t.Profile().Leak.Release), r.Release, defaultRelease)
+	r.time = firstRounds / time.Duration(len(r.cycles))
+	r.calibrate()
+	r.search()
+	// A server that is slow to release would only be exhausted by long rounds.
+	if spare := r.runner.Spare; spare > firstRounds && !r.waited {
+		r.time, r.scale = spare/time.Duration(len(r.cycles)), mostScale
+		r.search()
+	}
+	r.conclude()
+}
+
+func (r *run) search() {
+	// Where some cycles leave what is released late, one wait cannot tell which cycle has left the rest.
+	mixed, memory := r.pursue(r.cycles, nil)
+	for _, c := range r.cycles {
+		if mixed = slices.DeleteFunc(mixed, func(name string) bool { return r.explained[name] }); len(mixed) > 0 {
+			r.pursue([]*cycle{c}, mixed)
+		}
+	}
+	if len(r.explained) == 0 {
+		r.pursueMemory(memory)
+	}
+}
+
+// mostScale bounds the first round of a campaign, so that one more leaves room below the 28,000 ports of a client.
+const mostScale = 50
+
+func (r *run) requireSetUp() {
+	host, _, _ := net.SplitHostPort(r.t.Target().Address)
+	local := host == "localhost" || net.ParseIP(host).IsLoopback() || r.runner.Target.Kill != nil
+	switch {
+	case len(r.meter.Sources) == 0 && !r.meter.InProcess:
+		r.t.Unsupported(howToGauge)
+	case !local && !r.runner.AllowRemote:
+		r.t.Unsupported("this can exhaust a server that is not on this machine: pass --allow-remote if it is yours to test")
+	}
+}
+
+func (r *run) connect() {
+	r.Server = r.open(r.t)
+	for i, c := range r.Cycles {
+		if i == len(r.cycles) {
+			r.cycles = append(r.cycles, new(cycle))
+		}
+		r.cycles[i].Cycle, r.cycles[i].warm = c, false
+	}
+}
+
+// isWorn reports a process that is worth a quick restart: the memory that earlier cases have freed would hide a leak, or they have used up
+// its descriptors.
+func (r *run) isWorn(now gauge.Reading) bool {
+	const slack, quickStart = 64 << 20, 1500 * time.Millisecond
+	memory, descriptors, initial := now[gauge.Memory], now[gauge.Descriptors], r.meter.Initial
+	grown := !memory.Lazy && memory.Value-initial[gauge.Memory].Value > slack && r.runner.Target.Startup < quickStart
+	return r.runner.Target.Kill != nil && (grown || descriptors.Ceiling > 0 && descriptors.Value > descriptors.Ceiling/8)
+}
+
+func (r *run) restart() {
+	if err := r.runner.Target.Restart(r.t.Context()); err != nil {
+		r.t.Inconclusive("the target did not start again: %v", err)
+	}
+	r.connect()
+	r.read()
+}
+
+// calibrate warms the server up. It also finds out whether a gauge shows the clients, since a page of another server would pass any test.
+func (r *run) calibrate() {
+	first, before := r.cycles[0], r.latest
+	var during gauge.Reading
+	present := func() { during, _ = r.tryRead() } // the next reading reports an error
+	if !r.warmUp(first, present) {
+		r.t.Unsupported("the server takes no further client for now: %v", first.failed)
+	}
+	after := r.settle()
+	if err := r.meter.Missing(before, during, after); err != nil {
+		r.t.Inconclusive("%v", err)
+	}
+	half := max(1, float64(first.AtOnce)/2)
+	rose := func(name string) bool { return during[name].Value-before[name].Value >= half }
+	if r.meter.InProcess && !rose(gauge.Goroutines) {
+		if r.meter.Sources = r.runner.Meter.Sources; len(r.meter.Sources) == 0 {
+			r.t.Unsupported("clients add no goroutine to this process, so the server seems to run in another. Give its metrics page as Profile.Leak.Metrics")
+		}
+		delete(during, gauge.Goroutines)
+		delete(during, gauge.LiveHeap)
+	}
+	shows := false
+	for name, g := range during {
+		if g.Meaning == gauge.Unknown && rose(name) && g.Value-after[name].Value >= half {
+			r.seenToFall[name], g.Meaning = true, gauge.Held
+		}
+		// Resident memory changes in any process, such as the client of a container's engine.
+		changed := name != gauge.Memory && (g.Value != before[name].Value || g.Value != after[name].Value)
+		shows = shows || g.Meaning == gauge.Held && (g.Named || changed)
+	}
+	r.blind = !shows && during != nil
+	for _, c := range r.cycles[1:] {
+		r.warmUp(c, func() {})
+	}
+	r.settle()
+}
+
+// conclude says what has been played, and keeps a run that has tested nothing from passing.
+func (r *run) conclude() {
+	judged := 0
+	for _, g := range r.latest {
+		if g.Meaning == gauge.Held {
+			judged++
+		}
+	}
+	r.t.Step()
+	r.t.Note("gauges", "%d of %d numbers were judged", judged, len(r.latest))
+	for _, c := range r.cycles {
+		switch {
+		case c.failed == nil:
+			r.t.Note(c.ID, "%d %s", c.played, c.Plural)
+		case c.screened:
+			r.t.Note(c.ID, "cut short %v", c.failed)
+		default:
+			r.t.Note(c.ID, "not judged: %v", c.failed)
+		}
+	}
+	if r.t.Verdict().Deviation() {
+		return
+	}
+	if s := r.resident; s != nil {
+		r.t.Note("resident memory", "%s, which a collector may explain", figures(s))
+	}
+	if names := r.shown(r.mayCount); names != nil {
+		r.t.Note(NoteKey, "%s grew with each client, as a counter does too. If that is a gauge, name it with --gauge", strings.Join(names, ", "))
+	}
+	switch {
+	case !slices.ContainsFunc(r.cycles, func(c *cycle) bool { return c.screened }):
+		r.t.Unsupported("the server has not taken a whole round of clients: %v", r.cycles[0].failed)
+	case r.blind && r.t.Verdict() == conformance.Pass:
+		r.t.Unsupported("no gauge has changed while clients were connected, so none seems to be about this server. Name one that is with --gauge")
+	}
+}

@@ -1,0 +1,23 @@
+package network
+
+import (
+	"context"
+	"syscall"
+)
+
+// The kernel sizes a sender's buffer by the segment size that its peer announces. On loopback that comes to megabytes, all of which a test
+// would have to send before the server notices that a client does not read.
+const narrowSegment, narrowBuffer = 536, 4 << 10
+
+type narrowKey struct{}
+
+// Narrow returns a context whose connections have small buffers in the direction towards Assay.
+func Narrow(ctx context.Context) context.Context { return context.WithValue(ctx, narrowKey{}, true) }
+
+// Prepare sets the options that ctx asks for on a socket that is not connected yet.
+func Prepare(ctx context.Context, _, _ string, socket syscall.RawConn) error {
+	if ctx.Value(narrowKey{}) == nil {
+		return nil
+	}
+	return socket.Control(narrow)
+}
