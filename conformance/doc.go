@@ -1,6 +1,9 @@
 // Package conformance runs test suites against a protocol implementation, the target. Each case cites the laws that it checks. [Run]
 // runs the cases, repeats them to confirm their findings, and writes results and replays; a [Baseline] lists known deviations.
 //
+// This package is for authors of suites, and for programs that run a suite without go test. To test your code with a built-in suite, start
+// from stomptest, ssetest, partstest or deliverytest.
+//
 // The rest of this comment is a guide to writing a suite. docs/writing-a-suite.md walks through a whole one.
 //
 // # Defining a suite

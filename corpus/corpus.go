@@ -1,6 +1,8 @@
 // Package corpus holds test vectors, public bug reports and mutants, as data, and the strict loaders
 // that turn the data into Go values.
 //
+// This package serves Assay's suites and tests, and authors of a codec who want the vectors for tests of their own.
+//
 // Start with StompVectors and EventbusVectors, which return every vector of a protocol, and Bugs, which returns the public
 // bug reports as test inputs. Nothing here runs a decoder; whoever owns one ranges over the vectors and compares. Every
 // expected result is derived from the text of the laws that the vector cites, never from a run.

@@ -1,6 +1,8 @@
 // Package fuzz holds fuzz targets with oracles stronger than "does not
 // panic", and the corpus vectors run on the reference.
 //
+// This package serves Assay's own tests. The helpers that fuzz your code are listed in docs/go-fuzz.md.
+//
 // The targets are ordinary Go fuzz tests: go test -fuzz FuzzStompDecoder ./fuzz. Their seeds are the
 // streams and frames of the corpus, so a plain go test runs all of those. When several targets run in a
 // loop, give -fuzzminimizetime 1x, without which minimising an input that is merely new can take

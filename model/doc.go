@@ -1,5 +1,7 @@
 // Package model defines allowed behaviour as executable state machines, and checks them.
 //
+// This package is for those who write a model of their own, as docs/models.md shows, and serves Assay's models too.
+//
 // A model implements [Machine]. It is a pure description: an initial state, the candidate actions in each state, and
 // for each action every outcome that the laws allow. It has no sockets, clocks or implementation code, so it is an
 // independent reading of the laws against which an implementation can be compared. The environment is part of the

@@ -4,6 +4,8 @@
 // The package only parses and looks up laws. It imports nothing from this repository and does no I/O: the law files are
 // embedded.
 //
+// This package is for authors of suites, and for programs that look laws up. On the command line, use assay laws.
+//
 // Start with [Load], then [Catalogue.Law] for one law and [Catalogue.Select] for many. [ParseCustom] reads the laws of another protocol.
 //
 // # What a law is

@@ -1,6 +1,8 @@
 // Package adapter exchanges requests and replies, as JSON Lines, with an adapter: a small program that wraps a target.
 // spec/adapter.md defines this framing for every protocol that is tested in-process rather than over a network.
 //
+// This package is for authors of adapters in Go, and of suites that drive an adapter.
+//
 // Start with [New] for a program behind two pipes, or [Local] for a Go adapter in this process, and send requests with
 // [Conn.Call]. To write an adapter in Go, pass one function to [Serve].
 //

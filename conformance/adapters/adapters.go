@@ -1,5 +1,7 @@
 // Package adapters holds the programs around targets that suites reach through an adapter, as spec/adapter.md
 // says: one folder for each target. They are embedded, so that the command can start them wherever it stands.
+//
+// This package serves the assay command and its lab. To copy an adapter, run assay extract.
 package adapters
 
 import "embed"

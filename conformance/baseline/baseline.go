@@ -1,4 +1,6 @@
 // Package baseline reads, writes and applies the lists of a target's known deviations.
+//
+// This package serves the runner and the assay command. Other programs use baselines through package conformance or suitetest.
 package baseline
 
 import (

@@ -1,5 +1,7 @@
 // Package browser opens pages in an installed Chromium, without a window, for tests of pages: it runs code in them, looks at
 // what they show, and tells whatever a quiet page does not do.
+//
+// This package serves Assay's own tests and lab. Users do not need it.
 package browser
 
 import (

@@ -1,4 +1,6 @@
 // Package coverage tells which cases, models, fuzz targets and mutants stand behind each law.
+//
+// This package serves the command assay laws and Assay's own tests. Users do not need it.
 package coverage
 
 import (

@@ -1,6 +1,8 @@
 // Package databustest tests cross-tab data buses against the laws in spec/databus.yaml. Such a bus elects one owner for each topic,
 // using a storage and a channel that all tabs of an origin share.
 //
+// This package is for authors of a port of cross-tab-worker-databus.
+//
 // Start with [TestRuntime], which tests a Go bus from a Go test. The assay command tests a bus in another language through an adapter
 // (spec/adapter.md). Both use the same code path, as does the reference.
 //

@@ -2,6 +2,8 @@
 // its processes are killed. It needs no knowledge of the protocol: a TCP proxy on each link injects the faults, and package deliverymodel
 // judges what the sender and the receiver saw.
 //
+// This package is for authors and users of messaging libraries, job queues and apps with an outbox or an inbox.
+//
 // Implement [Library] around your library and call [Test]. docs/delivery.md is the guide, and spec/driver.md describes drivers in other
 // languages.
 package deliverytest

@@ -1,5 +1,7 @@
 // Package drivers holds example drivers for the delivery suite: short programs around a messaging library that speak the JSON lines of
 // spec/driver.md. They are embedded, so that the lab can run them and users can extract and copy them.
+//
+// This package serves the assay command and its lab. To copy a driver, run assay extract.
 package drivers
 
 import "embed"

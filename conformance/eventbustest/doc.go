@@ -1,5 +1,7 @@
 // Package eventbustest tests qwen-code-style event buses against the laws in spec/eventbus.yaml.
 //
+// This package is for authors of a port of that bus. For any other SSE server, use ssetest.
+//
 // Start with [TestBus], which tests a Go bus from a Go test. The assay command tests a bus in another language through
 // an adapter (spec/adapter.md). Both use the same code path, as does the reference.
 //

@@ -1,5 +1,7 @@
 // Package generate runs seeded sequences of moves on a target and on a model, and shrinks a sequence on which they disagree.
 //
+// This package is for authors of suites that have generated cases.
+//
 // A suite defines the moves, the state ([Scene]) in which each is valid, and how to play it. [Campaign] handles the seed,
 // deadlines, shrinking and the replay file. A sequence depends only on its moves and initial state, so it can be saved and rerun.
 package generate

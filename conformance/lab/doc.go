@@ -2,6 +2,8 @@
 // installed, how to start it on numeric loopback with a throw-away data folder, when it is ready, and how to stop
 // it.
 //
+// This package serves the command assay lab and Assay's own tests. Users do not need it.
+//
 // Start with [All] or [Find], then [Broker.Installed] and [Broker.Start]. The [Running] broker
 // names its endpoints and the profile with which to judge it. Every one that was started must
 // be ended with [Running.Stop]. The script install.sh in this folder installs all of them.

@@ -1,4 +1,6 @@
 // Package profile holds a user's settings for one target, and the deadlines of a run.
+//
+// This package serves the runner and authors of suites. A test sets a profile through suitetest.Options.
 package profile
 
 import (

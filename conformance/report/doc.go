@@ -1,6 +1,8 @@
 // Package report turns results of conformance runs into every format that a person or a machine reads:
 // terminal text, Markdown, JUnit XML, SARIF, badges, a JSON summary and one self-contained HTML page.
 //
+// This package is for programs that run a suite themselves and want the reports that the assay command writes.
+//
 // Start at [Formats], which names each format and the files it makes, or call a format directly: each is a
 // pure function of an [Options] value and one or several results. Results of the same target (shards, or
 // repeated runs) are joined first; see [Join].

@@ -1,4 +1,6 @@
 // Package result is the format of results: verdicts, findings and transcripts, and the file that holds them (spec/result.schema.json).
+//
+// This package is for programs that read or write result files.
 package result
 
 import (

@@ -1,6 +1,8 @@
 // Package substratetest tests substrate peers against the laws in spec/substrate.yaml, over WebSocket or in-process through an adapter
 // (spec/adapter.md).
 //
+// This package is for authors of a port of the substrate, and of stores and sinks for it.
+//
 // Start with [TestPeer], which tests a listener from a Go test, or [TestNodes], which tests an engine. [TestStore] and [TestSink] check
 // a store and a sink against their contracts. Over WebSocket the suite dials the target and acts as the other peer. It has its own
 // WebSocket, codec and handshake code, so it can send malformed, duplicate, early or partial frames and cut a connection at any byte.

@@ -1,4 +1,6 @@
 // Package suites is the list of the suites that there are, by the names under which the command knows them.
+//
+// This package serves the assay command, and programs that choose a suite by its name.
 package suites
 
 import (

@@ -1,5 +1,7 @@
 // Package suitetest runs suites from Go tests. It can run a suite on a user's target, with one subtest per case; on the suite's own
 // reference; on deliberately broken targets, which the suite must detect; and on hostile targets, which must not hang the run.
+//
+// This package is for everybody who runs a suite under go test: the helpers of the suites take its [Options].
 package suitetest
 
 import (

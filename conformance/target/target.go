@@ -1,4 +1,6 @@
 // Package target names the implementation under test.
+//
+// This package serves the runner and authors of suites. The helpers for go test take an address as a string.
 package target
 
 import (

@@ -1,5 +1,7 @@
 // Package watch is what a protocol provides to judge the traffic between other people's clients and servers: a [Monitor]. The
 // function Watch of package conformance runs one.
+//
+// This package is for authors of suites who want conformance.Watch to judge their protocol.
 package watch
 
 import (

@@ -1,6 +1,8 @@
 // Package mutants proves that the suites can fail: it builds the reference with one small fault at a
 // time and demands that something which cites the broken law notices.
 //
+// This package serves Assay's own tests. Users do not need it.
+//
 // The faults are data, in corpus/PROTOCOL/mutants. Start with Load and Catch; TestEveryMutantIsCaught
 // does both for all of them and keeps the record of what caught which, from which Caught answers.
 package mutants

@@ -1,6 +1,8 @@
 // Package databus is a publish/subscribe bus that lets the tabs of one origin share connections to a server. The tab that owns a topic
 // holds its only subscription at the server, and forwards publications to the other tabs.
 //
+// This package is for programs that want such a bus in Go. To test another implementation, use databustest.
+//
 // # Where to start
 //
 // A [Bus] is the bus of one tab. [New] creates it from a [Config], which holds its [Transport] to the server and the [Environment] that

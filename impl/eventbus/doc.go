@@ -1,6 +1,8 @@
 // Package eventbus is a bounded in-memory event bus for one session. It numbers events, keeps the newest for replay, and delivers them
 // to subscribers, none of which can delay the publisher or another subscriber.
 //
+// This package is for programs that want such a bus in Go. To test another implementation, use eventbustest.
+//
 // Start with New, Bus.Publish and Bus.Subscribe. A subscriber resumes with After(id). It first gets the events that it missed, or
 // state_resync_required if not all are available, and then replay_complete and live events. A slow subscriber is warned once
 // (slow_client_warning) and then evicted (client_evicted is its last frame); it may resubscribe immediately with the id of its last

@@ -1,5 +1,7 @@
 // Package farewell closes WebSocket connections within a bounded time, even if the peer is hostile. [Say] performs the close. It needs
 // the underlying connection, which [Taking] captures on a server and [Dialing] on a client.
+//
+// This package serves Assay's own WebSocket code. Users do not need it.
 package farewell
 
 import (

@@ -1,5 +1,7 @@
 // Package pipenet has networks in memory for tests under virtual time: no goroutine waits where testing/synctest cannot see it. On a
 // [Network] a side that does not read stops the other at once, since nothing is buffered. A [Host] acts as TCP does.
+//
+// This package serves Assay's own tests. Users do not need it.
 package pipenet
 
 import (

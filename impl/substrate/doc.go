@@ -1,6 +1,8 @@
 // Package substrate provides named, durable objects that two peers share over a WebSocket, which may drop and reconnect at any time.
 // Each operation (op) that one side queues reaches the other exactly once and in order. Start with [Dial] and [NewListener].
 //
+// This package is for programs that want exactly-once delivery between two peers in Go. To test another implementation, use substratetest.
+//
 // One side listens and the others dial; after that they are symmetric. Either side opens an object, a [Session] or a [Queue], and the
 // other accepts it in its [Handler]. Either side can then send messages and requests on the [Object], and close it. Every op is written
 // to the store before it is sent, waits there while there is no connection, and is resent until the other side has stored it. [Config]

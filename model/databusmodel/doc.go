@@ -1,6 +1,8 @@
 // Package databusmodel is an executable model of the cross-tab data bus: a state machine of the behaviour that the laws in
 // spec/databus.yaml allow between the tabs of one origin. It shares no code with the reference implementation.
 //
+// This package serves Assay's suites, and those who want to study the model. To check your code against the model, use databustest.
+//
 // A [Cluster] has up to three workers and two topics; a storage without locks, where a write takes effect at a later flush; a FIFO of
 // frames for each sender and receiver; the subscriptions at the server; and a clock in seconds that advances only when nothing else is
 // due. Pages hide, show, freeze, crash and open; frames get lost; writes fail. [V010] is the documented protocol, [Drifted] the actual

@@ -1,4 +1,6 @@
 // Package dedupemodel judges a dedupe table: a set of keys that tells the first claim of a key from its repeats.
+//
+// This package serves Assay's suites, and those who want to study the model. To check your code against the model, use partstest.
 package dedupemodel
 
 import (

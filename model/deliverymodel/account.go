@@ -1,6 +1,8 @@
 // Package deliverymodel says which histories of one message stream are allowed under a delivery guarantee. It knows no wire format:
 // a history is what the sending and the receiving application saw.
 //
+// This package serves Assay's suites, and those who want to study the model. To check your code against the model, use deliverytest.
+//
 // Start with [History]. [State] is the accounting for one message, for callers that keep millions.
 package deliverymodel
 

@@ -2,6 +2,8 @@
 // OpenAI Responses. A [Reader] says which event may come next, which fields a client needs, and what answer results. [Write] makes the
 // valid stream of an answer.
 //
+// This package serves Assay's suites, and those who want to study the model. To check your code against the model, use ssetest.
+//
 // The readers follow the stream helpers of the official Python and JavaScript SDKs; make llm-sdks compares them.
 package llmmodel
 

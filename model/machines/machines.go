@@ -1,4 +1,6 @@
 // Package machines lists the models of all protocols, so that they can be explored by name. Start with [All].
+//
+// This package serves the command assay explore and Assay's own tests. Users do not need it.
 package machines
 
 import (

@@ -1,6 +1,8 @@
 // Package partlaw holds what the models of the four parts share: the ids of the laws in spec/parts.yaml, and the form of a violation.
 // The models are replaymodel, queuemodel, sequencemodel and dedupemodel.
 //
+// This package serves those models and package partstest. Users need it only to call such a model directly.
+//
 // A part may do more than it promises, so these models do not predict answers. Each is told a call with its answer, and says whether
 // the contract allows that. After a violation a model's state means nothing.
 package partlaw

@@ -1,5 +1,7 @@
 // Package queuemodel judges subscriber queues: a publisher's events, fanned out to one queue for each subscriber.
 //
+// This package serves Assay's suites, and those who want to study the model. To check your code against the model, use partstest.
+//
 // What a queue holds cannot be seen, and events may be in flight beside it. The model therefore judges in retrospect: once a subscriber
 // has read past an event, it is known how many events that subscriber held when the event was published.
 //

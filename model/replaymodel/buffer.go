@@ -1,4 +1,6 @@
 // Package replaymodel judges a replay buffer: a store of recent events, from which a reader resumes after an id. Ids are opaque.
+//
+// This package serves Assay's suites, and those who want to study the model. To check your code against the model, use partstest.
 package replaymodel
 
 import (

@@ -1,4 +1,6 @@
 // Package sequencemodel judges a sequencer: a buffer that takes numbered messages in any order, and releases them in order.
+//
+// This package serves Assay's suites, and those who want to study the model. To check your code against the model, use partstest.
 package sequencemodel
 
 import (

@@ -1,6 +1,8 @@
 // Package stompmodel states what STOMP 1.0, 1.1 and 1.2 allow, as executable machines: pure values and functions with no I/O, no clock and no
 // goroutine.
 //
+// This package serves Assay's suites, and those who want to study the model. To check your code against the model, use stomptest.
+//
 // There are five. The codec machine ([Codec], [Decode], [Encode]) reads and writes frames one octet at a time, straight from the grammar: slow and
 // obvious, meant to be the twin of a fast codec under fuzzing. The broker machine ([Broker]) says which frames a broker may send to
 // up to a handful of connections of one observer; it serves exhaustive exploration of small scopes and the judging of recorded traces of real brokers.

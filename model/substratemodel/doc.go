@@ -1,6 +1,8 @@
 // Package substratemodel specifies the allowed behaviour of two substrate peers as executable state machines: pure values and functions
 // with no I/O, no clock and no goroutine.
 //
+// This package serves Assay's suites, and those who want to study the model. To check your code against the model, use substratetest.
+//
 // [Pair] models one object shared by two sides: outboxes, dedupe ledgers, inboxes, sequencers, tombstones, the authorization gate, an
 // unreliable connection, crashes, a third peer and a discrete clock. [Relay] models the edge server in front of a store, [Feed] the stream
 // from the edge to the browser, [Journal] a browser's outbox. Each is a model.Lively: it has invariants and a liveness goal. [Handshakes]

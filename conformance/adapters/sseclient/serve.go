@@ -1,5 +1,7 @@
 // Package sseclient is what adapters of Go libraries that read event streams have in common: the operations of the
 // suite sse-client (spec/adapter-sse-client.md), around a function that drives one client.
+//
+// This package is for those who test an SSE client in Go: ssetest.TestClient takes a [Library], and so does an adapter.
 package sseclient
 
 import (

@@ -1,5 +1,7 @@
 // Package loopback is what the lab's own servers have in common: a command with one argument, the address to listen on, which is
 // numeric loopback. It serves until SIGTERM or SIGINT and then exits 0.
+//
+// This package serves Assay's own lab. Users do not need it.
 package loopback
 
 import (

@@ -1,5 +1,7 @@
 // Package peer plays the other end of connections in tests: it listens on loopback, and does to each connection what the test
 // says.
+//
+// This package is for the tests of suites, Assay's own and those of other authors.
 package peer
 
 import (

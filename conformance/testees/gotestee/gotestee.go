@@ -1,6 +1,8 @@
 // Package gotestee is what testees in Go have in common: it reads orders, keeps events until they are asked for,
 // and writes reports, as spec/testee.md says. What is left to a testee is a [Subject]: a few lines for each order
 // that use the library as its documentation shows.
+//
+// This package is for those who write a testee for a STOMP client in Go.
 package gotestee
 
 import (

@@ -2,6 +2,8 @@
 // (corpus/stomp/known-bugs.yaml): one program for each library, or for each generation of its interface. spec/testee.md
 // says what they do; hello lists no more than the known bugs need.
 //
+// This package serves Assay's own lab. Users do not need it.
+//
 // install.sh puts each release into a folder of its own, releases/LIBRARY-RELEASE in the lab's folder, and a testee is
 // given that folder: a script as its argument, with the interpreter that node or releases/python/bin/python is; the
 // two that are compiled stand in it.

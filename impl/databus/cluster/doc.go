@@ -1,6 +1,8 @@
 // Package cluster is the coordination layer of the data bus. It runs in each tab and uses a shared storage and a channel to agree with
 // the other tabs on which worker owns each topic. It does no I/O itself.
 //
+// This package is a part of the reference data bus. Programs start from package databus.
+//
 // # Where to start
 //
 // [New] creates the [Cluster] of one tab from a [Config], which supplies its storage, channel, clock and callbacks. The methods are the

@@ -1,6 +1,8 @@
 // Package host provides an environment for data buses in the processes of one machine. They share a file-based storage and a channel
 // over Unix sockets, and so need only one subscription at the server for each topic.
 //
+// This package is for programs that use package databus outside a browser.
+//
 // # Where to start
 //
 // [Open] opens the directory of a machine's clusters and returns a [Host]. [Host.New] creates a bus in it, with the transport in its

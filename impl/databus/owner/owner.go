@@ -1,6 +1,8 @@
 // Package owner elects the owner of a topic, using only the records of the live workers. The same records give the same owner, in any
 // order (DATABUS-OWNER-003).
 //
+// This package is a part of the reference data bus. Programs start from package databus.
+//
 // [Cut] returns the eligible workers, [Choose] elects the owner of one topic, [NewPlan] spreads several topics over workers, and [RoleOf]
 // returns a worker's role. Eligibility does not affect existing routes (DATABUS-OWNER-008).
 package owner

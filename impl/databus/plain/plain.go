@@ -1,5 +1,7 @@
 // Package plain is a fast path for reading the JSON that the data bus writes: no white space, and names in printable ASCII without
 // escapes. Callers fall back to encoding/json for any other input, so the package affects only speed.
+//
+// This package is a part of the reference data bus. Programs start from package databus.
 package plain
 
 // Text parses the quoted string at the start of rest, and returns it and the remaining input. It reports false if there is no string, or

@@ -1,5 +1,7 @@
 // Package record defines the keys and records that the tabs of a cluster keep in their shared storage: workers, routes and subscribers.
 //
+// This package is a part of the reference data bus. Programs start from package databus.
+//
 // # Where to start
 //
 // [NewKeys] builds the keys of one cluster. [DecodeWorker], [DecodeRoute] and [DecodeSubscriber] parse a stored value, and each record's

@@ -1,6 +1,8 @@
 // Package socket carries publications between data buses and a server over WebSocket. It provides both the bus's transport and the
 // server.
 //
+// This package is for programs that use package databus and need a transport.
+//
 // # Where to start
 //
 // [New] creates the transport of one bus, for the Transport field of its configuration. [NewServer] creates a server, an [http.Handler]

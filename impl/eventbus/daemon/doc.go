@@ -1,5 +1,7 @@
 // Package daemon serves sessions, each with an event bus, over HTTP, and shows one of them live on a page.
 //
+// This package serves the command assay serve, and programs that want a whole server around package eventbus.
+//
 // # Where to start
 //
 // [New] gives an http.Handler; [Daemon.Serve] runs it on a listener until a context is done. Open the root address in a

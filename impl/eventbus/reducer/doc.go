@@ -1,6 +1,8 @@
 // Package reducer is the view of a session that a reader of its event stream keeps: a value, and a pure function that
 // takes one event to the next value.
 //
+// This package is for programs that read the stream of an event bus.
+//
 // # Where to start
 //
 // [New] gives the view of a session that was just loaded, and [View.After] the view after one event. A view whose

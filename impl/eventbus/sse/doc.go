@@ -1,5 +1,7 @@
 // Package sse serves an event bus over HTTP as Server-Sent Events, and reads event streams.
 //
+// This package is for programs that use package eventbus, or that need an SSE parser or client.
+//
 // # Where to start
 //
 // [Parser] decodes any event stream into messages, following the WHATWG standard and without I/O. [AppendMessage]

@@ -1,4 +1,6 @@
 // Package farewelltest is the other side of a WebSocket that does not let go: a frame without an end, in small pieces.
+//
+// This package serves Assay's own tests. Users do not need it.
 package farewelltest
 
 import (

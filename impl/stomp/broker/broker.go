@@ -1,6 +1,8 @@
 // Package broker is an in-memory STOMP broker for versions 1.0, 1.1 and 1.2 over TCP, TLS, Unix sockets, [net.Pipe] and WebSocket. It
 // is small enough to start in every test, and its limits and strict validation let it handle misbehaving peers.
 //
+// This package is for tests and tools that need a strict broker of their own. In a Go test, package brokertest starts one.
+//
 // Start with [New], then [Broker.Serve] a listener, [Broker.ServeConn] a single connection, or mount the broker as an
 // [net/http.Handler] for WebSocket. [Broker.Shutdown] and [Broker.Close] stop it.
 //

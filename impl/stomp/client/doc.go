@@ -1,5 +1,7 @@
 // Package client is a STOMP client for versions 1.0, 1.1 and 1.2 over TCP, TLS, WebSocket and any other [net.Conn].
 //
+// This package is for programs that talk to a STOMP broker. To test another client, use stomptest.
+//
 // # Where to start
 //
 // [Dial] connects to an address such as tcp://127.0.0.1:61613, tls://broker.example:61614 or wss://broker.example/ws;

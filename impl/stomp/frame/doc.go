@@ -1,5 +1,7 @@
 // Package frame encodes and decodes STOMP 1.0, 1.1 and 1.2 frames. It does no I/O: the caller feeds it bytes and receives events.
 //
+// This package is for authors of STOMP clients, brokers and tools in Go.
+//
 // # Where to start
 //
 // Decoder.Feed takes the next chunk of a stream, of any size, and returns the frames and heart-beats it completed. Decoder.End signals

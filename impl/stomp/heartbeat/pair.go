@@ -2,6 +2,8 @@
 // negotiation of the two intervals and a clock that says when a beat is due and when the peer is
 // dead. It does no I/O and reads no clock: times are int64 milliseconds that the caller supplies.
 //
+// This package is for authors of STOMP clients, brokers and tools in Go.
+//
 // Start with [Parse] and [Negotiate] when a session opens, then give the two intervals to [New] and
 // call [Clock.Sent], [Clock.Received] and [Clock.Poll].
 package heartbeat

@@ -2,6 +2,8 @@
 // mean and when a heart-beat is due. It does no I/O, reads no clock and starts no goroutine: octets go in and out, and
 // times are int64 milliseconds that the caller supplies (STOMP-CLOCK-001).
 //
+// This package is for authors of a STOMP client who bring their own I/O. Other programs use package client.
+//
 // # Where to start
 //
 // [New] makes a session for one connection. [Session.Send] turns a frame into octets to write, [Session.Receive] turns

@@ -1,6 +1,8 @@
 // Package handshake takes a new substrate connection from hello to ready: the two sides negotiate its parameters (a [Tuple]) and
 // authenticate each other. No other message may be sent before that (SUBSTRATE-HANDSHAKE-001).
 //
+// This package is a part of the reference substrate. Programs start from package substrate.
+//
 // # Where to start
 //
 // [NewDialer] and [NewListener] return the state machine for one end of a connection. The dialer first sends [Dialer.Hello]. Pass every

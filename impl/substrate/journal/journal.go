@@ -1,6 +1,8 @@
 // Package journal stores one side's outbox in an append-only file. An op costs one write and one sync before it is sent, and is resent
 // after a restart. Start with [Open].
 //
+// This package is for programs that use package substrate and keep the outbox in a file instead of a database.
+//
 // The outbox and the object records are on disk; the dedupe ledger and the inbox are only in memory. That suits a client of an edge,
 // which can replay its feed from a stream. A queue that needs a durable inbox is refused (SUBSTRATE-JOURNAL-007).
 package journal

@@ -1,6 +1,8 @@
 // Package link carries the substrate over WebSocket: it runs the handshake, redials when a connection ends, and replaces a peer's old
 // connection with its new one. Start with [Dialer] and [Listener].
 //
+// This package is a part of the reference substrate. Programs start from package substrate.
+//
 // One binary message is one frame (SUBSTRATE-WIRE-001). This package does not parse frames.
 package link
 

@@ -1,5 +1,7 @@
 // Package relay defines the backend of a stateless edge: a [Sink] that stores incoming ops, and a [Feed] that supplies outgoing events.
 // It implements both in memory; package natsstream implements them on JetStream.
+//
+// This package is for programs that run package substrate as a relay edge, and for authors of a backend.
 package relay
 
 import (

@@ -1,6 +1,8 @@
 // Package store defines the durable state of one side of the substrate, and implements it in memory. Start with [Store]; package sqlite
 // implements it in a file or in the host's own database.
 //
+// This package is for programs that use package substrate, and for authors of another store.
+//
 // All state is scoped by remote peer: two peers that share a store never see each other's rows (SUBSTRATE-STORE-005).
 package store
 

@@ -1,5 +1,7 @@
 // Package wire defines the substrate's frames, their codec, and the validation that needs no state beyond a single frame.
 //
+// This package is a part of the reference substrate. Programs start from package substrate.
+//
 // # Where to start
 //
 // [Append] encodes a [Frame] as one binary message, and [Decode] decodes it. [Frame.Check] validates a decoded frame, and says which err

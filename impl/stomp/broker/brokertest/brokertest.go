@@ -1,4 +1,6 @@
 // Package brokertest starts a STOMP broker inside a test.
+//
+// This package is for the tests of STOMP clients and of the applications that use them.
 package brokertest
 
 import (

@@ -2,6 +2,8 @@
 // unsettled deliveries and transactions. It does no I/O, starts no goroutine and reads no clock: the
 // driver feeds it decoded frames and times, and takes the octets that it wants written.
 //
+// This package is a part of the reference broker. Programs start from package broker.
+//
 // A [Hub] is not safe for concurrent use; the driver holds one lock around all its calls. For each
 // connection: [Hub.Open], then [Hub.Connect] for CONNECT and STOMP frames and [Hub.Handle] for all
 // others, [Hub.Fail] when decoding failed, and [Hub.Gone] at the end, always. After any call, sessions with

@@ -1,6 +1,8 @@
 // Package otelsink passes the metrics and spans of the substrate to OpenTelemetry. Start with [NewMetrics] and [NewTracer]; package
 // slogsink takes log lines and events.
 //
+// This package is for programs that use package substrate and want its telemetry.
+//
 // It uses the API of OpenTelemetry only: which SDK runs, and where it exports to, is the host's choice.
 package otelsink
 

@@ -1,5 +1,7 @@
 // Package slogsink writes the substrate's logs, events and metrics to a [slog.Logger]. Start with [New], or with [Console] for debugging.
 //
+// This package is for programs that use package substrate and want its telemetry.
+//
 // The keys are fixed: peer, conn, obj, objKind, verb, id, code, from, to, unknown, error; events add event and at, metrics metric,
 // value and the labels of the metric.
 package slogsink

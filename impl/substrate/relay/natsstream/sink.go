@@ -1,5 +1,7 @@
 // Package natsstream implements a relay edge's sink and feed on NATS JetStream. Start with [NewSink] and [NewFeed].
 //
+// This package is for programs that run package substrate as a relay edge.
+//
 // Subjects are PREFIX.PEER.OBJECT. Each "." in a peer id or address is replaced by "=", which neither can contain. A message's metadata
 // is in its headers; its data is the unchanged body of the op or event.
 //

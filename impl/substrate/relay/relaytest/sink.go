@@ -1,4 +1,6 @@
 // Package relaytest provides conformance tests for implementations of relay.Sink and relay.Feed. Start with [Sink] and [Feed].
+//
+// This package is for authors of a backend for a relay edge.
 package relaytest
 
 import (

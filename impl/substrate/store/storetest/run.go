@@ -1,5 +1,7 @@
 // Package storetest is a conformance suite for implementations of store.Store: call [Run] from a test. Each failure reports the expected
 // result, the actual result and the law that was violated.
+//
+// This package is for authors of a store for the substrate.
 package storetest
 
 import (
