@@ -61,7 +61,7 @@ var may = map[string][]string{
 	"spec":        {},
 	"model":       {"spec", "model"},
 	"impl":        {"impl"},
-	"corpus":      {"spec"},
+	"corpus":      {"spec", "corpus"},
 	"conformance": {"spec", "model", "impl", "corpus", "conformance"},
 	"fuzz":        {"spec", "model", "impl", "corpus", "conformance", "fuzz"},
 	"cmd":         {"spec", "model", "impl", "corpus", "conformance", "fuzz", "cmd"},

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/internal/parts"
+	"github.com/assay/assay/conformance/internal/seedrun"
 )
 
 // fuzzBudget ends an input within the ten seconds that go test allows it.
@@ -19,17 +20,23 @@ func checkInput(check parts.Check) string { return "the whole check " + check.Na
 func (x *tester) fuzz(f *testing.F) {
 	f.Helper()
 	x.budget = fuzzBudget
+	if seedrun.IsPlayer() {
+		x.budget = testBudget // instrumented code must get as far as plain go test does, and Go sets no limit here
+	}
+	var seeds []seedrun.Seed
 	random := rand.New(rand.NewPCG(1, 1))
 	for size := 8; size <= 128; size += 8 {
-		f.Add(parts.RandomInput(random, size))
+		seeds = append(seeds, seedrun.Seed{Values: []any{parts.RandomInput(random, size)}, Mutate: true})
 	}
 	checks := map[string]parts.Check{}
 	for _, check := range x.Role.Checks() {
 		if check.Inapplicable(x.Contract) == "" {
 			checks[checkInput(check)] = check
-			f.Add([]byte(checkInput(check)))
+			seeds = append(seeds, seedrun.Seed{Values: []any{[]byte(checkInput(check))}})
 		}
 	}
+	wait := seedrun.Add(f, func() []seedrun.Seed { return seeds })
+	defer wait()
 
 	var (
 		prepared       bool

@@ -15,8 +15,9 @@ import (
 // each step of one short session, so fuzzing is coverage-guided if the broker runs in the same process. Only a violated MUST fails the
 // test.
 //
-// [suitetest.Options.Only] selects generators; `assay fuzz stomp --list` lists them. Under -fuzz the generators that take seconds run
-// only if no other is selected. An input in testdata/fuzz names its generator, and go test plays it whatever is selected.
+// [suitetest.Options.Only] selects generators; `assay fuzz stomp --list` lists them. Under -fuzz the generators that take seconds
+// play only their seeds, unless no other is selected. An input in testdata/fuzz names its generator, and go test plays it whatever is
+// selected.
 func FuzzBroker(f *testing.F, url string, o suitetest.Options) {
 	suite := Server()
 	// No input changes what the first three play. The others try each setting before they begin, which takes seconds.

@@ -1,6 +1,6 @@
 package stomptest
 
-import "github.com/assay/assay/conformance/stomptest/internal/stated"
+import "github.com/assay/assay/conformance/stomptest/internal/clientlimits"
 
 // Limits are what a decoder or a client must enforce: see [FuzzStreamDecoder] and [ClientSection]. A field that is 0 states nothing.
 //
@@ -33,7 +33,7 @@ import "github.com/assay/assay/conformance/stomptest/internal/stated"
 //		// before escaping, and whatever arrives over a limit ends the session.
 //		MoonSTOMP bool `yaml:"moonstomp"`
 //	}
-type Limits = stated.Limits
+type Limits = clientlimits.Limits
 
 // A ClientSection is the part of a profile that describes a STOMP client. [Client] holds the client to its limits.
 //
@@ -42,8 +42,8 @@ type Limits = stated.Limits
 //	type ClientSection struct {
 //		Limits Limits `yaml:"limits"`
 //	}
-type ClientSection = stated.Section
+type ClientSection = clientlimits.Section
 
 // MoonSTOMPLimits returns the default limits of MoonSTOMP, which Assay's own decoder and client have too: lines of 8192 bytes, 128
 // headers, bodies of 1 MiB, and so on (docs/limits.md).
-func MoonSTOMPLimits() Limits { return stated.MoonSTOMP() }
+func MoonSTOMPLimits() Limits { return clientlimits.MoonSTOMP() }

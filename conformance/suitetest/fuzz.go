@@ -2,32 +2,29 @@ package suitetest
 
 import (
 	"context"
-	"flag"
 	"slices"
 	"testing"
 	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/oneline"
-	"github.com/assay/assay/corpus"
+	"github.com/assay/assay/conformance/internal/parsefuzz"
+	"github.com/assay/assay/conformance/internal/seedrun"
 )
 
-// AddSeeds adds the corpus of "stomp" or "sse" to a fuzz test.
+// AddSeeds adds the corpus of "stomp" or "sse" to a fuzz test. Under -fuzz the fuzzer starts from a few dozen of the seeds, and a second
+// process plays all of them; the test fails if one fails there.
 func AddSeeds(f *testing.F, protocol string) {
-	seeds, err := corpus.Seeds(protocol)
-	if err != nil {
-		f.Fatal(err)
-	}
-	for _, seed := range seeds {
-		f.Add(seed)
-	}
+	f.Helper()
+	seedrun.Add(f, func() []seedrun.Seed { return parsefuzz.CorpusSeeds(f, protocol) })
 }
 
 // Fuzz runs a few sessions of each of a suite's generators for every seed that the fuzzer picks. A baseline lists only fixed cases and
 // has no effect here; use [Options.Only] to select generators that avoid a known defect.
 func Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Config) {
 	cfg.Baseline = nil
-	f.Add(uint64(1))
+	wait := seedrun.Add(f, func() []seedrun.Seed { return []seedrun.Seed{{Values: []any{uint64(1)}, Mutate: true}} })
+	defer wait()
 	f.Fuzz(func(t *testing.T, seed uint64) {
 		// One short round: the fuzzer gives an input ten seconds.
 		cfg.Seed, cfg.For, cfg.Sessions = seed, time.Nanosecond, 3
@@ -60,7 +57,7 @@ const inputTime = 8500 * time.Millisecond
 
 // InputContext returns the context for one input of a fuzz test. Under -fuzz it is cancelled before Go would report the input as hung.
 func InputContext(t *testing.T) (context.Context, context.CancelFunc) {
-	if worker := flag.Lookup("test.fuzzworker"); worker == nil || worker.Value.String() != "true" {
+	if !seedrun.IsWorker() {
 		return context.WithCancel(t.Context())
 	}
 	return context.WithTimeout(t.Context(), inputTime)

@@ -47,7 +47,7 @@ func ParseMaxQueued(values []string) (int, bool) {
 
 // decimal reads ASCII digits, with leading zeros or without, up to a limit.
 func decimal(text string, limit int64) (int64, bool) {
-	if !digits(text) {
+	if text == "" || strings.Trim(text, "0123456789") != "" {
 		return 0, false
 	}
 	var n int64

@@ -1,6 +1,7 @@
 package eventbusmodel
 
 import (
+	"io/fs"
 	"os"
 	"slices"
 	"testing"
@@ -13,7 +14,11 @@ import (
 // TestLawsAreEnforcedAndTested: each law listed is in force, is cited where it is enforced, and by a test.
 func TestLawsAreEnforcedAndTested(t *testing.T) {
 	machines := slices.Concat(model.LawsOf(mustBus(t, BusConfig{})), model.LawsOf(mustReducer(t, ReducerConfig{})))
-	machinetest.Laws(t, os.DirFS("."), Laws(), machines, "testdata/bus.txt")
+	stream, err := fs.Glob(os.DirFS("."), "ssestream/*.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	machinetest.Laws(t, os.DirFS("."), Laws(), machines, append(stream, "testdata/bus.txt")...)
 }
 
 // TestBusLawsAreTheirs: a law of the bus is listed if and only if the machine can state it. What is missing needs more than one machine can see: input that

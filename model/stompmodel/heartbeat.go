@@ -1,6 +1,9 @@
 package stompmodel
 
-import "strings"
+import (
+	"strconv"
+	"strings"
+)
 
 // ParseHeartBeat reads the value of a heart-beat header: the milliseconds that the sender can keep and those that it wants, each 0 to 2147483647. It
 // returns false for anything but two plain decimals with one comma between them.
@@ -10,12 +13,12 @@ func ParseHeartBeat(value string) (can, want int, ok bool) {
 	if len(parts) != 2 {
 		return 0, 0, false
 	}
-	can, canOK := readLength(V12, parts[0])
-	want, wantOK := readLength(V12, parts[1])
-	if !canOK || !wantOK || can > maxDeclared || want > maxDeclared {
+	first, firstErr := strconv.ParseUint(parts[0], 10, 31)
+	second, secondErr := strconv.ParseUint(parts[1], 10, 31)
+	if firstErr != nil || secondErr != nil {
 		return 0, 0, false
 	}
-	return can, want, true
+	return int(first), int(second), true
 }
 
 // Intervals returns how often each side must put data on the connection, in milliseconds, 0 for never, when the client said cx,cy and the server sx,sy.

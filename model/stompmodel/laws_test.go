@@ -1,6 +1,7 @@
 package stompmodel
 
 import (
+	"io/fs"
 	"os"
 	"slices"
 	"testing"
@@ -13,7 +14,11 @@ import (
 // TestLawsAreEnforcedAndTested: each law listed is in force, is cited where it is enforced, and by a test.
 func TestLawsAreEnforcedAndTested(t *testing.T) {
 	machines := slices.Concat(model.LawsOf(mustBroker(t, BrokerConfig{})), model.LawsOf(mustSession(t, SessionConfig{})))
-	machinetest.Laws(t, os.DirFS("."), Laws(), machines)
+	codec, err := fs.Glob(os.DirFS("."), "stompcodec/*.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	machinetest.Laws(t, os.DirFS("."), Laws(), machines, codec...)
 }
 
 // TestRulesNameLaws: each rule names a law of the catalogue.

@@ -251,13 +251,13 @@ func TestSessionConfigs(t *testing.T) {
 		want string
 	}{
 		{SessionConfig{}, ""},
-		{SessionConfig{Limits: ok, Tolerance: maxDeclared}, ""},
+		{SessionConfig{Limits: ok, Tolerance: maxTolerance}, ""},
 		{SessionConfig{Limits: SessionLimits{0, 1, 1, 1}}, "Limits.Subscriptions"},
 		{SessionConfig{Limits: SessionLimits{1, 0, 1, 1}}, "Limits.Transactions"},
 		{SessionConfig{Limits: SessionLimits{1, 1, -1, 1}}, "Limits.Receipts"},
 		{SessionConfig{Limits: SessionLimits{1, 1, 1, 0}}, "Limits.Deliveries"},
 		{SessionConfig{Tolerance: -1}, "Tolerance"},
-		{SessionConfig{Tolerance: maxDeclared + 1}, "Tolerance"},
+		{SessionConfig{Tolerance: maxTolerance + 1}, "Tolerance"},
 		{SessionConfig{Scope: []SessionAction{{}}}, "Scope[0].Op"},
 	} {
 		_, err := NewSession(tc.cfg)

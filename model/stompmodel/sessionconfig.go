@@ -50,6 +50,9 @@ type SessionConfig struct {
 	Scope []SessionAction
 }
 
+// maxTolerance is in milliseconds, and as large as a heart-beat interval can be.
+const maxTolerance = 2147483647
+
 // Validate reports the first field that is out of range.
 func (c SessionConfig) Validate() error {
 	if c.Limits != (SessionLimits{}) {
@@ -77,8 +80,8 @@ func (c SessionConfig) Validate() error {
 		}
 	}
 	// STOMP-HEARTBEAT-012
-	if c.Tolerance < 0 || c.Tolerance > maxDeclared {
-		return fmt.Errorf("stompmodel: config: Tolerance is %d, want 0 to %d", c.Tolerance, maxDeclared)
+	if c.Tolerance < 0 || c.Tolerance > maxTolerance {
+		return fmt.Errorf("stompmodel: config: Tolerance is %d, want 0 to %d", c.Tolerance, maxTolerance)
 	}
 	for i, a := range c.Scope {
 		if !a.Op.known() {

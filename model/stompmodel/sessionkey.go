@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"encoding/binary"
 	"slices"
+
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // AppendKey appends the canonical key of s: everything that Step, Actions or an invariant can tell apart but for the absolute time. Time matters only by
@@ -56,15 +58,16 @@ func (m *Session) AppendKey(dst []byte, s SessionState) []byte {
 
 // decoder writes what a decoder will do next; where in the stream it stands tells no futures apart.
 func (k *keyWriter) decoder(s CodecState) {
-	k.int(int(s.phase))
-	k.text(string(s.version))
-	k.text(string(s.line.bytes()))
-	k.text(s.command)
-	k.int(len(s.headers))
-	for _, h := range s.headers {
+	u := stompcodec.UnfinishedOf(s)
+	k.int(u.Phase)
+	k.text(string(s.Version()))
+	k.text(string(u.Line))
+	k.text(u.Command)
+	k.int(len(u.Headers))
+	for _, h := range u.Headers {
 		k.text(h.Name)
 		k.text(h.Value)
 	}
-	k.text(string(s.body.bytes()))
-	k.int(s.length)
+	k.text(string(u.Body))
+	k.int(u.Length)
 }

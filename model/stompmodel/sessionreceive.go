@@ -1,6 +1,10 @@
 package stompmodel
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/assay/assay/model/stompmodel/stompcodec"
+)
 
 // receive answers SessionReceive.
 func (m *Session) receive(s SessionState, now int64, chunk string) (SessionState, []SessionEvent, *breach) {
@@ -41,7 +45,7 @@ func (m *Session) deliver(s SessionState, a SessionAction) (SessionState, []Sess
 		s.begun = a.Rest == RestBegun
 	}
 	for _, f := range a.Frames {
-		s.decoder.version = m.codec.versionAfter(s.decoder.version, f)
+		s.decoder = stompcodec.WithVersion(s.decoder, stompcodec.VersionAfter(m.codec, s.decoder.Version(), f))
 	}
 	return m.digest(s, a.Frames)
 }

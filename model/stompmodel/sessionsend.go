@@ -3,6 +3,8 @@ package stompmodel
 import (
 	"slices"
 	"strings"
+
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // command checks the frame against the records and enters it. On a fault the state returned is worthless.
@@ -89,7 +91,7 @@ func (m *Session) connect(s SessionState, f Frame) (SessionState, *breach) {
 	s.phase, s.offered, s.can, s.want = SessionConnecting, offered, can, want
 	// STOMP-NEGOTIATE-006: octets before CONNECTED ends follow the highest version offered.
 	s.decoder = m.codec.Init()
-	s.decoder.version = s.speaks()
+	s.decoder = stompcodec.WithVersion(s.decoder, s.speaks())
 	return s, nil
 }
 

@@ -4,7 +4,6 @@ package gofuzz
 import (
 	"bytes"
 	"context"
-	"flag"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -15,6 +14,7 @@ import (
 	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/conformance/internal/goterms"
 	"github.com/assay/assay/conformance/internal/network"
+	"github.com/assay/assay/conformance/internal/seedrun"
 	"github.com/assay/assay/conformance/suitetest"
 )
 
@@ -22,7 +22,7 @@ import (
 type Inputs struct {
 	SeedBytes int                            // of the steps of a seed
 	SeedCount func(conformance.Instance) int // seeds for a generator
-	// Slow reports whether a generator waits for the clock. Under -fuzz it then runs only if no other is selected.
+	// Slow reports whether a generator waits for the clock. Its seeds are then mutated only if no other is selected.
 	Slow func(conformance.Instance) bool
 	// OnlyByID, if not nil, reports whether a generator is newer than the saved inputs that pick theirs by number.
 	OnlyByID func(conformance.Instance) bool
@@ -62,13 +62,13 @@ func (p Inputs) Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Con
 	if len(generators) == 0 {
 		f.Fatal("the target has the features for none of the selected generators")
 	}
-	for _, seed := range p.Seeds(generators) {
-		f.Add(seed)
-	}
-	skipMinimising()
+	wait := seedrun.Add(f, func() []seedrun.Seed { return p.marked(generators) })
+	defer wait()
+	// Coverage over sockets and pipes varies from run to run, so minimising would rarely succeed. A generator shrinks its own failures.
+	seedrun.LimitMinimising("0x")
 	played, decided := 0, 0
 	selected, all := byID(generators), byID(conformance.Instances(suite.Campaign().Cases))
-	isWorker, journal := flagValue("test.fuzzworker") == "true", openJournal(f)
+	isWorker, journal := seedrun.IsWorker(), openJournal(f)
 	defer journal.close()
 	f.Fuzz(func(t *testing.T, input []byte) {
 		id, steps, _ := bytes.Cut(input, []byte("\n"))
@@ -120,25 +120,6 @@ func byID(generators []conformance.Instance) map[string]conformance.Instance {
 	return index
 }
 
-// flagValue returns the value of a flag of go test; empty if there is no such flag.
-func flagValue(name string) string {
-	if f := flag.Lookup(name); f != nil {
-		return f.Value.String()
-	}
-	return ""
-}
-
-// skipMinimising keeps Go from spending a minute on each input with new coverage, unless the user asked for that. Coverage over
-// sockets and pipes varies from run to run, so it would rarely succeed, and a failing session is shrunk by its generator.
-func skipMinimising() {
-	const name = "test.fuzzminimizetime"
-	given := false
-	flag.Visit(func(f *flag.Flag) { given = given || f.Name == name })
-	if !given {
-		_ = flag.Set(name, "0x") // without such a flag there is nothing to skip
-	}
-}
-
 // savedSeed returns a file of the test's corpus that holds a uint64, the input of earlier releases; empty if there is none.
 func savedSeed(test string) string {
 	files, _ := filepath.Glob(filepath.Join("testdata", "fuzz", test, "*")) // only a malformed pattern is an error
@@ -182,11 +163,19 @@ func (p Inputs) Pick(generators []conformance.Instance, input []byte) (conforman
 	return generators[int(input[0])%len(generators)], input[1:]
 }
 
+// marked returns the seeds of all generators. The fuzzer starts from those of the quick ones.
+func (p Inputs) marked(generators []conformance.Instance) (seeds []seedrun.Seed) {
+	quick := byID(p.Quick(generators))
+	for _, input := range p.Seeds(generators) {
+		id, _, _ := bytes.Cut(input, []byte("\n"))
+		_, isQuick := quick[string(id)]
+		seeds = append(seeds, seedrun.Seed{Values: []any{input}, Mutate: isQuick})
+	}
+	return seeds
+}
+
 // Seeds returns inputs for each generator.
 func (p Inputs) Seeds(generators []conformance.Instance) (seeds [][]byte) {
-	if flagValue("test.fuzz") != "" {
-		generators = p.Quick(generators)
-	}
 	r := rand.NewChaCha8([32]byte{})
 	for _, in := range generators {
 		for range p.SeedCount(in) {

@@ -3,6 +3,7 @@ package gofuzz
 import (
 	"bytes"
 	"context"
+	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -14,6 +15,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/oneline"
+	"github.com/assay/assay/conformance/internal/seedrun"
 )
 
 // A panic in a goroutine of the target ends the process, and the transcript with it. Under -fuzz Go also discards what a worker prints.
@@ -40,7 +42,7 @@ type journal struct {
 func openJournal(f *testing.F) *journal {
 	j := &journal{close: func() {}}
 	switch folder := os.Getenv(journalsVariable); {
-	case flagValue("test.fuzzworker") == "true" && folder != "":
+	case seedrun.IsWorker() && folder != "":
 		file, err := os.OpenFile(filepath.Join(folder, fmt.Sprint(os.Getpid())), os.O_CREATE|os.O_WRONLY|os.O_APPEND, 0o600)
 		if err == nil {
 			err = debug.SetCrashOutput(file, debug.CrashOptions{})
@@ -54,11 +56,11 @@ func openJournal(f *testing.F) *journal {
 			_, _ = fmt.Fprint(file, j.inputs)
 			_ = file.Close()
 		}
-	case flagValue("test.fuzz") != "":
+	case seedrun.Fuzzing(f):
 		folder = f.TempDir()
 		f.Setenv(journalsVariable, folder)
 		j.close = func() { printJournals(f, folder) }
-	case strings.Contains(flagValue("test.run"), "/"):
+	case strings.Contains(flag.Lookup("test.run").Value.String(), "/"):
 		j.out = os.Stderr // single inputs are run again, as Go suggests after a failure
 	}
 	return j

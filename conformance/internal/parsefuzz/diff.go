@@ -41,7 +41,7 @@ const shrinkTime = 3 * time.Second
 func (d Diff[T]) Run(f *testing.F) {
 	f.Helper()
 	var reported results
-	RunStream(f, d.Protocol, nil, func(t *testing.T, input []byte, pieces Pieces) (int, *Difference) {
+	RunStream(f, d.Protocol, noLimits, func(t *testing.T, input []byte, pieces Pieces) (int, *Difference) {
 		compared, found := d.compare(t, input, pieces)
 		if found == nil {
 			return compared, nil

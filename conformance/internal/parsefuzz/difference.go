@@ -13,7 +13,7 @@ type Difference struct {
 	Field   string // "body"; empty: the whole item
 	Name    string // of a header
 	Problem string // "is cut short"
-	Law     string
+	Law     string // empty: the reader breaks no law, but contradicts the options of its test
 
 	Expected, Seen string // as printed
 	Input          []byte // the item as it was written
@@ -30,6 +30,9 @@ func (d *Difference) Headline() string {
 	}
 	if d.Name != "" {
 		subject += " " + Clip(d.Name, 0)
+	}
+	if d.Law == "" {
+		return subject + " " + d.Problem
 	}
 	return fmt.Sprintf("%s %s (%s)", subject, d.Problem, d.Law)
 }

@@ -11,6 +11,10 @@ import (
 // Allowance returns how far a reader may go past a limit before it notices. It may check once for each buffer, and double its buffers.
 func Allowance(limit int) int { return limit + 1<<20 }
 
+// OverrunPiece returns the size of the reads with which an item goes on past a limit. It grows with the limit, since many readers search
+// their whole buffer again after each read.
+func OverrunPiece(limit int) int { return max(4<<10, limit/256) }
+
 // An Overrun is an input with an item that has outgrown a limit, and goes on for far longer than any reader may wait.
 type Overrun struct {
 	Start  []byte // up to the first byte over the limit

@@ -3,27 +3,24 @@
 package parsefuzz
 
 import (
-	"flag"
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 
-	"github.com/assay/assay/corpus"
+	"github.com/assay/assay/conformance/internal/seedrun"
 )
 
 // A Check judges one input. compared is how many frames or events the reader was required to return.
 type Check func(t *testing.T, input []byte) (compared int, d *Difference)
 
-// Run fuzzes with the corpus of a protocol and further seeds.
-func Run(f *testing.F, protocol string, more [][]byte, check Check) {
+// Run fuzzes with the corpus of a protocol and the seeds at the stated limits.
+func Run(f *testing.F, protocol string, atLimits func() [][]byte, check Check) {
 	f.Helper()
-	seeds := append(corpusOf(f, protocol), more...)
-	for _, seed := range seeds {
-		f.Add(seed)
-	}
-	results := newResults(f, len(seeds))
+	results, wait := start(f, func() []seedrun.Seed { return wholeSeeds(f, protocol, atLimits()) })
+	defer wait()
 	f.Fuzz(func(t *testing.T, input []byte) {
-		results.inputs.Add(1)
+		results.begin(t, input)
 		compared, d := check(t, input)
 		results.add(t, compared, d)
 	})
@@ -32,30 +29,13 @@ func Run(f *testing.F, protocol string, more [][]byte, check Check) {
 // A StreamCheck is a [Check] for a reader that gets its input in pieces.
 type StreamCheck func(t *testing.T, input []byte, pieces Pieces) (compared int, d *Difference)
 
-// RunStream is [Run] with pieces that the fuzzer chooses. Each of the further seeds is tried in all the usual pieces.
-func RunStream(f *testing.F, protocol string, more [][]byte, check StreamCheck) {
+// RunStream is [Run] with pieces that the fuzzer chooses.
+func RunStream(f *testing.F, protocol string, atLimits func() [][]byte, check StreamCheck) {
 	f.Helper()
-	seeds := 0
-	add := func(seed []byte, ways ...Pieces) {
-		for _, pieces := range ways {
-			f.Add(seed, []byte(pieces))
-			seeds++
-		}
-	}
-	for i, seed := range corpusOf(f, protocol) {
-		// A fuzzer spends equal time on each seed, so the large ones share the ways among them.
-		if len(seed) < smallSeed {
-			add(seed, usualPieces[:2]...)
-		} else {
-			add(seed, usualPieces[i%len(usualPieces)])
-		}
-	}
-	for _, seed := range more {
-		add(seed, usualPieces...)
-	}
-	results := newResults(f, seeds)
+	results, wait := start(f, func() []seedrun.Seed { return streamSeeds(f, protocol, atLimits()) })
+	defer wait()
 	f.Fuzz(func(t *testing.T, input, pieces []byte) {
-		results.inputs.Add(1)
+		results.begin(t, input)
 		compared, d := check(t, input, pieces)
 		if d != nil {
 			d.Notes = append(d.Notes, Pieces(pieces).describe(input))
@@ -64,18 +44,11 @@ func RunStream(f *testing.F, protocol string, more [][]byte, check StreamCheck) 
 	})
 }
 
-const smallSeed = 256
+// noLimits is for a test that has no seeds at limits.
+func noLimits() [][]byte { return nil }
 
-func corpusOf(f *testing.F, protocol string) [][]byte {
-	f.Helper()
-	seeds, err := corpus.Seeds(protocol)
-	if err != nil {
-		f.Fatal(err)
-	}
-	return seeds
-}
-
-func fuzzing() bool { return flag.Lookup("test.fuzz").Value.String() != "" }
+// minimising is how many runs Go may spend on making one input smaller. That cuts most of a failing input, and keeps the fuzzer mutating.
+const minimising = "100x"
 
 // results are those of all inputs of one fuzz test.
 type results struct {
@@ -83,15 +56,30 @@ type results struct {
 	explained        sync.Map
 }
 
-func newResults(f *testing.F, seeds int) *results {
-	r := &results{}
+// start adds the seeds. wait is as for [seedrun.Add].
+func start(f *testing.F, seeds func() []seedrun.Seed) (r *results, wait func()) {
+	f.Helper()
+	r, count := &results{}, 0
+	seedrun.LimitMinimising(minimising)
+	wait = seedrun.Add(f, func() []seedrun.Seed {
+		f.Helper()
+		all := seeds()
+		count = len(all)
+		return all
+	})
 	f.Cleanup(func() {
 		// With fewer inputs the user has picked some with -run.
-		if !fuzzing() && !f.Failed() && r.inputs.Load() >= int64(seeds) && r.compared.Load() == 0 {
+		if !seedrun.Fuzzing(f) && !f.Failed() && r.inputs.Load() >= int64(count) && r.compared.Load() == 0 {
 			f.Error("nothing was compared: every valid input was skipped, or is beyond the stated limits")
 		}
 	})
-	return r
+	return r, wait
+}
+
+func (r *results) begin(t *testing.T, input []byte) {
+	r.inputs.Add(1)
+	// Twice what Go allows, and more for a large input: the time of a correct reader may grow with the square of the size.
+	seedrun.Watch(t, 20*time.Second+time.Duration(len(input)>>12)*time.Second)
 }
 
 func (r *results) add(t *testing.T, compared int, d *Difference) {
@@ -109,29 +97,8 @@ func (r *results) add(t *testing.T, compared int, d *Difference) {
 // there each has to be whole.
 func (r *results) seen(t *testing.T, kind string) (first any, again bool) {
 	first, again = r.explained.LoadOrStore(kind, t.Name())
-	return first, again && !fuzzing()
+	return first, again && !seedrun.IsWorker()
 }
-
-// SizesAround returns the sizes that test a stated limit: the limit, one more, and clearly more, for a reader that counts in
-// another way. It returns none for no limit, or for one above most.
-func SizesAround(limit, most int) []int {
-	if limit == 0 || limit > most {
-		return nil
-	}
-	return []int{limit, limit + 1, limit + 64}
-}
-
-// MostBytes is the largest limit that gets seeds. Go gives an input ten seconds.
-const MostBytes = 16 << 20
 
 // Beyond reports whether a size is over a limit, of which 0 means none.
 func Beyond(size, limit int) bool { return limit > 0 && size > limit }
-
-// Filler returns n letters, or none if n is negative.
-func Filler(n int) string {
-	b := make([]byte, max(n, 0))
-	for i := range b {
-		b[i] = 'a' + byte(i%23)
-	}
-	return string(b)
-}

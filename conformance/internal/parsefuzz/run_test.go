@@ -13,7 +13,7 @@ func FuzzHelper(f *testing.F) {
 	if mode == "" {
 		f.Skip("TestRun runs it")
 	}
-	Run(f, "sse", nil, func(t *testing.T, _ []byte) (int, *Difference) {
+	Run(f, "sse", noLimits, func(t *testing.T, _ []byte) (int, *Difference) {
 		if mode == "skips" {
 			t.Skip()
 		}

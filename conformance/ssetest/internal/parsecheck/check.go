@@ -7,11 +7,11 @@ import (
 	"unicode/utf8"
 
 	"github.com/assay/assay/conformance/internal/parsefuzz"
-	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
 )
 
 // Check returns how many events of the input the parser had to return, and its first difference from the model.
-func Check(input []byte, limits Limits, parse func([]byte) []eventbusmodel.StreamEvent) (int, *parsefuzz.Difference) {
+func Check(input []byte, limits Limits, lacks Lacks, parse func([]byte) []ssestream.StreamEvent) (int, *parsefuzz.Difference) {
 	if !utf8.Valid(input) {
 		parse(slices.Clone(input))
 		return 0, nil
@@ -22,17 +22,18 @@ func Check(input []byte, limits Limits, parse func([]byte) []eventbusmodel.Strea
 	if i := slices.IndexFunc(all, func(b block) bool { return b.beyond }); i >= 0 {
 		required, end = all[:i], all[i].start
 	}
-	exact := list(input[:end], required)
-	d := exact.Exactly(parse(slices.Clone(input[:end])))
+	exact, got := list(input[:end], required, lacks), parse(slices.Clone(input[:end]))
+	d := cmp.Or(lacks.contradictedBy(got), exact.Exactly(got))
 	if d == nil && end < len(input) {
-		d = list(input, all).WholeOrAbsent(parse(slices.Clone(input)))
+		got = parse(slices.Clone(input))
+		d = cmp.Or(lacks.contradictedBy(got), list(input, all, lacks).WholeOrAbsent(got))
 	}
 	return exact.Len, d
 }
 
 // An event is the model's reading of a block.
 type event struct {
-	eventbusmodel.StreamEvent
+	ssestream.StreamEvent
 	block int
 	// otherIDs are the last event ids that a parser has here if it refused earlier blocks, or parts of them.
 	otherIDs []string
@@ -42,11 +43,11 @@ func (e event) allowsID(id string) bool {
 	return id == e.LastEventID || slices.Contains(e.otherIDs, id)
 }
 
-func typeOf(e eventbusmodel.StreamEvent) string { return cmp.Or(e.Type, "message") }
+func typeOf(e ssestream.StreamEvent) string { return cmp.Or(e.Type, "message") }
 
-func list(body []byte, blocks []block) parsefuzz.List[eventbusmodel.StreamEvent] {
+func list(body []byte, blocks []block, lacks Lacks) parsefuzz.List[ssestream.StreamEvent] {
 	r := reporter{blocks: blocks}
-	modelled := eventbusmodel.ParseStream(body).Events
+	modelled := ssestream.ParseStream(body).Events
 	ids := []string{""}
 	for i, b := range blocks {
 		if len(b.ids) > 0 && !b.beyond {
@@ -55,16 +56,16 @@ func list(body []byte, blocks []block) parsefuzz.List[eventbusmodel.StreamEvent]
 			ids = append(ids, b.ids...)
 		}
 		if b.hasData && b.finished {
-			e := event{StreamEvent: modelled[len(r.events)], block: i}
+			e := event{StreamEvent: lacks.strip(modelled[len(r.events)]), block: i}
 			if len(b.ids) == 0 {
 				e.otherIDs = ids
 			}
 			r.events = append(r.events, e)
 		}
 	}
-	return parsefuzz.List[eventbusmodel.StreamEvent]{
+	return parsefuzz.List[ssestream.StreamEvent]{
 		Len: len(modelled), Changed: r.changed, Missing: r.missing, Extra: r.extra,
-		Equal: func(i int, got eventbusmodel.StreamEvent) bool {
+		Equal: func(i int, got ssestream.StreamEvent) bool {
 			e := r.events[i]
 			return e.Type == typeOf(got) && e.Data == got.Data && e.allowsID(got.LastEventID)
 		},

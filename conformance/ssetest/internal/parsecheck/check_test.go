@@ -12,7 +12,7 @@ import (
 
 	"github.com/assay/assay/conformance/internal/parsefuzz"
 	"github.com/assay/assay/corpus"
-	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
 	"github.com/assay/assay/spec"
 	"github.com/assay/assay/spec/testtier"
 )
@@ -40,7 +40,7 @@ func splitLines(data []byte, atEOF bool) (int, []byte, error) {
 	return i + 1, data[:i], nil
 }
 
-func (p parser) parse(body []byte) (events []eventbusmodel.StreamEvent) {
+func (p parser) parse(body []byte) (events []ssestream.StreamEvent) {
 	if p.before != nil {
 		body = p.before(body)
 	}
@@ -50,7 +50,7 @@ func (p parser) parse(body []byte) (events []eventbusmodel.StreamEvent) {
 	if p.split != nil {
 		lines.Split(p.split)
 	}
-	var e eventbusmodel.StreamEvent
+	var e ssestream.StreamEvent
 	var data []string
 	refused := false
 	for lines.Scan() {
@@ -98,7 +98,7 @@ func firstDifference(t *testing.T, p parser, stated Limits) (compared int, d *pa
 		t.Fatal(err)
 	}
 	for _, seed := range slices.Concat(seeds, stated.Seeds()) {
-		n, d := Check(seed, stated, p.parse)
+		n, d := Check(seed, stated, Lacks{}, p.parse)
 		compared += n
 		if d != nil {
 			return compared, d
@@ -203,7 +203,7 @@ func FuzzLegalParserIsNeverAccused(f *testing.F) {
 		if goesOn {
 			p = parser{longestLine: int(line), dropsEvent: true}
 		}
-		if _, d := Check(input, Limits{Line: int(line)}, p.parse); d != nil {
+		if _, d := Check(input, Limits{Line: int(line)}, Lacks{}, p.parse); d != nil {
 			t.Fatal(d)
 		}
 	})

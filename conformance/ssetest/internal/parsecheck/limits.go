@@ -6,7 +6,7 @@ import (
 	"github.com/assay/assay/conformance/internal/parsefuzz"
 )
 
-// Limits are the sizes beyond which a parser may refuse: those of ssetest.ParserLimits, and the bytes of an event's data.
+// Limits are the sizes beyond which a parser may refuse: those of parsertest.Options, and the bytes of an event's data.
 type Limits struct{ Line, Event, Data int }
 
 // Seeds returns bodies with a line or an event at or just beyond a limit, and a small event behind it.

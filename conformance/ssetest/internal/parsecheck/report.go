@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/assay/assay/conformance/internal/parsefuzz"
-	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
 )
 
 // A reporter words the differences from the events of one body, and picks their laws.
@@ -52,7 +52,7 @@ func noteFeatures(d *parsefuzz.Difference) {
 	)
 }
 
-const stateItsLimit = "If the parser refuses such a size on purpose, state its limit with ssetest.FuzzParserWithin."
+const stateItsLimit = "If the parser refuses such a size on purpose, state its limit in parsertest.Options, or with ssetest.FuzzParserWithin."
 
 func (r reporter) missing(i int) *parsefuzz.Difference {
 	d := r.about(i)
@@ -71,7 +71,7 @@ func (r reporter) missing(i int) *parsefuzz.Difference {
 	return d
 }
 
-func (r reporter) extra(i int, got eventbusmodel.StreamEvent) *parsefuzz.Difference {
+func (r reporter) extra(i int, got ssestream.StreamEvent) *parsefuzz.Difference {
 	d, blocks := r.about(i), r.leadingTo(i)
 	d.Item, d.Problem, d.Law, d.Seen = "an event", "was returned that is not in the input", "EVENTBUS-WHATWG-009", describe(got)
 	if i < len(r.events) {
@@ -89,7 +89,7 @@ func (r reporter) extra(i int, got eventbusmodel.StreamEvent) *parsefuzz.Differe
 	return d
 }
 
-func (r reporter) changed(i int, got eventbusmodel.StreamEvent) *parsefuzz.Difference {
+func (r reporter) changed(i int, got ssestream.StreamEvent) *parsefuzz.Difference {
 	e, d := r.events[i], r.about(i)
 	b := r.blocks[e.block]
 	var want, seen string
@@ -124,9 +124,16 @@ func (r reporter) changed(i int, got eventbusmodel.StreamEvent) *parsefuzz.Diffe
 	default:
 		noteFeatures(d)
 	}
+	returnedBefore := func(has func(event) bool) bool { return slices.ContainsFunc(r.events[:i], has) }
+	switch {
+	case d.Field == "LastEventID" && seen == "" && !returnedBefore(func(e event) bool { return e.LastEventID != "" }):
+		d.Notes = append(d.Notes, "If the parser reports no ids at all, state NoIDs in the options of parsertest.")
+	case d.Field == "Type" && seen == "message" && !returnedBefore(func(e event) bool { return e.Type != "message" }):
+		d.Notes = append(d.Notes, "If the parser reports no types at all, state NoTypes in the options of parsertest.")
+	}
 	return d
 }
 
-func describe(e eventbusmodel.StreamEvent) string {
+func describe(e ssestream.StreamEvent) string {
 	return fmt.Sprintf("Type %s, Data %s, LastEventID %s", parsefuzz.Clip(typeOf(e), 0), parsefuzz.Clip(e.Data, 0), parsefuzz.Clip(e.LastEventID, 0))
 }

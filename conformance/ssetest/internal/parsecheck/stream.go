@@ -7,10 +7,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/dustin/go-humanize"
-
 	"github.com/assay/assay/conformance/internal/parsefuzz"
-	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
 )
 
 const (
@@ -18,26 +16,27 @@ const (
 	marker   = "data:Z\n\n"
 )
 
-// Enforced are ssetest.StreamLimits.
+// Enforced are the limits of parsertest.StreamOptions.
 type Enforced struct{ Line, Data, Event int }
 
 // A Read returns the events that the parser under test reads from r.
-type Read func(r io.Reader) []eventbusmodel.StreamEvent
+type Read func(r io.Reader) []ssestream.StreamEvent
 
 // A Stream checks a parser that reads a stream and must enforce its limits. It serves all inputs of that parser.
 type Stream struct {
 	limits Enforced
 	within Limits
+	lacks  Lacks
 	meter  parsefuzz.Meter
 	lax    func(*parsefuzz.Difference)
 }
 
 // NewStream returns the check, or an error for limits that it cannot try. lax is told of what fails no test.
-func NewStream(l Enforced, lax func(*parsefuzz.Difference)) (*Stream, error) {
+func NewStream(l Enforced, lacks Lacks, lax func(*parsefuzz.Difference)) (*Stream, error) {
 	if min(l.Line, l.Data, l.Event) < 0 || max(l.Line, l.Data, l.Event) > parsefuzz.MostBytes {
-		return nil, fmt.Errorf("StreamLimits%+v: a limit can be tried from 1 to %d bytes; 0 states none", l, parsefuzz.MostBytes)
+		return nil, fmt.Errorf("limits %+v: a limit can be tried from 1 byte to %d MiB; 0 states none", l, parsefuzz.MostBytes>>20)
 	}
-	s := &Stream{limits: l, within: Limits{Line: l.Line, Event: l.Event, Data: l.Data}, lax: lax}
+	s := &Stream{limits: l, within: Limits{Line: l.Line, Event: l.Event, Data: l.Data}, lacks: lacks, lax: lax}
 	if l.Line > 0 {
 		s.within.Line += len("\n")
 	}
@@ -108,7 +107,7 @@ func (s *Stream) Seeds() (seeds [][]byte) {
 // Check returns how many events of the input the parser had to return, and its first difference from the model.
 func (s *Stream) Check(input []byte, pieces parsefuzz.Pieces, read Read) (int, *parsefuzz.Difference) {
 	p := play{s, pieces, read}
-	required, d := Check(input, s.within, p.parse)
+	required, d := Check(input, s.within, s.lacks, p.parse)
 	if d != nil {
 		return required, p.explain(d)
 	}
@@ -130,11 +129,11 @@ type play struct {
 	read   Read
 }
 
-func (p play) parse(input []byte) (events []eventbusmodel.StreamEvent) {
+func (p play) parse(input []byte) (events []ssestream.StreamEvent) {
 	if allocated := p.meter.Excess(len(input), func() { events = p.read(p.pieces.Stream(input)) }); allocated > 0 {
 		p.lax(&parsefuzz.Difference{
 			Item: "the parser", Problem: "allocates out of proportion to its input", Law: exactLaw, Input: input,
-			Seen: fmt.Sprintf("%s allocated for an input of %d bytes", humanize.IBytes(allocated), len(input)),
+			Seen: fmt.Sprintf("%d MiB allocated for an input of %d bytes", allocated>>20, len(input)),
 		})
 	}
 	return events
@@ -185,8 +184,10 @@ func (p play) checkRefusal(event block) *parsefuzz.Difference {
 // checkEarly sends an event that does not end, and sees how far the parser follows.
 func (p play) checkEarly(d *parsefuzz.Difference, b bound) *parsefuzz.Difference {
 	allowed := parsefuzz.Allowance(b.limit) + 2*b.limit // a line of the filler has more bytes than its value
-	overrun := parsefuzz.Overrun{Start: []byte(b.start), Pieces: p.pieces, Filler: b.filler, Length: 4 * allowed, Piece: 4 << 10, End: []byte("\n\n" + marker)}
-	var got []eventbusmodel.StreamEvent
+	overrun := parsefuzz.Overrun{
+		Start: []byte(b.start), Pieces: p.pieces, Filler: b.filler, Length: 4 * allowed, Piece: parsefuzz.OverrunPiece(b.limit), End: []byte("\n\n" + marker),
+	}
+	var got []ssestream.StreamEvent
 	read := func(r io.Reader) { got = p.read(r) }
 	further := overrun.Play(read)
 	if further <= allowed || len(got) == 1 && got[0].Data == "Z" && !overrun.Held(read) {

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance/internal/parsefuzz"
-	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
 )
 
 // A bounded parser reads data fields with LF as line ending.
@@ -17,7 +17,7 @@ type bounded struct {
 	skips bool // it goes on after one that is too large
 }
 
-func (b bounded) read(r io.Reader) (events []eventbusmodel.StreamEvent) {
+func (b bounded) read(r io.Reader) (events []ssestream.StreamEvent) {
 	var data []string
 	var line []byte
 	size, joined, length, tooLarge := 0, -1, 0, false
@@ -41,7 +41,7 @@ func (b bounded) read(r io.Reader) (events []eventbusmodel.StreamEvent) {
 				return events
 			}
 			if !tooLarge && data != nil {
-				events = append(events, eventbusmodel.StreamEvent{Data: strings.Join(data, "\n")})
+				events = append(events, ssestream.StreamEvent{Data: strings.Join(data, "\n")})
 			}
 			data, size, joined, tooLarge = nil, 0, -1, false
 		}
@@ -68,7 +68,7 @@ func TestEachLimitMustBeExactAndEarly(t *testing.T) {
 			{Enforced: with(n), late: true}:  name + " is not refused before the rest has come",
 			{Enforced: with(n), late: true, skips: true}: name + " is not refused before the rest has come",
 		} {
-			s, err := NewStream(with(n), func(d *parsefuzz.Difference) { t.Error(d) })
+			s, err := NewStream(with(n), Lacks{}, func(d *parsefuzz.Difference) { t.Error(d) })
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
-	"github.com/assay/assay/conformance/stomptest/internal/stated"
+	"github.com/assay/assay/conformance/stomptest/internal/clientlimits"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec"
 )
@@ -22,7 +22,7 @@ func TestClientCatalogue(t *testing.T) {
 		options[i] = driver.OptionOf(name)
 	}
 	options = append(options, driver.LeavesUnread, driver.Waits)
-	for field := range reflect.TypeFor[stated.Limits]().Fields() {
+	for field := range reflect.TypeFor[clientlimits.Limits]().Fields() {
 		options = append(options, "limits."+field.Tag.Get("yaml"))
 	}
 	suitetest.Catalogue{

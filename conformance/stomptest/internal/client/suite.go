@@ -8,7 +8,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/client/fuzzer"
 	"github.com/assay/assay/conformance/stomptest/internal/client/limits"
-	"github.com/assay/assay/conformance/stomptest/internal/stated"
+	"github.com/assay/assay/conformance/stomptest/internal/clientlimits"
 )
 
 // Suite returns the suite that judges STOMP clients: it plays the broker, fair and deviant, to a testee
@@ -39,7 +39,7 @@ func Suite() *conformance.Suite {
 		Laws:         suitedef.LawsOf("stomp"),
 		Cases:        cases,
 		Generators:   append(slices.Concat(applicationGenerators(), fuzzer.Generators()), varied(cases).Generator(), limits.Generator()),
-		Section:      stated.Section{},
+		Section:      clientlimits.Section{},
 		Subprotocols: []string{"v12.stomp", "v11.stomp", "v10.stomp"},
 		WebSocket:    true,
 		Schemes:      []string{"exec"},

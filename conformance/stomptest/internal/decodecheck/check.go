@@ -6,11 +6,11 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance/internal/parsefuzz"
-	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // A Decode returns the frames that the decoder under test reads from a stream.
-type Decode func(stream []byte) []stompmodel.Frame
+type Decode func(stream []byte) []stompcodec.Frame
 
 // Check returns how many frames of the input the decoder had to return, and its first difference from the model. log is told of
 // readings that the laws call lax.
@@ -46,7 +46,7 @@ func checkValid(valid []byte, all []frame, limits Limits, decode Decode, log fun
 			return len(required), d
 		}
 		for _, f := range all {
-			if f.connectWithBackslash() && !slices.ContainsFunc(got, func(g stompmodel.Frame) bool { return same(f.Frame, g) }) {
+			if f.connectWithBackslash() && !slices.ContainsFunc(got, func(g stompcodec.Frame) bool { return same(f.Frame, g) }) {
 				log("lax: a " + f.Command + " with a backslash in a header is refused or unescaped (STOMP-ESC-007)")
 				break
 			}
@@ -55,17 +55,17 @@ func checkValid(valid []byte, all []frame, limits Limits, decode Decode, log fun
 	return len(required), nil
 }
 
-func list(frames []frame, limits Limits) parsefuzz.List[stompmodel.Frame] {
+func list(frames []frame, limits Limits) parsefuzz.List[stompcodec.Frame] {
 	r := reporter{frames, limits}
-	return parsefuzz.List[stompmodel.Frame]{
+	return parsefuzz.List[stompcodec.Frame]{
 		Len: len(frames), Changed: r.changed, Missing: r.missing, Extra: r.extra,
-		Equal: func(i int, got stompmodel.Frame) bool {
-			return slices.ContainsFunc(frames[i].readings(), func(want stompmodel.Frame) bool { return same(want, got) })
+		Equal: func(i int, got stompcodec.Frame) bool {
+			return slices.ContainsFunc(frames[i].readings(), func(want stompcodec.Frame) bool { return same(want, got) })
 		},
 	}
 }
 
-func same(want, got stompmodel.Frame) bool {
+func same(want, got stompcodec.Frame) bool {
 	if want.Command != got.Command || !bytes.Equal(want.Body, got.Body) {
 		return false
 	}
@@ -74,7 +74,7 @@ func same(want, got stompmodel.Frame) bool {
 }
 
 // differentHeader returns the first name whose first value is not the same in both frames (STOMP-HDR-009).
-func differentHeader(want, got stompmodel.Frame) (name string, differs bool) {
+func differentHeader(want, got stompcodec.Frame) (name string, differs bool) {
 	if slices.Equal(want.Headers, got.Headers) {
 		return "", false
 	}
@@ -89,7 +89,7 @@ func differentHeader(want, got stompmodel.Frame) (name string, differs bool) {
 	return "", false
 }
 
-func firstValues(f stompmodel.Frame) map[string]string {
+func firstValues(f stompcodec.Frame) map[string]string {
 	m := make(map[string]string, len(f.Headers))
 	for _, h := range slices.Backward(f.Headers) {
 		m[h.Name] = h.Value

@@ -10,7 +10,7 @@ import (
 
 	"github.com/assay/assay/conformance/internal/parsefuzz"
 	"github.com/assay/assay/corpus"
-	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 	"github.com/assay/assay/spec"
 	"github.com/assay/assay/spec/testtier"
 )
@@ -35,11 +35,11 @@ func firstDifference(t *testing.T, d decoder, stated Limits) (compared int, diff
 }
 
 func cutsBodies(n int) decoder {
-	return decoder{change: func(f *stompmodel.Frame) { f.Body = f.Body[:min(n, len(f.Body))] }}
+	return decoder{change: func(f *stompcodec.Frame) { f.Body = f.Body[:min(n, len(f.Body))] }}
 }
 
-func changesHeaders(change func(h *stompmodel.Header)) decoder {
-	return decoder{change: func(f *stompmodel.Frame) {
+func changesHeaders(change func(h *stompcodec.Header)) decoder {
+	return decoder{change: func(f *stompcodec.Frame) {
 		for i := range f.Headers {
 			change(&f.Headers[i])
 		}
@@ -62,12 +62,12 @@ func TestSeedsFindFaults(t *testing.T) {
 		"cuts bodies at its limit":   {cutsBodies(4096), Limits{Body: 4096}, "beyond the stated limits"},
 		"cuts at a limit past seeds": {cutsBodies(3 << 20), Limits{Body: 3 << 20}, "first difference is at byte 3145728"},
 		"cuts values at 8192": {
-			changesHeaders(func(h *stompmodel.Header) { h.Value = h.Value[:min(8192, len(h.Value))] }),
+			changesHeaders(func(h *stompcodec.Header) { h.Value = h.Value[:min(8192, len(h.Value))] }),
 			Limits{Line: 8192},
 			`header "k" is cut short (STOMP-HDR-001)`,
 		},
 		"keeps 128 headers": {
-			decoder{change: func(f *stompmodel.Frame) { f.Headers = f.Headers[:min(128, len(f.Headers))] }}, Limits{Headers: 128}, "is missing (STOMP-HDR-001)",
+			decoder{change: func(f *stompcodec.Frame) { f.Headers = f.Headers[:min(128, len(f.Headers))] }}, Limits{Headers: 128}, "is missing (STOMP-HDR-001)",
 		},
 		"has a limit of lines unstated":   {decoder{limits: Limits{Line: 64 << 10}}, Limits{}, "stomptest.FuzzDecoderWithin"},
 		"has a limit of headers unstated": {decoder{limits: Limits{Headers: 1000}}, Limits{}, "Headers: 1025"},
@@ -79,12 +79,12 @@ func TestSeedsFindFaults(t *testing.T) {
 		"knows no CRLF":                   {decoder{onlyLF: true}, Limits{}, "STOMP-FRAME-0"},
 		"returns heart-beats":             {decoder{heartBeats: true}, Limits{}, "(STOMP-FRAME-010)"},
 		"does not unescape":               {decoder{verbatim: []string{"CONNECT", "CONNECTED", "SEND"}}, Limits{}, "(STOMP-ESC-001)"},
-		"trims values":                    {changesHeaders(func(h *stompmodel.Header) { h.Value = strings.Trim(h.Value, " ") }), Limits{}, "(STOMP-HDR-007)"},
-		"folds names":                     {changesHeaders(func(h *stompmodel.Header) { h.Name = strings.ToLower(h.Name) }), Limits{}, "(STOMP-HDR-006)"},
-		"takes the last value":            {decoder{change: func(f *stompmodel.Frame) { slices.Reverse(f.Headers) }}, Limits{}, "(STOMP-HDR-009)"},
-		"trims bodies":                    {decoder{change: func(f *stompmodel.Frame) { f.Body = bytes.TrimSpace(f.Body) }}, Limits{}, "(STOMP-BODY-014)"},
-		"drops empty values": {decoder{change: func(f *stompmodel.Frame) {
-			f.Headers = slices.DeleteFunc(f.Headers, func(h stompmodel.Header) bool { return h.Value == "" })
+		"trims values":                    {changesHeaders(func(h *stompcodec.Header) { h.Value = strings.Trim(h.Value, " ") }), Limits{}, "(STOMP-HDR-007)"},
+		"folds names":                     {changesHeaders(func(h *stompcodec.Header) { h.Name = strings.ToLower(h.Name) }), Limits{}, "(STOMP-HDR-006)"},
+		"takes the last value":            {decoder{change: func(f *stompcodec.Frame) { slices.Reverse(f.Headers) }}, Limits{}, "(STOMP-HDR-009)"},
+		"trims bodies":                    {decoder{change: func(f *stompcodec.Frame) { f.Body = bytes.TrimSpace(f.Body) }}, Limits{}, "(STOMP-BODY-014)"},
+		"drops empty values": {decoder{change: func(f *stompcodec.Frame) {
+			f.Headers = slices.DeleteFunc(f.Headers, func(h stompcodec.Header) bool { return h.Value == "" })
 		}}, Limits{}, "is missing (STOMP-HDR-002)"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -109,10 +109,10 @@ func TestLegalDecodersPass(t *testing.T) {
 		"stops at a limit":         {limits: limits},
 		"goes on behind a limit":   {limits: limits, skipsRefused: true},
 		"fails a whole stream":     {limits: Limits{Frame: 4096}, losesAll: true},
-		"consumes content-length": {change: func(f *stompmodel.Frame) {
-			f.Headers = slices.DeleteFunc(f.Headers, func(h stompmodel.Header) bool { return h.Name == "content-length" })
+		"consumes content-length": {change: func(f *stompcodec.Frame) {
+			f.Headers = slices.DeleteFunc(f.Headers, func(h stompcodec.Header) bool { return h.Name == "content-length" })
 		}},
-		"refuses lengths that conflict": {refuses: func(f stompmodel.Frame) bool {
+		"refuses lengths that conflict": {refuses: func(f stompcodec.Frame) bool {
 			return len(slices.Compact(frame{Frame: f}.values("content-length"))) > 1
 		}},
 	} {
@@ -149,7 +149,7 @@ func TestWhatIsRequired(t *testing.T) {
 }
 
 func TestAnEOLAtTheStartMayBeRefused(t *testing.T) {
-	strict := func(stream []byte) []stompmodel.Frame {
+	strict := func(stream []byte) []stompcodec.Frame {
 		if stream[0] == '\n' {
 			return nil
 		}

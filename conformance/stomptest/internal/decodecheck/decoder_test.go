@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // A decoder is written apart from the model. Its zero value is correct, and each field changes one thing.
@@ -18,11 +18,11 @@ type decoder struct {
 	lengthBase   int
 	onlyLF       bool
 	heartBeats   bool // are returned as frames
-	refuses      func(stompmodel.Frame) bool
-	change       func(*stompmodel.Frame)
+	refuses      func(stompcodec.Frame) bool
+	change       func(*stompcodec.Frame)
 }
 
-func (d decoder) decode(rest []byte) (frames []stompmodel.Frame) {
+func (d decoder) decode(rest []byte) (frames []stompcodec.Frame) {
 	for len(rest) > 0 {
 		f, behind, fits, ok := d.next(rest)
 		rest = behind
@@ -42,7 +42,7 @@ func (d decoder) decode(rest []byte) (frames []stompmodel.Frame) {
 	return frames
 }
 
-func (d decoder) next(stream []byte) (f stompmodel.Frame, rest []byte, fits, ok bool) {
+func (d decoder) next(stream []byte) (f stompcodec.Frame, rest []byte, fits, ok bool) {
 	rest, longest := stream, 0
 	line := func() string {
 		var text []byte
@@ -66,7 +66,7 @@ func (d decoder) next(stream []byte) (f stompmodel.Frame, rest []byte, fits, ok 
 		if !slices.Contains(verbatim, f.Command) {
 			name, value = unescaper.Replace(name), unescaper.Replace(value)
 		}
-		f.Headers = append(f.Headers, stompmodel.Header{Name: name, Value: value})
+		f.Headers = append(f.Headers, stompcodec.Header{Name: name, Value: value})
 	}
 	n := bytes.IndexByte(rest, 0)
 	if text, counted := f.Get("content-length"); counted {

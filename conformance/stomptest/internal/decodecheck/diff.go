@@ -10,24 +10,24 @@ import (
 
 	"github.com/assay/assay/conformance/internal/parsefuzz"
 	"github.com/assay/assay/conformance/stomptest/internal/stated"
-	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // A Side is one of two decoders that are compared.
 type Side struct {
 	Stream *Stream
-	Read   func(*testing.T, io.Reader) []stompmodel.Frame
+	Read   func(*testing.T, io.Reader) []stompcodec.Frame
 }
 
 func (s Side) play(t *testing.T, pieces parsefuzz.Pieces) play {
-	return play{s.Stream, pieces, func(r io.Reader) []stompmodel.Frame { return s.Read(t, r) }}
+	return play{s.Stream, pieces, func(r io.Reader) []stompcodec.Frame { return s.Read(t, r) }}
 }
 
 // Diff returns the comparison of two decoders. It leaves out what is over a limit of either, since the user knows of that difference.
-func Diff(sides [2]Side) parsefuzz.Diff[stompmodel.Frame] {
-	return parsefuzz.Diff[stompmodel.Frame]{
+func Diff(sides [2]Side) parsefuzz.Diff[stompcodec.Frame] {
+	return parsefuzz.Diff[stompcodec.Frame]{
 		Protocol: "stomp", Same: same, Describe: describe, Model: modelled,
-		Read: func(t *testing.T, input []byte, pieces parsefuzz.Pieces) (both [2][]stompmodel.Frame, ok bool) {
+		Read: func(t *testing.T, input []byte, pieces parsefuzz.Pieces) (both [2][]stompcodec.Frame, ok bool) {
 			if sides[0].Stream.overLimit(input) || sides[1].Stream.overLimit(input) {
 				return both, false
 			}
@@ -37,7 +37,7 @@ func Diff(sides [2]Side) parsefuzz.Diff[stompmodel.Frame] {
 					input = s.Stream.guard.harmless(input, end, s.play(t, pieces).decode)
 				}
 			}
-			return [2][]stompmodel.Frame{sides[0].play(t, pieces).decode(input), sides[1].play(t, pieces).decode(input)}, true
+			return [2][]stompcodec.Frame{sides[0].play(t, pieces).decode(input), sides[1].play(t, pieces).decode(input)}, true
 		},
 		Judge: func(t *testing.T, side int, input []byte, pieces parsefuzz.Pieces) *parsefuzz.Difference {
 			all, end := validFrames(input)
@@ -59,12 +59,12 @@ func (s *Stream) overLimit(input []byte) bool {
 	return fault != nil && stated.ByRule[fault.Rule] != ""
 }
 
-func modelled(input []byte) (frames []stompmodel.Frame, fault string) {
+func modelled(input []byte) (frames []stompcodec.Frame, fault string) {
 	all, end := validFrames(input)
 	for _, f := range all {
 		frames = append(frames, f.Frame)
 	}
-	decoded, _ := stompmodel.Decode(unlimited, [][]byte{input}, true) // the settings are constant
+	decoded, _ := stompcodec.Decode(unlimited, [][]byte{input}, true) // the settings are constant
 	switch e := decoded.Err; {
 	case bytes.HasPrefix(input[end:], []byte("CONNECTED")), len(all) > 0 && end < len(input) && asksForOlderVersion(all[len(all)-1].Frame):
 		fault = "a handshake is not for version 1.2"
@@ -76,7 +76,7 @@ func modelled(input []byte) (frames []stompmodel.Frame, fault string) {
 	return frames, fault
 }
 
-func describe(f stompmodel.Frame) string {
+func describe(f stompcodec.Frame) string {
 	const most = 6
 	parts := []string{parsefuzz.Clip(f.Command, 0)}
 	for _, h := range f.Headers[:min(len(f.Headers), most)] {

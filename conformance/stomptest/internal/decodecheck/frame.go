@@ -6,27 +6,27 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // A frame is the model's reading of a valid frame, and how it was written.
 type frame struct {
-	stompmodel.Frame
+	stompcodec.Frame
 	wire     []byte // from the command to the NUL
 	eols     []byte // behind the NUL
 	afterEOL bool
 }
 
-var unlimited = stompmodel.CodecConfig{Version: stompmodel.V12, Pinned: true, Line: math.MaxInt, Headers: math.MaxInt, Body: math.MaxInt, Events: math.MaxInt}
+var unlimited = stompcodec.CodecConfig{Version: stompcodec.V12, Pinned: true, Line: math.MaxInt, Headers: math.MaxInt, Body: math.MaxInt, Events: math.MaxInt}
 
 // validFrames returns the frames before the first invalid byte or change of version, and where they and their EOLs end.
 func validFrames(input []byte) (frames []frame, end int) {
 	// The model's own limits would end the comparison at the first large frame.
 	cfg := unlimited
-	decoded, err := stompmodel.Decode(cfg, [][]byte{input}, false)
+	decoded, err := stompcodec.Decode(cfg, [][]byte{input}, false)
 	if err == nil && decoded.Err != nil {
 		// An error discards the frames before it (STOMP-FRAME-017).
-		decoded, err = stompmodel.Decode(cfg, [][]byte{input[:decoded.Err.Offset]}, false)
+		decoded, err = stompcodec.Decode(cfg, [][]byte{input[:decoded.Err.Offset]}, false)
 	}
 	if err != nil {
 		panic(err) // cfg is constant
@@ -50,7 +50,7 @@ func validFrames(input []byte) (frames []frame, end int) {
 	return frames, end
 }
 
-func asksForOlderVersion(f stompmodel.Frame) bool {
+func asksForOlderVersion(f stompcodec.Frame) bool {
 	offered, _ := f.Get("accept-version")
 	return (f.Command == "CONNECT" || f.Command == "STOMP") && !slices.Contains(strings.Split(offered, ","), "1.2")
 }
@@ -66,10 +66,10 @@ func (f frame) longestLine() (n int) {
 }
 
 // writtenHeaders returns the headers without unescaping.
-func (f frame) writtenHeaders() (headers []stompmodel.Header) {
+func (f frame) writtenHeaders() (headers []stompcodec.Header) {
 	for line := range strings.Lines(string(f.head())) {
 		if name, value, ok := strings.Cut(strings.TrimRight(line, "\r\n"), ":"); ok {
-			headers = append(headers, stompmodel.Header{Name: name, Value: value})
+			headers = append(headers, stompcodec.Header{Name: name, Value: value})
 		}
 	}
 	return headers
@@ -99,16 +99,16 @@ func (f frame) refusable() bool {
 var unescaper = strings.NewReplacer(`\r`, "\r", `\n`, "\n", `\c`, ":", `\\`, `\`)
 
 // readings returns the frames that a decoder may make of f, the model's first.
-func (f frame) readings() []stompmodel.Frame {
+func (f frame) readings() []stompcodec.Frame {
 	if !f.isConnect() && f.Command != "STOMP" || !f.hasBackslash() {
-		return []stompmodel.Frame{f.Frame}
+		return []stompcodec.Frame{f.Frame}
 	}
 	// STOMP may be read like CONNECT (STOMP-ESC-009), and CONNECT like any other frame (STOMP-ESC-007).
-	other := stompmodel.Frame{Command: f.Command, Headers: f.writtenHeaders()}
+	other := stompcodec.Frame{Command: f.Command, Headers: f.writtenHeaders()}
 	if f.isConnect() {
 		for i, h := range other.Headers {
-			other.Headers[i] = stompmodel.Header{Name: unescaper.Replace(h.Name), Value: unescaper.Replace(h.Value)}
+			other.Headers[i] = stompcodec.Header{Name: unescaper.Replace(h.Name), Value: unescaper.Replace(h.Value)}
 		}
 	}
-	return []stompmodel.Frame{f.Frame, other}
+	return []stompcodec.Frame{f.Frame, other}
 }

@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"regexp"
 
-	"github.com/dustin/go-humanize"
-
 	"github.com/assay/assay/conformance/internal/parsefuzz"
 )
 
@@ -17,13 +15,16 @@ type Guard struct {
 	// Lax, if not nil, is told of a decoder that does.
 	Lax func(*parsefuzz.Difference)
 
+	limit    int // the decoder may allocate a length up to this one
 	meter    parsefuzz.Meter
 	tried    bool
 	reserves *parsefuzz.Difference
 }
 
-// onlyDeclared is over any limit that can be stated for a decoder, and small enough for any machine.
-const onlyDeclared = "SEND\ncontent-length:33554432\n\n"
+// onlyDeclared returns a frame that ends before its body. Its length is over the limit, and small enough for any machine.
+func (g *Guard) onlyDeclared() []byte {
+	return fmt.Appendf(nil, "SEND\ncontent-length:%d\n\n", max(32<<20, g.limit+1))
+}
 
 // The digits of a length that could exhaust a machine. With more, Go refuses to allocate it, and the panic is a finding.
 const fewestDangerous, mostDangerous = 8, 15
@@ -36,7 +37,7 @@ func (g *Guard) harmless(input []byte, from int, decode Decode) []byte {
 	}
 	if !g.tried {
 		g.meter.Excess(0, func() { decode([]byte("SEND\ncontent-length:1\n\n")) })
-		g.reserves = g.excess([]byte(onlyDeclared), func() { decode([]byte(onlyDeclared)) })
+		g.reserves = g.excess(g.onlyDeclared(), func() { decode(g.onlyDeclared()) })
 		g.tried = true // not before: decode may skip the test
 	}
 	if g.reserves == nil {
@@ -53,7 +54,7 @@ func (g *Guard) excess(input []byte, read func()) *parsefuzz.Difference {
 	}
 	d := &parsefuzz.Difference{
 		Item: "the decoder", Problem: "allocates memory for bytes that have not come", Law: reservationLaw, Input: input,
-		Seen: fmt.Sprintf("%s allocated for an input of %d bytes", humanize.IBytes(allocated), len(input)),
+		Seen: fmt.Sprintf("%d MiB allocated for an input of %d bytes", allocated>>20, len(input)),
 	}
 	if g.Lax != nil {
 		g.Lax(d)

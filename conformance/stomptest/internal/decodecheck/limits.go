@@ -2,11 +2,12 @@ package decodecheck
 
 import (
 	"fmt"
+	"testing"
 
 	"github.com/assay/assay/conformance/internal/parsefuzz"
 )
 
-// Limits are stomptest.DecoderLimits.
+// Limits are decodertest.Options.
 type Limits struct{ Line, Headers, Body, Frame int }
 
 // mostHeaders is the largest limit of headers that gets seeds. The model's time grows with the square of their number.
@@ -15,6 +16,14 @@ const mostHeaders = 4096
 func (l Limits) exceededBy(f frame) bool {
 	return parsefuzz.Beyond(f.longestLine(), l.Line) || parsefuzz.Beyond(len(f.Headers), l.Headers) ||
 		parsefuzz.Beyond(len(f.Body), l.Body) || parsefuzz.Beyond(len(f.wire), l.Frame)
+}
+
+// NoteUntried prints the limits that are too large to get seeds.
+func (l Limits) NoteUntried(f *testing.F) {
+	parsefuzz.NoteUntried(f, "Line", l.Line, parsefuzz.MostBytes)
+	parsefuzz.NoteUntried(f, "Headers", l.Headers, mostHeaders)
+	parsefuzz.NoteUntried(f, "Body", l.Body, parsefuzz.MostBytes)
+	parsefuzz.NoteUntried(f, "Frame", l.Frame, parsefuzz.MostBytes)
 }
 
 // Seeds returns streams with a frame at or just beyond a limit, and a small one behind it.

@@ -10,7 +10,7 @@ import (
 
 	"github.com/assay/assay/conformance/internal/parsefuzz"
 	"github.com/assay/assay/conformance/stomptest/internal/stated"
-	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 const (
@@ -19,10 +19,10 @@ const (
 )
 
 // fault returns why the model refuses an input under the stated limits.
-func (s *Stream) fault(input []byte) *stompmodel.CodecError {
+func (s *Stream) fault(input []byte) *stompcodec.CodecError {
 	cfg := s.limits.Codec()
 	cfg.Pinned = true
-	decoded, err := stompmodel.Decode(cfg, [][]byte{input}, false)
+	decoded, err := stompcodec.Decode(cfg, [][]byte{input}, false)
 	if err != nil {
 		panic(err) // NewStream has checked the limits
 	}
@@ -87,7 +87,9 @@ var blankLine = regexp.MustCompile(`\n\r?\n`)
 func (p play) checkEarly(about parsefuzz.Difference, name stated.Name, start []byte) *parsefuzz.Difference {
 	limit := p.limits.Of(name)
 	allowed := parsefuzz.Allowance(limit)
-	long := parsefuzz.Overrun{Start: start[:len(start)-1], Pieces: p.pieces, Filler: "A", Length: 4 * allowed, Piece: 4 << 10, End: []byte("\n\n\x00" + marker)}
+	long := parsefuzz.Overrun{
+		Start: start[:len(start)-1], Pieces: p.pieces, Filler: "A", Length: 4 * allowed, Piece: parsefuzz.OverrunPiece(limit), End: []byte("\n\n\x00" + marker),
+	}
 	quick := &long
 	head := blankLine.FindIndex(start)
 	switch {
@@ -102,7 +104,7 @@ func (p play) checkEarly(about parsefuzz.Difference, name stated.Name, start []b
 	case name == stated.Headers:
 		long.Start, long.Filler = start, "h:v\n"
 	}
-	var got []stompmodel.Frame
+	var got []stompcodec.Frame
 	read := func(r io.Reader) { got = p.read(r) }
 	further := quick.Play(read)
 	if further <= allowed {

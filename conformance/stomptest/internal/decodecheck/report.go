@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/assay/assay/conformance/internal/parsefuzz"
-	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // A reporter words the differences from the frames of one stream, and picks their laws.
@@ -26,24 +26,24 @@ func (r reporter) missing(i int) *parsefuzz.Difference {
 	f, d := r.frames[i], r.about(i)
 	d.Problem = "is valid but was not returned"
 	length, counted := f.Get("content-length")
-	has := func(is func(stompmodel.Header) bool) bool { return slices.ContainsFunc(f.Headers, is) }
+	has := func(is func(stompcodec.Header) bool) bool { return slices.ContainsFunc(f.Headers, is) }
 	d.NoteFeatures(
 		parsefuzz.Feature{Present: f.afterEOL, Text: "an EOL before it (STOMP-FRAME-010)"},
 		parsefuzz.Feature{Present: bytes.Contains(f.head(), []byte("\r")), Text: "CRLF line endings (STOMP-FRAME-006)"},
 		parsefuzz.Feature{Present: len(f.Headers) == 0, Text: "no header (STOMP-FRAME-015)"},
 		parsefuzz.Feature{Present: utf8.RuneCount(f.head()) < len(f.head()), Text: "headers that are not ASCII (STOMP-FRAME-014)"},
-		parsefuzz.Feature{Present: has(func(h stompmodel.Header) bool { return h.Value == "" }), Text: "an empty header value (STOMP-HDR-002)"},
-		parsefuzz.Feature{Present: has(func(h stompmodel.Header) bool { return padded(h.Name) || padded(h.Value) }), Text: "spaces around a name or value (STOMP-HDR-007)"},
-		parsefuzz.Feature{Present: has(func(h stompmodel.Header) bool { return len(f.values(h.Name)) > 1 }), Text: "a repeated header (STOMP-HDR-009)"},
+		parsefuzz.Feature{Present: has(func(h stompcodec.Header) bool { return h.Value == "" }), Text: "an empty header value (STOMP-HDR-002)"},
+		parsefuzz.Feature{Present: has(func(h stompcodec.Header) bool { return padded(h.Name) || padded(h.Value) }), Text: "spaces around a name or value (STOMP-HDR-007)"},
+		parsefuzz.Feature{Present: has(func(h stompcodec.Header) bool { return len(f.values(h.Name)) > 1 }), Text: "a repeated header (STOMP-HDR-009)"},
 		parsefuzz.Feature{Present: f.hasBackslash(), Text: "escapes (STOMP-ESC-001)"},
-		parsefuzz.Feature{Present: f.isConnect() && has(func(h stompmodel.Header) bool { return strings.Contains(h.Value, ":") }), Text: "a colon in a value (STOMP-ESC-007)"},
+		parsefuzz.Feature{Present: f.isConnect() && has(func(h stompcodec.Header) bool { return strings.Contains(h.Value, ":") }), Text: "a colon in a value (STOMP-ESC-007)"},
 		parsefuzz.Feature{Present: counted && len(length) > 1 && length[0] == '0', Text: "leading zeros in content-length (STOMP-BODY-010)"},
 		parsefuzz.Feature{Present: bytes.IndexByte(f.Body, 0) >= 0, Text: "a NUL in its body (STOMP-BODY-003)"},
 	)
 	if len(f.wire) > parsefuzz.SmallItem {
 		d.Notes = append(d.Notes,
 			f.sizes(f.longestLine()),
-			"If the decoder refuses such a size on purpose, state its limit with stomptest.FuzzDecoderWithin.")
+			"If the decoder refuses such a size on purpose, state its limit in decodertest.Options, or with stomptest.FuzzDecoderWithin.")
 	}
 	return d
 }
@@ -52,7 +52,7 @@ func (f frame) sizes(line int) string {
 	return fmt.Sprintf("Its sizes are Line: %d, Headers: %d, Body: %d, Frame: %d.", line, len(f.Headers), len(f.Body), len(f.wire))
 }
 
-func (r reporter) extra(i int, got stompmodel.Frame) *parsefuzz.Difference {
+func (r reporter) extra(i int, got stompcodec.Frame) *parsefuzz.Difference {
 	d := &parsefuzz.Difference{
 		Item: "a frame", Problem: "was returned that is not in the input", Law: "STOMP-FRAME-001",
 		Seen: fmt.Sprintf("command %s, %d headers, body %s", parsefuzz.Clip(got.Command, 0), len(got.Headers), parsefuzz.Clip(string(got.Body), 0)),
@@ -68,7 +68,7 @@ func (r reporter) extra(i int, got stompmodel.Frame) *parsefuzz.Difference {
 	return d
 }
 
-func (r reporter) changed(i int, got stompmodel.Frame) *parsefuzz.Difference {
+func (r reporter) changed(i int, got stompcodec.Frame) *parsefuzz.Difference {
 	f, d := r.frames[i], r.about(i)
 	// Of two readings the one whose headers the decoder has is not what is wrong.
 	want := f.Frame
@@ -106,7 +106,7 @@ func (r reporter) changed(i int, got stompmodel.Frame) *parsefuzz.Difference {
 	return d
 }
 
-func (f frame) describeHeader(d *parsefuzz.Difference, name string, got stompmodel.Frame) {
+func (f frame) describeHeader(d *parsefuzz.Difference, name string, got stompcodec.Frame) {
 	d.Field, d.Name, d.Law = "header", name, "STOMP-HDR-001"
 	want, wanted := f.Get(name)
 	seen, present := got.Get(name)

@@ -9,32 +9,37 @@ import (
 
 	"github.com/assay/assay/conformance/internal/parsefuzz"
 	"github.com/assay/assay/conformance/stomptest/internal/stated"
-	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // A Read returns the frames that the decoder under test reads from r.
-type Read func(r io.Reader) []stompmodel.Frame
+type Read func(r io.Reader) []stompcodec.Frame
 
 // A Stream checks a decoder that reads a stream and must enforce its limits. It serves all inputs of that decoder.
 type Stream struct {
-	limits stated.Limits
+	limits stated.Sizes
 	within Limits
 	guard  Guard
 	lax    func(*parsefuzz.Difference)
 }
 
+// mostEvents is the largest limit of events that can be tried. The model keeps each event in memory.
+const mostEvents = 16 << 20
+
 // NewStream returns the check, or an error for limits that it cannot try. lax is told of what fails no test.
-func NewStream(l stated.Limits, lax func(*parsefuzz.Difference)) (*Stream, error) {
-	if err := l.Validate(); err != nil {
-		return nil, err
+func NewStream(l stated.Sizes, lax func(*parsefuzz.Difference)) (*Stream, error) {
+	if min(l.Line, l.Headers, l.Body, l.Frame, l.Events) < 0 {
+		return nil, fmt.Errorf("limits %+v: a limit cannot be negative; 0 states none", l)
 	}
-	if max(l.Line, l.Body, l.Frame, l.Events) > parsefuzz.MostBytes || l.Headers > mostHeaders {
-		return nil, fmt.Errorf("limits can be tried up to %d bytes and %d headers; give the decoder lower ones for this test", parsefuzz.MostBytes, mostHeaders)
+	if max(l.Line, l.Body, l.Frame) > parsefuzz.MostBytes || l.Headers > mostHeaders || l.Events > mostEvents {
+		return nil, fmt.Errorf("limits can be tried up to %d MiB, %d headers and %d events; give the decoder lower ones for this test",
+			parsefuzz.MostBytes>>20, mostHeaders, mostEvents)
 	}
 	s := &Stream{limits: l, within: Limits{Line: l.Line, Headers: l.Headers, Body: l.Body, Frame: l.Frame}, lax: lax}
 	if l.Line > 0 {
 		s.within.Line += len("\n")
 	}
+	s.guard.limit = max(l.Body, l.Frame)
 	if !s.boundsBodies() {
 		s.guard.Lax = lax
 	}
@@ -46,7 +51,7 @@ func (s *Stream) boundsBodies() bool { return s.limits.Body > 0 || s.limits.Fram
 // marker is a frame within any limit that lets a SEND through.
 const marker = "ACK\n\n\x00"
 
-func isMarker(f stompmodel.Frame) bool { return same(stompmodel.Frame{Command: "ACK"}, f) }
+func isMarker(f stompcodec.Frame) bool { return same(stompcodec.Frame{Command: "ACK"}, f) }
 
 // Seeds returns streams with a frame at a limit, and with one just beyond it.
 func (s *Stream) Seeds() (seeds [][]byte) {
@@ -55,7 +60,7 @@ func (s *Stream) Seeds() (seeds [][]byte) {
 			continue
 		}
 		for _, form := range s.limits.Forms(name) {
-			taken, refused := s.limits.Around(name, form)
+			taken, refused := s.limits.Around(stated.Shape{Part: name, Form: form, Size: s.limits.Of(name)})
 			seeds = append(seeds, append(taken.Bytes("SEND"), marker...), append(refused.Bytes("SEND"), marker...))
 		}
 	}
@@ -101,7 +106,7 @@ type play struct {
 }
 
 // decode completes no more events in one read than the decoder takes.
-func (p play) decode(input []byte) (frames []stompmodel.Frame) {
+func (p play) decode(input []byte) (frames []stompcodec.Frame) {
 	p.guard.excess(input, func() {
 		stream := p.pieces.Stream(input)
 		stream.Ends = p.limits.Events

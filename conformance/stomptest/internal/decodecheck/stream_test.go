@@ -13,17 +13,17 @@ import (
 	"github.com/assay/assay/conformance/internal/parsefuzz"
 	"github.com/assay/assay/conformance/stomptest/internal/stated"
 	"github.com/assay/assay/corpus"
-	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // fed returns the codec model under limits as a decoder that gets one read at a time.
-func fed(l stated.Limits) Read {
+func fed(l stated.Sizes) Read {
 	cfg := l.Codec()
 	if cfg.Pinned = true; l.Events > 0 {
 		cfg.Events = l.Events
 	}
-	codec, _ := stompmodel.NewCodec(cfg)
-	return func(r io.Reader) (frames []stompmodel.Frame) {
+	codec, _ := stompcodec.NewCodec(cfg)
+	return func(r io.Reader) (frames []stompcodec.Frame) {
 		for state, buffer := codec.Init(), make([]byte, 4096); ; {
 			n, err := r.Read(buffer)
 			next, events, fault := codec.Feed(state, buffer[:n])
@@ -40,7 +40,7 @@ func fed(l stated.Limits) Read {
 }
 
 // firstOnStream plays the seeds of the limits, and one with a large declared length.
-func firstOnStream(t *testing.T, l stated.Limits, read Read) (failure string, lax []string) {
+func firstOnStream(t *testing.T, l stated.Sizes, read Read) (failure string, lax []string) {
 	s, err := NewStream(l, func(d *parsefuzz.Difference) { lax = append(lax, d.Headline()) })
 	if err != nil {
 		t.Fatal(err)
@@ -56,12 +56,12 @@ func firstOnStream(t *testing.T, l stated.Limits, read Read) (failure string, la
 }
 
 func TestEachLimitMustBeExact(t *testing.T) {
-	for name, with := range map[string]func(int) stated.Limits{
-		"Line":    func(n int) stated.Limits { return stated.Limits{Line: n} },
-		"Headers": func(n int) stated.Limits { return stated.Limits{Headers: n} },
-		"Body":    func(n int) stated.Limits { return stated.Limits{Body: n} },
-		"Frame":   func(n int) stated.Limits { return stated.Limits{Frame: n} },
-		"Events":  func(n int) stated.Limits { return stated.Limits{Events: n} },
+	for name, with := range map[string]func(int) stated.Sizes{
+		"Line":    func(n int) stated.Sizes { return stated.Sizes{Line: n} },
+		"Headers": func(n int) stated.Sizes { return stated.Sizes{Headers: n} },
+		"Body":    func(n int) stated.Sizes { return stated.Sizes{Body: n} },
+		"Frame":   func(n int) stated.Sizes { return stated.Sizes{Frame: n} },
+		"Events":  func(n int) stated.Sizes { return stated.Sizes{Events: n} },
 	} {
 		for has, want := range map[int]string{40: "", 0: "over the limit " + name + " is accepted", 41: "over the limit " + name + " is accepted", 39: "within the limit " + name + " is refused"} {
 			if got, lax := firstOnStream(t, with(40), fed(with(has))); !strings.Contains(got, want) || (got == "") != (want == "") || lax != nil {
@@ -69,18 +69,18 @@ func TestEachLimitMustBeExact(t *testing.T) {
 			}
 		}
 	}
-	if got, _ := firstOnStream(t, stated.Limits{Line: 20, Headers: 1, Body: 1}, fed(stated.Limits{})); got == "" {
+	if got, _ := firstOnStream(t, stated.Sizes{Line: 20, Headers: 1, Body: 1}, fed(stated.Sizes{})); got == "" {
 		t.Error("a decoder without any limit passes")
 	}
 }
 
 func TestHowADecoderRefuses(t *testing.T) {
-	limits := stated.Limits{Line: 40, Headers: 4, Body: 100}
+	limits := stated.Sizes{Line: 40, Headers: 4, Body: 100}
 	strict := limits
 	strict.MoonSTOMP = true
 	// whole hands each frame to a new decoder once its NUL has come. With keep it holds no more than that many bytes.
 	whole := func(goOn bool, keep int) Read {
-		return func(r io.Reader) (frames []stompmodel.Frame) {
+		return func(r io.Reader) (frames []stompcodec.Frame) {
 			var frame []byte
 			for in := bufio.NewReader(r); ; {
 				part, err := in.ReadSlice(0)
@@ -97,9 +97,9 @@ func TestHowADecoderRefuses(t *testing.T) {
 			}
 		}
 	}
-	withoutCR := func(r io.Reader) []stompmodel.Frame { return fed(limits)(dropCR{r}) }
+	withoutCR := func(r io.Reader) []stompcodec.Frame { return fed(limits)(dropCR{r}) }
 	for name, row := range map[string]struct {
-		limits    stated.Limits
+		limits    stated.Sizes
 		read      Read
 		want, lax string
 	}{
@@ -109,9 +109,9 @@ func TestHowADecoderRefuses(t *testing.T) {
 		"skips, unlike MoonSTOMP":     {strict, whole(true, 1000), "is skipped without an error (STOMP-FRAME-018)", ""},
 		"counts no CR":                {limits, withoutCR, "", ""},
 		"counts no CR, but has to":    {strict, withoutCR, "Line is accepted", ""},
-		"waits for a declared body":   {stated.Limits{Body: 100}, whole(false, 1000), "Body is not refused before the rest has come", ""},
-		"reserves":                    {stated.Limits{}, reserving(t, stated.Limits{}), "", "allocates memory for bytes that have not come"},
-		"reserves, and checks so far": {stated.Limits{Body: 100}, reserving(t, stated.Limits{Body: 100}), "over its limit Body or Frame", ""},
+		"waits for a declared body":   {stated.Sizes{Body: 100}, whole(false, 1000), "Body is not refused before the rest has come", ""},
+		"reserves":                    {stated.Sizes{}, reserving(t, stated.Sizes{}), "", "allocates memory for bytes that have not come"},
+		"reserves, and checks so far": {stated.Sizes{Body: 100}, reserving(t, stated.Sizes{Body: 100}), "over its limit Body or Frame", ""},
 	} {
 		got, lax := firstOnStream(t, row.limits, row.read)
 		if !strings.Contains(got, row.want) || (got == "") != (row.want == "") || !strings.Contains(fmt.Sprint(lax), row.lax) || (lax == nil) != (row.lax == "") {
@@ -128,8 +128,8 @@ func (d dropCR) Read(p []byte) (int, error) {
 }
 
 // reserving allocates the length that the first frame declares. A length that would harm the machine fails the test.
-func reserving(t *testing.T, l stated.Limits) Read {
-	return func(r io.Reader) []stompmodel.Frame {
+func reserving(t *testing.T, l stated.Sizes) Read {
+	return func(r io.Reader) []stompcodec.Frame {
 		var seen bytes.Buffer
 		frames, n := fed(l)(io.TeeReader(r, &seen)), 0
 		if _, err := fmt.Sscanf(seen.String(), "SEND\ncontent-length:%d", &n); err == nil && n > 64<<20 {
@@ -142,8 +142,8 @@ func reserving(t *testing.T, l stated.Limits) Read {
 
 func TestNoSeedExhaustsADecoderOfWholeInputs(t *testing.T) {
 	lax := 0
-	guard, read := &Guard{Lax: func(*parsefuzz.Difference) { lax++ }}, reserving(t, stated.Limits{})
-	_, d := Check([]byte("SEND\ncontent-length:4294967297\n\n"), Limits{}, guard, func(b []byte) []stompmodel.Frame { return read(bytes.NewReader(b)) }, t.Log)
+	guard, read := &Guard{Lax: func(*parsefuzz.Difference) { lax++ }}, reserving(t, stated.Sizes{})
+	_, d := Check([]byte("SEND\ncontent-length:4294967297\n\n"), Limits{}, guard, func(b []byte) []stompcodec.Frame { return read(bytes.NewReader(b)) }, t.Log)
 	if d != nil || lax != 1 {
 		t.Error(d, lax)
 	}
@@ -155,10 +155,10 @@ func BenchmarkStreamAgainstWhole(b *testing.B) {
 	if err != nil {
 		b.Fatal(err)
 	}
-	limits, quiet := stated.MoonSTOMP(), func(...any) {}
+	limits, quiet := stated.Sizes{Line: 8192, Headers: 128, Body: 1 << 20, Events: 1024, MoonSTOMP: true}, func(...any) {}
 	stream, _ := NewStream(limits, func(*parsefuzz.Difference) {})
 	read, guard := fed(limits), &Guard{}
-	decode := func(input []byte) []stompmodel.Frame { return read(parsefuzz.Pieces{74}.Stream(input)) }
+	decode := func(input []byte) []stompcodec.Frame { return read(parsefuzz.Pieces{74}.Stream(input)) }
 	var whole, inPieces time.Duration
 	for b.Loop() {
 		for i, seed := range seeds {
@@ -171,4 +171,24 @@ func BenchmarkStreamAgainstWhole(b *testing.B) {
 		}
 	}
 	b.ReportMetric(float64(whole)/float64(inPieces), "of-whole")
+}
+
+func TestALengthWithinALargeLimitMayBeAllocated(t *testing.T) {
+	const limit = 32 << 20
+	for checked, accused := range map[int]bool{limit: false, limit + 1: true} {
+		s, err := NewStream(stated.Sizes{Body: limit}, func(d *parsefuzz.Difference) { t.Error(d) })
+		if err != nil {
+			t.Fatal(err)
+		}
+		read := func(r io.Reader) []stompcodec.Frame {
+			n := 0
+			if _, err := fmt.Fscanf(r, "SEND\ncontent-length:%d", &n); err == nil && n <= checked {
+				runtime.KeepAlive(make([]byte, n))
+			}
+			return nil
+		}
+		if _, d := s.Check([]byte("SEND\ncontent-length:2147483648\n\n"), nil, read, t.Log); (d != nil) != accused {
+			t.Errorf("a decoder that allocates up to %d: %v", checked, d)
+		}
+	}
 }

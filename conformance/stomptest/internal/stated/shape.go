@@ -22,7 +22,7 @@ const (
 )
 
 // Forms returns the forms of a limit on what is received, for which the statement decides.
-func (l Limits) Forms(name Name) []Form {
+func (l Sizes) Forms(name Name) []Form {
 	switch {
 	case name == Line:
 		return []Form{"", LongName, Escaped, Multibyte, CRLF}
@@ -41,14 +41,14 @@ type Shape struct {
 	Size int // as the limit counts; a CR is not counted
 }
 
-// Around returns the largest shape that has to be taken, and the smallest that has to be refused. They are two apart where the
-// statement leaves the CR open.
-func (l Limits) Around(name Name, form Form) (taken, refused Shape) {
-	taken, refused = Shape{name, form, l.Of(name)}, Shape{name, form, l.Of(name) + 1}
-	if form == CRLF {
+// Around returns, for a shape of the size of its limit, the largest one that has to be taken and the smallest that has to be refused.
+// They are two apart where the statement leaves the CR open.
+func (l Sizes) Around(at Shape) (taken, refused Shape) {
+	taken, refused = at, Shape{at.Part, at.Form, at.Size + 1}
+	if at.Form == CRLF {
 		taken.Size--
 	}
-	if form == CRLF && l.MoonSTOMP {
+	if at.Form == CRLF && l.MoonSTOMP {
 		refused.Size--
 	}
 	return taken, refused

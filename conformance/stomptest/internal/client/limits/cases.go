@@ -10,6 +10,7 @@ import (
 	"github.com/assay/assay/conformance/generate"
 	"github.com/assay/assay/conformance/internal/parsefuzz"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
+	"github.com/assay/assay/conformance/stomptest/internal/clientlimits"
 	"github.com/assay/assay/conformance/stomptest/internal/stated"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
@@ -105,7 +106,7 @@ func Own(id, title string, name stated.Name) conformance.Case {
 	e, _ := enforcementOf(name)
 	return conformance.Case{
 		ID: "stomp/client/own/limit/" + id, Title: title, Laws: slices.Concat(e.own, e.laws), Needs: conformance.Needs{Reference: true},
-		Waits: waitsOfACase, Run: func(_ context.Context, t *conformance.T) { e.run(t, stated.MoonSTOMP()) },
+		Waits: waitsOfACase, Run: func(_ context.Context, t *conformance.T) { e.run(t, clientlimits.MoonSTOMP()) },
 	}
 }
 
@@ -116,7 +117,7 @@ const waitsOfACase = time.Minute
 const drawnSequences = 2
 
 // run plays each sequence in a session of its own, since most end theirs.
-func (e enforcement) run(t *conformance.T, limits stated.Limits) {
+func (e enforcement) run(t *conformance.T, limits clientlimits.Limits) {
 	if n := limits.Of(e.name); n > e.most {
 		t.Inconclusive("limits.%s is %d, and Assay tries up to %d; give the client a lower limit for this test", e.name, n, e.most)
 	}

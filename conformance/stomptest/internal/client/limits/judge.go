@@ -9,6 +9,7 @@ import (
 	"github.com/assay/assay/conformance/internal/limit"
 	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
+	"github.com/assay/assay/conformance/stomptest/internal/clientlimits"
 	"github.com/assay/assay/conformance/stomptest/internal/stated"
 	"github.com/assay/assay/model/stompmodel"
 )
@@ -35,10 +36,10 @@ type judge struct {
 	holds     stompmodel.TransportState
 }
 
-func newJudge(s *session, e enforcement, limits stated.Limits, reached *sides) *judge {
+func newJudge(s *session, e enforcement, limits clientlimits.Limits, reached *sides) *judge {
 	s.limits = limits
 	j := &judge{session: s, enforcement: e, number: limits.Of(e.name), reached: reached}
-	j.isOwn = limits.MoonSTOMP && e.own != nil && j.number == stated.MoonSTOMP().Of(e.name)
+	j.isOwn = limits.MoonSTOMP && e.own != nil && j.number == clientlimits.MoonSTOMP().Of(e.name)
 	var err error
 	if j.model, err = stompmodel.NewSession(limits.Session()); err == nil {
 		j.transport, err = stompmodel.NewTransport(limits.Transport())
@@ -61,7 +62,7 @@ type verdict struct {
 func (v verdict) allowed() bool { return v == verdict{} }
 
 func verdictOf(reason stompmodel.SessionReason, rule stompmodel.Rule) verdict {
-	name, isLimit := stated.ByReason[reason]
+	name, isLimit := clientlimits.ByReason[reason]
 	if reason == stompmodel.Syntax {
 		name, isLimit = stated.ByRule[rule]
 	}

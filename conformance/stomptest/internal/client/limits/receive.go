@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/conformance/internal/limit"
 	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
-	"github.com/assay/assay/conformance/stomptest/internal/stated"
+	"github.com/assay/assay/conformance/stomptest/internal/clientlimits"
 	"github.com/assay/assay/model/stompmodel"
 )
 
@@ -76,7 +76,7 @@ func (s *session) patienceFor(size int) time.Duration {
 
 // isWhole compares the body, and the headers that were added to those of the protocol.
 func (s *session) isWhole(e driver.Event, frame []byte) bool {
-	cfg := stated.Limits{}.Codec()
+	cfg := clientlimits.Limits{}.Codec()
 	cfg.Version, cfg.Events = stompmodel.Version(s.conn.Version), math.MaxInt
 	decoded, _ := stompmodel.Decode(cfg, [][]byte{frame}, false) // the settings are valid
 	sent := decoded.Events[0].Frame

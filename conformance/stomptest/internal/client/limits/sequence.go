@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
+	"github.com/assay/assay/conformance/stomptest/internal/clientlimits"
 	"github.com/assay/assay/conformance/stomptest/internal/stated"
 )
 
@@ -35,7 +36,7 @@ var (
 	slotLimits = []stated.Name{stated.Subscriptions, stated.Transactions, stated.Receipts, stated.Unacknowledged, stated.Queue}
 )
 
-func formsOf(name stated.Name, limits stated.Limits) []stated.Form {
+func formsOf(name stated.Name, limits clientlimits.Limits) []stated.Form {
 	switch {
 	case name == stated.SendLine && limits.MoonSTOMP:
 		return []stated.Form{"", stated.LongName, stated.Multibyte, stated.Escaped}
@@ -50,7 +51,7 @@ func formsOf(name stated.Name, limits stated.Limits) []stated.Form {
 }
 
 // fixedSequences begin with the plainest, whose failure is the easiest to read.
-func fixedSequences(name stated.Name, limits stated.Limits) (all []sequence) {
+func fixedSequences(name stated.Name, limits clientlimits.Limits) (all []sequence) {
 	add := func(steps ...step) { all = append(all, sequence{name, steps}) }
 	switch take, free := (step{}), (step{Free: true}); {
 	case slices.Contains(stated.Received, name):
@@ -81,7 +82,7 @@ func fixedSequences(name stated.Name, limits stated.Limits) (all []sequence) {
 }
 
 // drawSequence returns one sequence, or none for a limit that has only its fixed one.
-func drawSequence(name stated.Name, limits stated.Limits, r *rand.Rand) []sequence {
+func drawSequence(name stated.Name, limits clientlimits.Limits, r *rand.Rand) []sequence {
 	q := sequence{Limit: name}
 	switch {
 	case slices.Contains(slotLimits, name):
@@ -120,7 +121,7 @@ func (q sequence) features() []string {
 }
 
 // play opens a session and judges the sequence in it.
-func (q sequence) play(c *driver.T, limits stated.Limits, reached *sides) {
+func (q sequence) play(c *driver.T, limits clientlimits.Limits, reached *sides) {
 	e, known := enforcementOf(q.Limit)
 	if !known || limits.Of(q.Limit) == 0 {
 		c.Unsupported("the profile does not state limits.%s", q.Limit)

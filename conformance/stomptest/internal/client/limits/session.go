@@ -11,7 +11,7 @@ import (
 	"github.com/assay/assay/conformance/internal/limit"
 	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
-	"github.com/assay/assay/conformance/stomptest/internal/stated"
+	"github.com/assay/assay/conformance/stomptest/internal/clientlimits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -20,7 +20,7 @@ import (
 type session struct {
 	*driver.T
 	conn   *wire.Conn
-	limits stated.Limits
+	limits clientlimits.Limits
 
 	subscription string // on the wire, of the messages that are delivered
 	acked        bool   // those need an acknowledgement
@@ -51,8 +51,8 @@ func open(c *driver.T) *session {
 	return &session{T: c, conn: p, limits: statedOf(c.T.T)}
 }
 
-func statedOf(t *conformance.T) stated.Limits {
-	return conformance.SectionOf[stated.Section](t.Profile()).Limits
+func statedOf(t *conformance.T) clientlimits.Limits {
+	return conformance.SectionOf[clientlimits.Section](t.Profile()).Limits
 }
 
 // listen opens the subscription that messages are delivered to.

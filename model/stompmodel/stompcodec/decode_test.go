@@ -1,10 +1,11 @@
-package stompmodel
+package stompcodec
 
 import (
 	"math/rand/v2"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 )
 
 // Feed takes runs of octets at once, and Step is the definition.
@@ -38,8 +39,8 @@ func TestFeedAgreesWithStep(t *testing.T) {
 		state := func(s CodecState) [5]any {
 			return [5]any{s.phase, s.offset, s.length, string(s.line.bytes()), string(s.body.bytes())}
 		}
-		if show(want) != show(got) || state(stepped) != state(fed) || wantErr != nil && !cmp.Equal(wantErr, gotErr) || wantErr == nil && gotErr != nil {
-			t.Fatalf("%q with %+v:\nStep: %s %v %v\nFeed: %s %v %v", stream, c.cfg, show(want), wantErr, state(stepped), show(got), gotErr, state(fed))
+		if !cmp.Equal(want, got, cmpopts.EquateEmpty()) || state(stepped) != state(fed) || wantErr != nil && !cmp.Equal(wantErr, gotErr) || wantErr == nil && gotErr != nil {
+			t.Fatalf("%q with %+v:\nStep: %+v %v %v\nFeed: %+v %v %v", stream, c.cfg, want, wantErr, state(stepped), got, gotErr, state(fed))
 		}
 		for _, e := range want {
 			if len(e.Frame.Body) > 0 {

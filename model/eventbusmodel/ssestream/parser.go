@@ -1,4 +1,4 @@
-package eventbusmodel
+package ssestream
 
 import (
 	"bytes"

@@ -1,4 +1,4 @@
-package stompmodel
+package stompcodec
 
 import "bytes"
 

@@ -1,4 +1,4 @@
-package stompmodel
+package stompcodec
 
 // A phase is the place in the grammar where the next octet falls.
 type phase uint8

@@ -1,0 +1,71 @@
+package parsefuzz
+
+import (
+	"bytes"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+)
+
+const module = "github.com/assay/assay"
+
+// list returns the distinct lines that go list prints for packages and all that they import.
+func list(t *testing.T, format string, arguments ...string) []string {
+	t.Helper()
+	cmd := exec.CommandContext(t.Context(), "go", slices.Concat([]string{"list", "-deps", "-f", format}, arguments)...)
+	cmd.Stderr = t.Output()
+	out, err := cmd.Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return slices.Compact(slices.Sorted(strings.FieldsFuncSeq(string(out), func(r rune) bool { return r == '\n' })))
+}
+
+// The first go test -fuzz compiles, with instrumentation, all that a helper imports. That includes the standard library.
+func TestHelpersStayLight(t *testing.T) {
+	const (
+		mostLines = 5000
+		standard  = "{{if .Standard}}{{.ImportPath}}{{end}}"
+		modules   = "{{with .Module}}{{.Path}}{{end}}"
+	)
+	inEveryTest := list(t, standard, "testing", "testing/internal/testdeps")
+	small := []string{"embed", "maps", "runtime/metrics"}
+	// go mod tidy also follows the tests of each imported package. Before adding a module here, see what tidy makes of it in a user's
+	// go.sum: the go.mod of gopter predates the pruning of module graphs, and brings 150 others.
+	inTheirTests := []string{module, "github.com/goccy/go-yaml", "github.com/google/go-cmp", "pgregory.net/rapid"}
+
+	for _, helper := range []string{module + "/conformance/stomptest/decodertest", module + "/conformance/ssetest/parsertest"} {
+		t.Run(filepath.Base(helper), func(t *testing.T) {
+			if got := list(t, modules, helper); !slices.Equal(got, []string{module}) {
+				t.Fatalf("it imports the modules %v; want only Assay", got)
+			}
+			for _, p := range list(t, standard, helper) {
+				if !slices.Contains(inEveryTest, p) && !slices.Contains(small, p) {
+					t.Errorf("it adds %s to the build of a test", p)
+				}
+			}
+
+			lines := 0
+			for _, file := range list(t, "{{if .Module}}{{range .GoFiles}}{{$.Dir}}/{{.}}\n{{end}}{{end}}", helper) {
+				text, err := os.ReadFile(file)
+				if err != nil {
+					t.Fatal(err)
+				}
+				lines += bytes.Count(text, []byte("\n"))
+			}
+			if lines == 0 || lines > mostLines {
+				t.Errorf("it brings %d lines of Assay; want at most %d", lines, mostLines)
+			}
+
+			own := list(t, "{{if .Module}}{{.ImportPath}}{{end}}", helper)
+			for _, m := range list(t, modules, append([]string{"-test"}, own...)...) {
+				if !slices.Contains(inTheirTests, m) {
+					t.Errorf("the tests of its packages add %s to a user's go.sum", m)
+				}
+			}
+		})
+	}
+}

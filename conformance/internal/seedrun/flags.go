@@ -1,0 +1,46 @@
+package seedrun
+
+import (
+	"flag"
+	"regexp"
+	"testing"
+)
+
+// subtestPatterns are the parts of a -fuzz pattern that go test does not apply to the name of a fuzz test.
+var subtestPatterns = regexp.MustCompile(`/[^|]*`)
+
+// Fuzzing reports whether -fuzz has picked f. Any other fuzz test of the same command only plays its seeds.
+func Fuzzing(f *testing.F) bool {
+	pattern := flagValue("test.fuzz")
+	if pattern == "" {
+		return false
+	}
+	matches, err := regexp.MatchString(subtestPatterns.ReplaceAllString(pattern, ""), f.Name())
+	return matches || err != nil
+}
+
+// IsWorker reports whether this is one of the processes in which go test -fuzz runs the inputs. Go calls such an input hung after ten
+// seconds.
+func IsWorker() bool { return flagValue("test.fuzzworker") == "true" }
+
+// LimitMinimising sets -fuzzminimizetime, unless the user has. By default Go spends up to a minute on each input with new coverage, and
+// mutates nothing meanwhile.
+func LimitMinimising(limit string) {
+	const name = "test.fuzzminimizetime"
+	if !given(name) {
+		_ = flag.Set(name, limit) // without such a flag there is nothing to limit
+	}
+}
+
+// flagValue returns the value of a flag of go test; empty if there is no such flag.
+func flagValue(name string) string {
+	if f := flag.Lookup(name); f != nil {
+		return f.Value.String()
+	}
+	return ""
+}
+
+func given(name string) (found bool) {
+	flag.Visit(func(f *flag.Flag) { found = found || f.Name == name })
+	return found
+}
