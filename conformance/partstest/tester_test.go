@@ -75,9 +75,12 @@ func BenchmarkParts(b *testing.B) {
 	for _, part := range []string{"Buffer", "Queues", "Sequencer", "Table"} {
 		b.Run(part, func(b *testing.B) {
 			b.ReportMetric(cpu(b, os.Args[0], "-test.run=^TestPlain$/"+part), "cpu-s/test")
-			fuzzed := cpu(b, instrumented, "-test.run=^$", "-test.fuzz=FuzzPlain"+part, "-test.parallel=1",
-				fmt.Sprintf("-test.fuzztime=%dx", inputs), "-test.fuzzcachedir="+b.TempDir())
-			b.ReportMetric(inputs/fuzzed, "sequences/cpu-s")
+			fuzz := func(n int) float64 {
+				return cpu(b, instrumented, "-test.run=^$", "-test.fuzz=FuzzPlain"+part, "-test.parallel=1",
+					fmt.Sprintf("-test.fuzztime=%dx", n), "-test.fuzzcachedir="+b.TempDir())
+			}
+			// A run of any length plays all seeds once.
+			b.ReportMetric(inputs/(fuzz(inputs)-fuzz(1)), "sequences/cpu-s")
 		})
 	}
 }

@@ -9,6 +9,8 @@
 // application: the queue of events, the calls that wait for one, and the write buffer. The consumer machine ([Consumer]) gives a
 // generator the shortest history to each way of settling or returning a message.
 //
+// The codec machine is defined in package stompcodec, which imports nothing else of Assay.
+//
 // Start with [Decode], with [NewBroker] or with [NewSession]. [Laws] lists the laws that the transitions and invariants really check. This package must never
 // import a reference implementation: its worth is that it was read independently from the same laws.
 package stompmodel
