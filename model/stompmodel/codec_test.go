@@ -355,7 +355,7 @@ func TestEventsSayWhere(t *testing.T) {
 	}
 	want := []Event{
 		{Heartbeat: true},
-		{Frame: Frame{Command: "SEND", Headers: []Header{{"x", "1"}}, Body: []byte("b")}, Feed: 1, Offset: 12},
+		{Frame: Frame{Command: "SEND", Headers: []Header{{Name: "x", Value: "1"}}, Body: []byte("b")}, Feed: 1, Offset: 12},
 	}
 	if diff := cmp.Diff(want, d.Events); diff != "" {
 		t.Error(diff)

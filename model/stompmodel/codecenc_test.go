@@ -14,7 +14,7 @@ import (
 func frame(command, body string, headers ...string) Frame {
 	f := Frame{Command: command, Body: []byte(body)}
 	for i := 0; i < len(headers); i += 2 {
-		f.Headers = append(f.Headers, Header{headers[i], headers[i+1]})
+		f.Headers = append(f.Headers, Header{Name: headers[i], Value: headers[i+1]})
 	}
 	return f
 }
@@ -87,7 +87,7 @@ func TestEncodeTable(t *testing.T) {
 func TestEncoderHasNoLimits(t *testing.T) {
 	f := frame("SEND", strings.Repeat("b", 2<<20))
 	for range 200 {
-		f.Headers = append(f.Headers, Header{"x", strings.Repeat("v", 9000)})
+		f.Headers = append(f.Headers, Header{Name: "x", Value: strings.Repeat("v", 9000)})
 	}
 	if _, err := Encode(V12, f); err != nil {
 		t.Error(err)
@@ -103,7 +103,7 @@ func drawFrame(t *rapid.T) Frame {
 		"SEND", "MESSAGE", "ERROR", "ACK", "NACK", "CONNECT", "STOMP", "CONNECTED", "RECEIPT", "SUBSCRIBE", "DISCONNECT", "BOGUS",
 	}).Draw(t, "command")}
 	for range rapid.IntRange(0, 4).Draw(t, "headers") {
-		f.Headers = append(f.Headers, Header{text.Draw(t, "name"), text.Draw(t, "value")})
+		f.Headers = append(f.Headers, Header{Name: text.Draw(t, "name"), Value: text.Draw(t, "value")})
 	}
 	f.Body = rapid.SliceOfN(rapid.SampledFrom([]byte{0, '\n', '\r', '\\', ':', 'x', 0xFF}), 0, 6).Draw(t, "body")
 	return f

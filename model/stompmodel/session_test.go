@@ -205,9 +205,9 @@ func TestSessionScripts(t *testing.T) {
 // STOMP-LIMIT-009, STOMP-LIMIT-010, STOMP-LIMIT-011, STOMP-LIMIT-013: what is just small enough is written, and the default decoder reads it.
 func TestSessionOutboundLimits(t *testing.T) {
 	pairs := func(n int) []Header {
-		out := []Header{{"destination", "/q"}}
+		out := []Header{{Name: "destination", Value: "/q"}}
 		for len(out) < n {
-			out = append(out, Header{"n", "v"})
+			out = append(out, Header{Name: "n", Value: "v"})
 		}
 		return out
 	}
@@ -218,12 +218,12 @@ func TestSessionOutboundLimits(t *testing.T) {
 		{Frame{Headers: pairs(128)}, ""},
 		{Frame{Headers: pairs(127), Body: []byte("b")}, ""},
 		{Frame{Headers: pairs(128), Body: []byte("b")}, HeaderCount},
-		{Frame{Headers: append(pairs(127), Header{"content-length", "1"}), Body: []byte("b")}, ""},
+		{Frame{Headers: append(pairs(127), Header{Name: "content-length", Value: "1"}), Body: []byte("b")}, ""},
 		{Frame{Headers: pairs(129)}, HeaderCount},
-		{Frame{Headers: append(pairs(1), Header{"n", strings.Repeat(":", 2046)})}, ""},
-		{Frame{Headers: append(pairs(1), Header{"n", strings.Repeat(":", 2047)})}, HeaderPair},
-		{Frame{Headers: append(pairs(1), Header{"n", strings.Repeat("€", 682)})}, ""},
-		{Frame{Headers: append(pairs(1), Header{"n", strings.Repeat("€", 682) + "x"})}, HeaderPair},
+		{Frame{Headers: append(pairs(1), Header{Name: "n", Value: strings.Repeat(":", 2046)})}, ""},
+		{Frame{Headers: append(pairs(1), Header{Name: "n", Value: strings.Repeat(":", 2047)})}, HeaderPair},
+		{Frame{Headers: append(pairs(1), Header{Name: "n", Value: strings.Repeat("€", 682)})}, ""},
+		{Frame{Headers: append(pairs(1), Header{Name: "n", Value: strings.Repeat("€", 682) + "x"})}, HeaderPair},
 		{Frame{Headers: pairs(1), Body: make([]byte, maxSentBody)}, ""},
 		{Frame{Headers: pairs(1), Body: make([]byte, maxSentBody+1)}, BodySize},
 	} {

@@ -24,7 +24,7 @@ func (m *Session) Actions(s SessionState) iter.Seq[SessionAction] {
 func NewFrame(command string, kv ...string) Frame {
 	f := Frame{Command: command}
 	for i := 0; i+1 < len(kv); i += 2 {
-		f.Headers = append(f.Headers, Header{kv[i], kv[i+1]})
+		f.Headers = append(f.Headers, Header{Name: kv[i], Value: kv[i+1]})
 	}
 	return f
 }
@@ -132,7 +132,7 @@ func handshakeScope(multi bool) SessionConfig {
 		Delivers(0, failure()), Delivers(0, NewFrame("SEND")), Delivers(0), Ticks(0), Ticks(5), Ticks(-1), Ticks(106),
 		{Op: SessionDeliver, Rest: RestBegun},
 		{Op: SessionDeliver, Rest: RestBroken},
-		{Op: SessionSend, Frame: Frame{Command: "SEND", Headers: slices.Repeat([]Header{{"n", "v"}}, 128), Body: []byte("b")}},
+		{Op: SessionSend, Frame: Frame{Command: "SEND", Headers: slices.Repeat([]Header{{Name: "n", Value: "v"}}, 128), Body: []byte("b")}},
 		{Op: SessionSend, Frame: Frame{Command: "SEND", Body: make([]byte, maxSentBody+1)}},
 		Sends(0, "SEND", "x", strings.Repeat("x", maxSentPair)),
 	}
