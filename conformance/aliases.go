@@ -142,6 +142,7 @@ func ParseBaseline(data []byte) (*Baseline, error) { return baseline.ParseBaseli
 //		Baseline  string           `yaml:"baseline"`
 //		TLS       ProfileTLS       `yaml:"tls"`
 //		WebSocket ProfileWebSocket `yaml:"websocket"`
+//		Leak      Leak             `yaml:"leak"`
 //		// Sections hold protocol-specific settings, at most one of each type. In a file, their keys are at the top level.
 //		Sections []Section `yaml:"-"`
 //		// Secrets are masked in all results, as are the secrets of the sections. Values read from the environment are added here.
@@ -188,6 +189,19 @@ type ProfileTLS = profile.ProfileTLS
 type ProfileWebSocket = profile.ProfileWebSocket
 
 // ProfileLeak says what the group leak reads of the server of a [Profile].
+//
+// Its definition:
+//
+//	type ProfileLeak struct {
+//		// Metrics is the URL of a Prometheus page or a JSON document.
+//		Metrics string `yaml:"metrics"`
+//		// Gauges are names on that page, or descriptors, threads or memory. A leak in one of them is a fail.
+//		Gauges []string `yaml:"gauges"`
+//		// Release is how long the server may keep what a client has left behind; 0: 65 s. Setting it makes every leak a fail.
+//		Release Duration `yaml:"release"`
+//		// Command is a shell command that prints a gauge. No file sets it, since a profile may be somebody else's.
+//		Command string `yaml:"-"`
+//	}
 type ProfileLeak = profile.Leak
 
 // Further types of package [profile].

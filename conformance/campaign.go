@@ -10,9 +10,9 @@ import (
 )
 
 // Campaign returns the suite with only its generators (the cases marked Explores, and Generators), to be run with [Config.For].
-// It keeps the cases that have a [Case.Before], and those marked [Case.Final].
+// It keeps the cases that have a [Case.Before].
 func (s *Suite) Campaign() *Suite {
-	return s.WithCases(append(slices.DeleteFunc(slices.Clone(s.Cases), func(c Case) bool { return !c.Explores && c.Before == nil && !c.Final }), s.Generators...)...)
+	return s.WithCases(append(slices.DeleteFunc(slices.Clone(s.Cases), func(c Case) bool { return !c.Explores && c.Before == nil }), s.Generators...)...)
 }
 
 // ForReplay returns a suite that contains the case with the given id from a replay. That is s itself, unless id names a round of a

@@ -20,15 +20,15 @@ func TestSelect(t *testing.T) {
 		filter spec.Filter
 		want   int
 	}{
-		"zero":               {spec.Filter{}, 890},
-		"protocol":           {spec.Filter{Protocols: []string{"stomp"}}, 292},
-		"two protocols":      {spec.Filter{Protocols: []string{"databus", "STOMP"}}, 456},
+		"zero":               {spec.Filter{}, 893},
+		"protocol":           {spec.Filter{Protocols: []string{"stomp"}}, 293},
+		"two protocols":      {spec.Filter{Protocols: []string{"databus", "STOMP"}}, 457},
 		"group everywhere":   {spec.Filter{Groups: []string{"limit"}}, 25 + 5 + 8 + 5},
 		"group of one":       {spec.Filter{Protocols: []string{"stomp"}, Groups: []string{"LIMIT", "ack"}}, 35},
-		"level":              {spec.Filter{Protocols: []string{"stomp"}, Levels: []spec.Level{"must", spec.Should}}, 133},
+		"level":              {spec.Filter{Protocols: []string{"stomp"}, Levels: []spec.Level{"must", spec.Should}}, 134},
 		"role":               {spec.Filter{Roles: []string{"codec"}}, 94},
-		"version":            {spec.Filter{Versions: []string{"1.0"}}, 200},
-		"version or version": {spec.Filter{Versions: []string{"1.1", "1.2"}}, 277},
+		"version":            {spec.Filter{Versions: []string{"1.0"}}, 201},
+		"version or version": {spec.Filter{Versions: []string{"1.1", "1.2"}}, 278},
 		"version of few":     {spec.Filter{Versions: []string{"fenced"}}, 153},
 		"kind":               {spec.Filter{Kinds: []string{"liveness"}}, 30},
 		"since":              {spec.Filter{Sinces: []string{"later"}}, 19},

@@ -73,6 +73,11 @@ func (c *fuzzCommand) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	suite := whole.Campaign()
+	for _, one := range whole.Cases {
+		if one.Final {
+			suite.Cases = append(suite.Cases, one)
+		}
+	}
 	t := &runFlags{Protocol: c.Suite, Target: c.Target, Command: c.Command, Profile: c.Profile, Version: c.Version, Only: c.Only, Skip: c.Skip, Parallel: c.Parallel, Listen: c.Listen, Launch: c.Launch, Access: c.Access, Delivery: c.Delivery}
 	t.Baseline, t.WriteBaseline, t.DeliveryCases, t.Features, t.Leak = c.Baseline, c.WriteBaseline, c.DeliveryCases, c.Features, c.Leak
 	if c.List {

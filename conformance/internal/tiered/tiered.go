@@ -16,6 +16,8 @@ import (
 // those that match the glob slow. The gate runs them all, in make test-references.
 func Calibrate(t *testing.T, suite *conformance.Suite, slow string, cfg conformance.Config, again ...string) *conformance.Result {
 	t.Helper()
+	// A Final case would measure all the tests of this process. make test-references runs it on the reference.
+	suite.Cases = slices.DeleteFunc(suite.Cases, func(c conformance.Case) bool { return c.Final })
 	if !testtier.Full() {
 		suite.Cases = slices.DeleteFunc(suite.Cases, func(c conformance.Case) bool { return c.Explores || doublestar.MatchUnvalidated(slow, c.ID) })
 		suite.Cases = testtier.Sample(suite.Cases, 3)

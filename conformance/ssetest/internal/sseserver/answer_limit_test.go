@@ -101,7 +101,9 @@ func TestAnAnswerThatIsCutHasToSaySo(t *testing.T) {
 func TestCasesAboutPublishingAreNotListedForAnLLM(t *testing.T) {
 	t.Parallel()
 	virtual.Run(t, "", func(t *testing.T) {
-		res := suitetest.Whole(t, Suite(), model{text: longAnswer}.config(t, "/v1/chat/completions"), time.Hour)
+		cfg := model{text: longAnswer}.config(t, "/v1/chat/completions")
+		cfg.Selection.Skip = []string{leakCase().ID} // which has no gauge here
+		res := suitetest.Whole(t, Suite(), cfg, time.Hour)
 		if n := res.Footer.Counts; res.Footer.Exit != conformance.ExitHeld || n[conformance.NotRun] < 40 || n[conformance.Unsupported] > 3 {
 			t.Errorf("exit %d with %v", res.Footer.Exit, n)
 		}

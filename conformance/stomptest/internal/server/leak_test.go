@@ -95,16 +95,15 @@ func TestLeakCyclesReuseTheirDestinations(t *testing.T) {
 			}
 		})
 		c := leakCase()
-		run := c.Run
+		run, count := c.Run, 0
 		c.Run = func(ctx context.Context, t *conformance.T) {
 			names.Clear() // of the probe
 			run(ctx, t)
+			for range names.Range {
+				count++
+			}
 		}
-		res, count := suitetest.One(t, Suite().WithCases(c), cfg, leakID), 0
-		for range names.Range {
-			count++
-		}
-		if res.Verdict != conformance.Pass || count > 5 {
+		if res := suitetest.One(t, Suite().WithCases(c), cfg, leakID); res.Verdict != conformance.Pass || count == 0 || count > 5 {
 			t.Errorf("%d destinations; %s", count, suitetest.Told(res))
 		}
 	})
