@@ -49,7 +49,7 @@ func (m Mutant) Catch(ctx context.Context, root, dir string, patience int) ([]Ca
 	if err != nil {
 		return nil, err
 	}
-	judges := [][]string{{suiteJudge, "-patience", strconv.Itoa(patience)}}
+	judges := [][]string{{suiteJudge, "-patience", strconv.Itoa(patience), m.firstFlag()}}
 	visible, err := sansIO(m.File)
 	if err != nil {
 		return nil, err
@@ -74,6 +74,9 @@ func (m Mutant) Catch(ctx context.Context, root, dir string, patience int) ([]Ca
 	}
 	return m.conclude(ctx, root, overlay, caught)
 }
+
+// firstFlag makes the judge of the suites begin with the cases that have caught m before.
+func (m Mutant) firstFlag() string { return "-first=" + strings.Join(m.killers, ",") }
 
 // conclude tries the ways of the laws that no judge has seen broken, and returns what Catch does.
 func (m Mutant) conclude(ctx context.Context, root, overlay string, caught map[string]string) (catches []Catch, err error) {

@@ -33,6 +33,8 @@ type Mutant struct {
 	Find    string   `yaml:"find"`    // a fragment that occurs once in File
 	Replace string   `yaml:"replace"` // what stands there instead
 	Breaks  []string `yaml:"breaks"`  // ids of the laws that no longer hold
+
+	killers []string // ids of the cases that have caught it before, which a judge runs first
 }
 
 // Hash identifies the edit: a record made for another edit of the same name does not count.

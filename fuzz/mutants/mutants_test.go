@@ -138,6 +138,15 @@ func catch(t *testing.T, m Mutant, root string, patience int, shared *sharedJudg
 	return m.Catch(ctx, root, dir, patience)
 }
 
+func withKillers(m Mutant, record []Catch) Mutant {
+	for _, c := range record {
+		if id, byCase := strings.CutPrefix(c.By, "case "); byCase && c.Mutant == m.Name {
+			m.killers = append(m.killers, id)
+		}
+	}
+	return m
+}
+
 // chosen returns the mutants that the flags ask for.
 func chosen(t *testing.T, protocol string, list []Mutant) []Mutant {
 	first, step := 1, 1
@@ -164,7 +173,7 @@ func chosen(t *testing.T, protocol string, list []Mutant) []Mutant {
 			continue
 		}
 		if strings.Contains(list[i].Name, *single) && !(*fresh && len(list[i].missing(caught)) == 0) {
-			out = append(out, list[i])
+			out = append(out, withKillers(list[i], caught))
 		}
 	}
 	return out

@@ -41,7 +41,7 @@ func buildShared(ctx context.Context, root, dir string, list []Mutant) (*sharedJ
 
 // catch is Mutant.Catch without a build.
 func (s *sharedJudge) catch(ctx context.Context, m Mutant, root, dir string) ([]Catch, error) {
-	v, err := m.run(ctx, dir, s.binary, m.Breaks, selectVariable+"="+m.Name)
+	v, err := m.run(ctx, dir, s.binary, append([]string{m.firstFlag()}, m.Breaks...), selectVariable+"="+m.Name)
 	if err != nil {
 		return nil, err
 	}

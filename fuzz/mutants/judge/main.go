@@ -22,6 +22,8 @@ import (
 
 var patience = flag.Int("patience", 1, "multiplies the deadlines of the suites")
 
+var first = flag.String("first", "", "ids of cases, separated by commas, to run before any other that cites the laws")
+
 var whole = flag.String("suite", "", "run the fixed cases of this suite instead, and write result.jsonl")
 
 var fuzzFor = flag.Duration("fuzz", 0, "with -suite: run its generators instead, up to the first confirmed finding or this time of search")
@@ -106,19 +108,35 @@ func judge(ctx context.Context, laws []string) (mutants.Verdict, error) {
 	if err != nil {
 		return v, err
 	}
-	// Generated dialogues take long, and longer when they shrink what they found.
-	for _, explores := range []bool{false, true} {
-		for _, s := range suites.All() {
-			if err := suite(ctx, s, catalogue, laws, v.Caught, explores); err != nil {
-				return v, err
+	anyCase := func(conformance.Case) bool { return true }
+	for _, chosen := range []func(conformance.Case) bool{isFirst, anyCase} {
+		// Generated dialogues take long, and longer when they shrink what they found.
+		for _, explores := range []bool{false, true} {
+			for _, s := range suites.All() {
+				if err := suite(ctx, s, chosen, catalogue, laws, v.Caught, explores); err != nil {
+					return v, err
+				}
+			}
+			if !slices.ContainsFunc(laws, func(law string) bool { return v.Caught[law] == "" }) {
+				return v, nil
 			}
 		}
 	}
 	return v, nil
 }
 
-// suite runs the cases of s, exploring ones or the others, that cite a law which nothing has decided yet.
-func suite(ctx context.Context, s *conformance.Suite, catalogue *spec.Catalogue, laws []string, caught map[string]string, explores bool) error {
+// isFirst reports whether -first names c, in any version.
+func isFirst(c conformance.Case) bool {
+	return slices.ContainsFunc(strings.Split(*first, ","), func(id string) bool {
+		id, _, _ = strings.Cut(id, "@")
+		return id == c.ID
+	})
+}
+
+// suite runs the chosen cases of s, exploring ones or the others, that cite a law which nothing has decided yet.
+func suite(ctx context.Context, s *conformance.Suite, chosen func(conformance.Case) bool, catalogue *spec.Catalogue, laws []string,
+	caught map[string]string, explores bool,
+) error {
 	undecided := slices.DeleteFunc(slices.Clone(laws), func(law string) bool { return caught[law] != "" })
 	s.Reference = hasty(*patience, s.Reference)
 	// The generators of a campaign judge only what no case does.
@@ -128,7 +146,9 @@ func suite(ctx context.Context, s *conformance.Suite, catalogue *spec.Catalogue,
 			s.Cases = append(s.Cases, g)
 		}
 	}
-	s.Cases = slices.DeleteFunc(s.Cases, func(c conformance.Case) bool { return c.Explores != explores || !cites(c.Laws, undecided) })
+	s.Cases = slices.DeleteFunc(s.Cases, func(c conformance.Case) bool {
+		return c.Explores != explores || !chosen(c) || !cites(c.Laws, undecided)
+	})
 	if _, delivery := s.Section.(deliverytest.Section); !delivery {
 		return run(ctx, s, catalogue, undecided, caught, explores)
 	}
