@@ -80,6 +80,7 @@ test-race: ## Run the tests of concurrent code under the race detector; needs a 
 test-references: build ## Run every case of every suite on its reference
 	printf '%s\n' delivery stomp stomp-client eventbus sse-client sse-server sse-proxy substrate databus parts | \
 		xargs -P 2 -I{} ./assay test {} --format terminal --out $(OUT)/{}
+	printf '%s\n' stomp sse-server sse-proxy | xargs -P 2 -I{} ./assay test {} --only 'leak/*' --format terminal --out $(OUT)/{}-leak
 
 # The long checks take P, a protocol. eventbus includes SSE, and core is what belongs to no protocol.
 PROTOCOLS := stomp eventbus substrate databus delivery core
@@ -107,8 +108,15 @@ PACKAGES := $$(go list ./... | grep -v '/fuzz$$' | $(OWN_PATHS))
 FUZZ_TESTS := "^($$(go test ./fuzz -list . | grep -E '^(Test|Fuzz)' | { $(OWN_NAMES) || [ $$? = 1 ]; } | paste -sd '|'))$$"
 
 .PHONY: test-full
-test-full: ## Run the long checks of one protocol, as in P=stomp, or of all, for hours; what has passed on this source is not run again
+test-full: ## Run the long checks of one protocol, as in P=stomp, or of all, for hours; a part that has passed is not run again until its files change
 	@.ci/full $(foreach p,$(or $(P),$(PROTOCOLS)),$(addprefix $(p):,test-long test-long+RACE=1 fuzz-smoke $(PARTS.$(p))))
+
+# For .ci/full: the folders of other protocols' packages that neither P's packages nor their tests import. core depends on everything.
+.PHONY: unused-packages
+unused-packages:
+ifneq ($(P),core)
+	@comm -23 <(go list ./... | grep -E '$(OF_A_PROTOCOL)' | sort) <(go list -deps -test $(PACKAGES) | sort) | sed "s|^$$(go list -m)/||"
+endif
 
 # The tests of STOMP's broker cases take most of an hour on two slow cores. Most others wait, and two at a time would leave a core idle.
 LONG_TEST := ASSAY_FULL=1 GOGC=400 go test -count 1 -timeout 90m $(if $(RACE),,-p 3 -parallel 4)
@@ -139,6 +147,8 @@ lockstep: ## Run substrate and data bus in lockstep with their models, at length
 compat: $(APIDIFF) ## Compare the exported API and the wording of checks with each release, and open what they stored; SLOW_DONE=1: without the slow tests
 	ASSAY_SKIP_SLOW=$(SLOW_DONE) .ci/compat $(APIDIFF) $(RELEASES)
 
+# The snapshot of the released API is in a format of golang.org/x/tools, so go.mod needs the version that this apidiff has. After a
+# change of both, delete api.xz below conformance/internal/released/testdata, and compat writes it again.
 $(APIDIFF):
 	GOBIN=$(TOOLS) go install golang.org/x/exp/cmd/apidiff@v0.0.0-20261121134650-e1094eeca1b5
 

@@ -1,42 +1,23 @@
 package released
 
 import (
-	"flag"
 	"fmt"
-	"go/importer"
 	"go/token"
 	"go/types"
-	"io"
-	"os"
 	"path/filepath"
-	"strings"
 	"testing"
 )
 
-// exported returns the exported objects of a module's public packages by their full names. The file has a line for each package: its path,
-// and that of its export data.
+// exported returns the exported objects of a module's public packages by their full names.
 func exported(t *testing.T, file string) map[string]types.Object {
-	list, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
-	}
-	data := map[string]string{}
-	for line := range strings.Lines(string(list)) {
-		path, export, _ := strings.Cut(strings.TrimSpace(line), " ")
-		if export != "" && !strings.Contains(path+"/", "/internal/") {
-			data[path] = export
-		}
-	}
-	packages := importer.ForCompiler(token.NewFileSet(), "gc", func(path string) (io.ReadCloser, error) { return os.Open(data[path]) })
 	objects := map[string]types.Object{}
-	for path := range data {
-		p, err := packages.Import(path)
-		if err != nil {
-			t.Fatal(err)
+	for _, p := range readAPI(t, file) {
+		if p.Name() == "main" {
+			continue
 		}
 		for _, name := range p.Scope().Names() {
 			if token.IsExported(name) {
-				objects[path+"."+name] = p.Scope().Lookup(name)
+				objects[p.Path()+"."+name] = p.Scope().Lookup(name)
 			}
 		}
 	}
@@ -128,30 +109,28 @@ func (m moves) members(o types.Object) map[string]string {
 // apidiff takes a type that has moved behind an alias for another one, and then does not look into it. This test follows aliases.
 func TestTypesOfTheAPIStay(t *testing.T) {
 	if *trees == "" {
-		t.Skip("needs the API of each release: run make compat")
+		t.Skip("needs the released API: run make compat")
 	}
-	now := exported(t, filepath.Join(*trees, "packages"))
-	for _, release := range flag.Args() {
-		then, moved := exported(t, filepath.Join(*trees, "release-"+release, "packages")), moves{}
-		for name, o := range then {
-			if _, isType := o.(*types.TypeName); !isType || now[name] == nil {
-				continue
-			}
-			was, wasNamed := types.Unalias(o.Type()).(*types.Named)
-			if is, isNamed := types.Unalias(now[name].Type()).(*types.Named); wasNamed && isNamed {
-				moved[was.Obj()] = is.Obj()
-			}
+	now := exported(t, filepath.Join(*trees, "api"))
+	then, moved := exported(t, filepath.Join(*trees, "api-released")), moves{}
+	for name, o := range then {
+		if _, isType := o.(*types.TypeName); !isType || now[name] == nil {
+			continue
 		}
-		for name, o := range then {
-			if now[name] == nil {
-				t.Errorf("%s: %s is gone", release, name)
-				continue
-			}
-			has := moves{}.members(now[name])
-			for member, was := range moved.members(o) {
-				if has[member] != was {
-					t.Errorf("%s: %s: %s was %q, and is %q", release, name, member, was, has[member])
-				}
+		was, wasNamed := types.Unalias(o.Type()).(*types.Named)
+		if is, isNamed := types.Unalias(now[name].Type()).(*types.Named); wasNamed && isNamed {
+			moved[was.Obj()] = is.Obj()
+		}
+	}
+	for name, o := range then {
+		if now[name] == nil {
+			t.Errorf("%s is gone", name)
+			continue
+		}
+		has := moves{}.members(now[name])
+		for member, was := range moved.members(o) {
+			if has[member] != was {
+				t.Errorf("%s: %s was %q, and is %q", name, member, was, has[member])
 			}
 		}
 	}
