@@ -96,8 +96,10 @@ func (f *leakyFeed) stream(w http.ResponseWriter, r *http.Request) string {
 		case event, open := <-queue:
 			if !open {
 				return "evicted"
-			} else if !write(event) {
+			} else if written := write(event); !written && len(event) > 1000 {
 				return "unread"
+			} else if !written {
+				return "closes" // a small event has met a client that had just left
 			}
 		case <-r.Context().Done():
 			return "closes"

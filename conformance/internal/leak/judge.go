@@ -80,7 +80,7 @@ func judge(t *conformance.T, law string, open func(*conformance.T) Server) {
 }
 
 func (r *run) search() {
-	// Where some cycles leave what is released late, one wait cannot tell which cycle has left the rest.
+	// A gauge is pursued under the first cycle that raises it. If that cycle is innocent, each cycle gets a turn of its own.
 	mixed, memory := r.pursue(r.cycles, nil)
 	for _, c := range r.cycles {
 		if mixed = slices.DeleteFunc(mixed, func(name string) bool { return r.explained[name] }); len(mixed) > 0 {

@@ -160,6 +160,10 @@ func TestLeaksAreFoundUnderTheirCycle(t *testing.T) {
 			trial{gauge: held, value: func(s *server) float64 { return s.unswept("closes", 20*time.Second) + s.count("lags", time.Time{}) }},
 			conformance.Lax, "lags",
 		},
+		"beside a cache": {
+			trial{gauge: held, value: func(s *server) float64 { return min(2000, s.count("closes", time.Time{})) + s.count("lags", time.Time{}) }},
+			conformance.Lax, "lags",
+		},
 		"in a noisy live heap": {
 			trial{gauge: live, value: func(s *server) float64 { return 9e6 + 700*s.count("resets", time.Time{}) + 8e3*s.random.Float64() }},
 			conformance.Lax, "resets",

@@ -20,7 +20,8 @@ const (
 )
 
 // pursue reports the gauges that grow with one of the cycles, stay up and have no bound. If only is not nil, it looks at those gauges
-// alone. It returns the names of the gauges that have fallen only in part, and the first cycle's suspects that a collector may explain.
+// alone. It returns the names of the gauges in which one cycle may have hidden the leak of another, since they have fallen only in part or
+// have reached a bound. It also returns the first cycle's suspects that a collector may explain.
 func (r *run) pursue(cycles []*cycle, only []string) (mixed []string, memory []*series) {
 	var suspects []*series
 	initial := r.latest
@@ -66,6 +67,11 @@ func (r *run) pursue(cycles []*cycle, only []string) (mixed []string, memory []*
 	}
 	for _, c := range cycles {
 		r.report(r.unbounded(slices.DeleteFunc(slices.Clone(kept), func(s *series) bool { return s.cycle != c })))
+	}
+	for _, s := range kept {
+		if !r.explained[s.name] {
+			mixed = append(mixed, s.name)
+		}
 	}
 	return mixed, memory
 }
