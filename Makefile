@@ -8,6 +8,7 @@ STATICCHECK := $(TOOLS)/staticcheck
 GOFUMPT := $(TOOLS)/gofumpt
 GREMLINS := $(TOOLS)/gremlins
 APIDIFF := $(TOOLS)/apidiff
+SOURCE_VET := $(TOOLS)/vet
 # Oldest first.
 RELEASES := 411b4f3 37c3795 e00f15e a146f21e 326287ca 99358b4a 523dc800
 RELEASE := $(lastword $(RELEASES))
@@ -68,6 +69,7 @@ endif
 
 # The packages that start goroutines of their own.
 CONCURRENT := ./conformance ./conformance/adapter ./conformance/child ./conformance/deliverytest ./conformance/partstest ./conformance/stomptest ./conformance/testees/... ./model \
+	./conformance/ssetest ./conformance/ssetest/internal/sseproxy ./conformance/ssetest/internal/ssewatch \
 	./conformance/internal/transport ./impl/stomp/broker ./impl/stomp/client ./impl/eventbus ./impl/eventbus/sse ./impl/eventbus/daemon ./impl/databus \
 	./impl/databus/host ./impl/databus/socket ./impl/substrate ./impl/substrate/link ./impl/substrate/journal \
 	./impl/substrate/relay/... ./impl/substrate/store/sqlite
@@ -156,8 +158,11 @@ $(APIDIFF):
 UNOPTIMISED := -gcflags='all=-N -l -dwarf=false'
 
 .PHONY: cross
-cross: ## Build and vet for Windows and macOS
-	for os in windows darwin; do GOOS=$$os go vet $(UNOPTIMISED) ./...; GOOS=$$os go build $(UNOPTIMISED) -ldflags=-w -o /dev/null ./cmd/assay; done
+cross: $(SOURCE_VET) ## Build and vet for Windows and macOS
+	for os in windows darwin; do GOOS=$$os GOGC=200 $(SOURCE_VET) ./...; GOOS=$$os go build $(UNOPTIMISED) -ldflags=-w -o /dev/null ./cmd/assay; done
+
+$(SOURCE_VET): $(wildcard .ci/vet/*)
+	go -C .ci/vet build -o $@ .
 
 .PHONY: platforms
 platforms: ## Run the Windows build under wine and the arm64 build under qemu; installs both
@@ -211,10 +216,10 @@ bench: ## Print the speed ratios of codec, broker, client, event bus, data bus, 
 lint: $(STATICCHECK) $(GOFUMPT) ## Vet, staticcheck, shellcheck, formatting, and the lab's Python and JavaScript
 	go vet ./...
 	$(STATICCHECK) ./...
-	cd $(EXAMPLE) && go vet . && $(STATICCHECK) .
+	for module in $(EXAMPLE) .ci/vet; do (cd $$module && go vet . && $(STATICCHECK) .); done
 	shellcheck .ci/run .ci/full .ci/compat .ci/dist .ci/platforms .ci/lab-reports .ci/lint-scripts
 	.ci/lint-scripts
-	@unformatted=$$($(GOFUMPT) -l cmd conformance corpus docs fuzz impl model spec); if [ -n "$$unformatted" ]; then echo "not formatted:"; echo "$$unformatted"; exit 1; fi
+	@unformatted=$$($(GOFUMPT) -l .ci cmd conformance corpus docs fuzz impl model spec); if [ -n "$$unformatted" ]; then echo "not formatted:"; echo "$$unformatted"; exit 1; fi
 
 $(STATICCHECK):
 	GOBIN=$(TOOLS) go install honnef.co/go/tools/cmd/staticcheck@v0.8.2

@@ -152,6 +152,9 @@ func (n *node) readCommands(ctx context.Context, in io.Reader, quit func()) {
 			n.print.Line("error: %v", err)
 		}
 	}
+	if err := lines.Err(); err != nil && ctx.Err() == nil {
+		n.print.Line("error: no further command is read: %v", err)
+	}
 }
 
 func (n *node) command(ctx context.Context, verb, rest string) error {
