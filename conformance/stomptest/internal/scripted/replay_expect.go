@@ -57,19 +57,29 @@ func (r *replay) subscriptionOf(p *conn, f *wire.Frame) *subscribed {
 
 // claim gives the step at an index a frame that has come on one of the connections, and reports whether it has one.
 func (r *replay) claim(at int, on []*conn, eligible func(*wire.Frame) bool) bool {
-	st := &r.scenario.Steps[at]
-	for _, p := range on {
-		if r.claimed[at] != nil || !slices.Contains(st.Conns(), p.Name) {
-			continue
-		}
-		i := slices.IndexFunc(p.Inbox, func(f *wire.Frame) bool { return r.expects(at, f) && eligible(f) && !r.isTakenBack(p, f) })
-		if i >= 0 {
-			c := &capture{Frame: p.Inbox[i], on: p, unordered: st.Quantity == scenario.Some}
-			p.Inbox, r.claimed[at], r.captures[st.Capture] = slices.Delete(p.Inbox, i, i+1), c, c
-			p.take(c.Frame)
+	// Among equal messages, that of a consumer which has left comes first, since no later step can take it.
+	for _, hasLeft := range []bool{true, false} {
+		for _, p := range on {
+			if (p.left || p.closed) == hasLeft && slices.Contains(r.scenario.Steps[at].Conns(), p.Name) {
+				r.claimOn(at, p, eligible)
+			}
 		}
 	}
 	return r.claimed[at] != nil
+}
+
+// claimOn gives the step at an index a frame that has come on p, unless the step has one.
+func (r *replay) claimOn(at int, p *conn, eligible func(*wire.Frame) bool) {
+	if r.claimed[at] != nil {
+		return
+	}
+	i := slices.IndexFunc(p.Inbox, func(f *wire.Frame) bool { return r.expects(at, f) && eligible(f) && !r.isTakenBack(p, f) })
+	if i >= 0 {
+		st := &r.scenario.Steps[at]
+		c := &capture{Frame: p.Inbox[i], on: p, unordered: st.Quantity == scenario.Some}
+		p.Inbox, r.claimed[at], r.captures[st.Capture] = slices.Delete(p.Inbox, i, i+1), c, c
+		p.take(c.Frame)
+	}
 }
 
 // isTakenBack reports whether a consumer has left without settling a message, so that the broker delivers it again.

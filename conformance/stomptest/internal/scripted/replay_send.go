@@ -170,6 +170,9 @@ func (r *replay) end(p *conn, how scenario.Action) {
 	if !p.left {
 		r.settleHeld(p)
 		r.syncOthers(nil)
+		if len(r.session(p).subscriptions) > 0 {
+			r.roundTrip(p) // a message that is on its way, and needs no ACK, would be lost with the connection
+		}
 	}
 	r.await(0, func() bool { return false })
 	if p.closed = true; how == scenario.Close {
@@ -225,6 +228,12 @@ func (r *replay) settleCovered(last *capture) {
 		return f.Number < last.Number && f.Get("subscription") == last.Get("subscription")
 	}
 	r.claimAhead([]*conn{last.on}, isBefore)
+	// The rest came behind last in the recording, and went to a later consumer. Now that consumer will not get them.
+	for i := r.at + 1; last.unordered && i < len(r.scenario.Steps); i++ {
+		if st := r.scenario.Steps[i]; st.AwaitsMessage() && st.Quantity == scenario.Some {
+			r.claimOn(i, last.on, isBefore)
+		}
+	}
 	r.settleAhead(func(_ *scenario.Step, c *capture) bool {
 		return c.on == last.on && isBefore(c.Frame) && (c.unordered || last.unordered)
 	})
