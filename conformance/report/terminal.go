@@ -282,6 +282,7 @@ func (p *terminal) block(d Deviation) {
 		field("step", fmt.Sprint(f.Step))
 	}
 	field("symptom", f.Headline)
+	field("effect", f.Effect)
 	field("reason", checkReason(f))
 	field("expected", f.Expected)
 	field("seen", f.Seen)

@@ -146,6 +146,9 @@ func Told(c conformance.CaseResult) string {
 		if f.Headline != "" {
 			fmt.Fprintf(&out, "\n%s", oneline.Safe(f.Headline))
 		}
+		if f.Effect != "" {
+			fmt.Fprintf(&out, "\n%s", oneline.Safe(f.Effect))
+		}
 		fmt.Fprintf(&out, "\n%s (%s), step %d: %s", f.Law, f.Level, f.Step, oneline.Safe(f.Reason))
 		if f.Expected != "" {
 			fmt.Fprintf(&out, "\n  expected %s", oneline.Safe(f.Expected))

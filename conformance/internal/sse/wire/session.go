@@ -23,6 +23,8 @@ type T struct {
 	// Replica is the origin that requests go to; empty: the target.
 	Replica  string
 	Patience int // times the reply deadline that an answer may take; 0: 1
+	// AnswerWithin, if not 0, is how long a request waits for its answer, where none is a legal outcome.
+	AnswerWithin time.Duration
 	// Outwaits gives a request as long as a target may stand still.
 	Outwaits bool
 	// Heavy says that the case publishes so much that a rate limit makes it unsupported, and not blocked.
@@ -252,7 +254,7 @@ func (w *T) exchange(name string, r Request) *Stream {
 	if err != nil {
 		w.Inconclusive("connection %s cannot be opened: %v", name, err)
 	}
-	st.Read(w.Reply())
+	st.Read(cmp.Or(w.AnswerWithin, w.Reply()))
 	return st
 }
 

@@ -167,32 +167,48 @@ func (v visit) control(h *history, n int) {
 }
 
 // fillNarrow publishes enough to fill narrow connections, in at most so many events. A server that refuses large ones gets small ones.
-func (h *history) fillNarrow(mostEvents int) {
+// It returns false if the server has stopped answering, as one does that makes the publisher wait for its slowest reader.
+func (h *history) fillNarrow(mostEvents int) (answers bool) {
 	const small = 2000
+	defer func() { h.AnswerWithin = 0 }()
 	padding := h.padding("s", leak.FloodMessage)
 	for sent, events := 0, 0; sent < leak.Flood && events < mostEvents; events++ {
-		if h.offer("", padding).accepted {
+		began := time.Now()
+		switch o := h.offer("", padding); {
+		case o.accepted:
 			sent += len(padding)
-		} else if len(padding) > small {
+			h.AnswerWithin = max(h.AnswerWithin, h.Timing().Quiet, 5*time.Since(began))
+		case o.unanswered && sent > 0:
+			return false
+		case len(padding) > small:
 			padding = padding[:small]
-		} else {
-			h.Unsupported("events of %d octets are refused", len(padding))
+		default:
+			h.Unsupported("events of %d octets are refused: %s", len(padding), o.answer)
 		}
 	}
+	return true
 }
 
-func leaveUnread(h *history, clients []*subscriber) int {
+// stallAndFill stops the clients' reading, and returns what fillNarrow does.
+func (h *history) stallAndFill(clients []*subscriber) (answers bool) {
 	for _, s := range clients {
 		s.hold()
 	}
-	h.fillNarrow(backlog)
+	answers = h.fillNarrow(backlog)
 	h.Sleep(h.known.delay + h.Timing().Quiet/20)
+	return answers
+}
+
+func leaveUnread(h *history, clients []*subscriber) int {
+	h.stallAndFill(clients)
 	return len(clients)
 }
 
 // getEvicted counts the clients whose stream the server ends once they have fallen far behind.
 func getEvicted(h *history, clients []*subscriber) (evicted int) {
-	leaveUnread(h, clients)
+	if !h.stallAndFill(clients) {
+		return 0 // the server waits for them
+	}
 	runner, events := casecontext.From(h.Context()), backlog
 	if runner.Spare > 0 {
 		events = h.HTTP().LimitsOrDefaults().Events
