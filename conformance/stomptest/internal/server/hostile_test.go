@@ -5,6 +5,7 @@ import (
 	"io"
 	"net"
 	"strings"
+	syncatomic "sync/atomic"
 	"testing"
 	"time"
 
@@ -68,14 +69,17 @@ func TestTargetThatGoesSilentBlocksTheRest(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer ref.Stop()
-	// The first connections are carried to the reference, and what comes afterwards is swallowed.
-	address := peer.Serve(t, peer.Nth(func(n int64) peer.Handler {
-		if n > 30 {
+	// Connections are carried to the reference until a case has passed, and what comes afterwards is swallowed.
+	var silent syncatomic.Bool
+	address := peer.Serve(t, peer.Nth(func(int64) peer.Handler {
+		if silent.Load() {
 			return peer.Silent
 		}
 		return peer.Relays(ref.Address, nil)
 	}))
-	res := suitetest.Whole(t, Suite(), conformance.Config{Target: suitetest.Target(t, "tcp://"+address), Profile: reference.Profile()}, hostileTime)
+	cfg := conformance.Config{Target: suitetest.Target(t, "tcp://"+address), Profile: reference.Profile()}
+	cfg.Progress = func(p conformance.Progress) { silent.Store(p.Counts[conformance.Pass] > 0) }
+	res := suitetest.Whole(t, Suite(), cfg, hostileTime)
 	if res.Footer.Exit != conformance.ExitBroken || res.Footer.Stopped == "" || res.Footer.Counts[conformance.Blocked] == 0 {
 		t.Errorf("exit %d, stopped %q, counts %v", res.Footer.Exit, res.Footer.Stopped, res.Footer.Counts)
 	}

@@ -183,9 +183,15 @@ func TestWhatAVendorDocumentsIsNoFindingAndNothingRemains(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		v := newVendor("")
 		cfg := conformance.Config{Target: v.target(t), Sessions: testtier.Pick(300, 2000), Seed: testtier.Seed()}
+		cfg.Profile.Deadlines.Case = conformance.Duration(10 * time.Minute) // all sessions are in one round
 		res, defects := withSettings(t, Suite(), cfg, "{fuzz,varied}/{settings,features}")
 		if len(defects) > 0 || res.Footer.Counts[conformance.Pass] != 3 {
-			t.Errorf("%v:%s", res.Footer.Counts, headlines(defects))
+			t.Errorf("seed %d: %v:%s", cfg.Seed, res.Footer.Counts, headlines(defects))
+		}
+		for _, c := range res.Cases {
+			if c.Verdict == conformance.Inconclusive {
+				t.Errorf("%s: %s", c.ID, suitetest.Told(c))
+			}
 		}
 		if v.made == 0 || len(v.durable) > 0 || strings.Contains(res.Footer.Remains, "could not") || strings.Contains(res.Footer.Remains, "failed") {
 			t.Errorf("%d of %d durable subscriptions remain; %s", len(v.durable), v.made, res.Footer.Remains)
