@@ -108,7 +108,7 @@ func (v *vendor) subscribe(l *link, f *passing) (refused bool) {
 	if strings.HasPrefix(f.Get("selector"), "convert_") {
 		return true
 	}
-	if name := f.Get("durable-subscription-name"); name != "" {
+	if name := f.Get("durable-subscription-name"); name != "" && destination != "" {
 		v.durable[v.clients[l]+" "+name] = true
 		v.made++
 	}

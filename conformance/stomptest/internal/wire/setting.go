@@ -160,6 +160,9 @@ func (x *settings) change(p *Conn, f *Frame) {
 		}
 		if why := x.objection(setting, p, f); why != "" {
 			x.breaks(setting, why)
+			if !x.isKnown(destination) {
+				continue // the session is not judged, and a setting for topics could declare a queue so that the cleanup cannot empty it
+			}
 		}
 		names := map[string]string{}
 		switch {
