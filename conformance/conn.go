@@ -97,6 +97,12 @@ func (c *Conn) Hold() {
 	c.reader.Hold(true)
 }
 
+// HoldAfter is [Conn.Hold] once so many bytes have been read in all, as for a peer that reads the beginning of a long answer.
+func (c *Conn) HoldAfter(bytes int) {
+	c.log.Event(fmt.Sprintf("held after %d bytes", bytes))
+	c.reader.HoldAfter(bytes)
+}
+
 // SetReadBuffer fixes the size of the socket's receive buffer, which Linux would enlarge to many megabytes for a fast reader. Call it
 // before much has been read.
 func (c *Conn) SetReadBuffer(bytes int) error {

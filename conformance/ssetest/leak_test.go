@@ -31,6 +31,9 @@ type leakyFeed struct {
 	kept    int
 }
 
+// history is no leak of clients: the feed keeps each event that had a reader, as the SDK of MCP does.
+const history = "history"
+
 func (f *leakyFeed) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	switch r.URL.Path {
 	case "/publish":
@@ -52,6 +55,9 @@ func (f *leakyFeed) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 func (f *leakyFeed) publish(text string) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
+	if f.keeps == history && len(f.clients) > 0 {
+		f.kept++
+	}
 	event := fmt.Sprintf("id: %d\ndata: %s\n\n", len(f.events)+1, text)
 	if f.events = append(f.events, event); len(f.events) > 100 {
 		f.events[len(f.events)-101] = ""
@@ -123,7 +129,7 @@ func requireLeak(t *testing.T, res conformance.CaseResult, cycle string) {
 // The buffers of real sockets are what these cycles fill.
 func TestEachCycleOfAFeedReachesItsSituation(t *testing.T) {
 	testtier.Slow(t)
-	for _, keeps := range testtier.Pick([]string{"", "unread"}, []string{"", "closes", "unread", "evicted", "replaying"}) {
+	for _, keeps := range testtier.Pick([]string{history, "unread"}, []string{"", history, "closes", "unread", "evicted", "replaying"}) {
 		t.Run("keeps-"+keeps, func(t *testing.T) {
 			t.Parallel()
 			address, stop, err := sseserver.Serve(t.Context(), &leakyFeed{keeps: keeps, clients: map[chan string]bool{}})
@@ -135,7 +141,7 @@ func TestEachCycleOfAFeedReachesItsSituation(t *testing.T) {
 			cfg.Profile.Leak.Metrics = "http://" + address + "/stats"
 			cfg.Profile.Sections = []conformance.Section{ssetest.Section{HTTP: ssetest.HTTP{Publish: ssetest.Request{Method: "POST", Path: "/publish", Body: "{text}"}}}}
 			res := suitetest.One(t, sseserver.Suite(), cfg, "eventbus/sse/leak/departures")
-			requireLeak(t, res, keeps)
+			requireLeak(t, res, strings.TrimPrefix(keeps, history))
 			if keeps != "" && strings.Contains(fmt.Sprint(res), "k7Qz9XwP2mLr8Vb4") {
 				t.Error("a label's token is in the result")
 			}

@@ -24,8 +24,8 @@ type Cycle struct {
 	Round int
 	// Play plays up to n at once, and returns how many the server has taken. It calls present while they are under way.
 	Play func(n int, present func()) (int, error)
-	// Control causes at least the events or messages that Play would, without any cycle.
-	Control func(n int) error
+	// Control causes the traffic of so many calls of Play with n cycles each, without those cycles.
+	Control func(calls, n int) error
 }
 
 // A Server is a target as a suite plays it.

@@ -90,8 +90,8 @@ func (s *server) cycle(id string) leak.Cycle {
 			}
 			return n, nil
 		},
-		Control: func(n int) error {
-			s.events += n
+		Control: func(calls, n int) error {
+			s.events += calls * n
 			return nil
 		},
 	}

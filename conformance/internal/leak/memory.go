@@ -100,7 +100,8 @@ func (r *run) bursts(suspect *series) (concluded bool) {
 			return true
 		}
 	}
-	r.report([]*series{s})
+	// Free memory may have hidden a history of events from the small control of the first rounds.
+	r.report(r.control(c, []*series{s}, size, 0))
 	return true
 }
 

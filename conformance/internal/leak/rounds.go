@@ -68,8 +68,10 @@ func (r *run) round(c *cycle, size int, within time.Duration) (played int, err e
 // growth that does not explain.
 func (r *run) control(c *cycle, suspects []*series, size int, lasts time.Duration) (unexplained []*series) {
 	before, start := r.latest, time.Now()
-	for done := 0; done < size; done += c.AtOnce {
-		if err := c.Control(c.AtOnce); err != nil {
+	// A control may need a client of its own, which must weigh little beside the cycles that it stands for.
+	const callsAtOnce = 10
+	for left := (size + c.AtOnce - 1) / c.AtOnce; left > 0; left -= callsAtOnce {
+		if err := c.Control(min(left, callsAtOnce), c.AtOnce); err != nil {
 			r.doubt(suspects, "the control could not be played: %v", err)
 			return nil
 		}

@@ -70,6 +70,7 @@ type Reader struct {
 	size   int
 	total  int
 	held   bool
+	holdAt int // the total at which held is set; 0: none
 	ending Ending
 	ended  time.Time
 	closed bool
@@ -99,6 +100,7 @@ func (r *Reader) pump() {
 			r.unread = append(r.unread, Chunk{data, now})
 			r.size += n
 			r.total += n
+			r.holdIfDue()
 			if r.total > maxReceived && err == nil {
 				err = ErrFlood
 			}
@@ -126,9 +128,20 @@ func (r *Reader) paused() bool {
 func (r *Reader) Hold(held bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.held = held
+	r.held, r.holdAt = held, 0
 	signal(r.room)
 }
+
+// HoldAfter pauses reading once so many bytes have been read in all.
+func (r *Reader) HoldAfter(total int) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.holdAt = total
+	r.holdIfDue()
+}
+
+// holdIfDue needs r.mu.
+func (r *Reader) holdIfDue() { r.held = r.held || r.holdAt > 0 && r.total >= r.holdAt }
 
 func (r *Reader) finish(err error, now time.Time) {
 	r.mu.Lock()

@@ -53,7 +53,7 @@ func leakServer(t *conformance.T) leak.Server {
 			Play: func(n int, present func()) (int, error) {
 				return leak.Batch(t, n, func(t *conformance.T) int { return e.play(newTWith(t, k), n, present) })
 			},
-			Control: func(int) error { return nil }, // a relay has no traffic but its streams
+			Control: func(_, _ int) error { return nil }, // a relay has no traffic but its streams
 		})
 	}
 	return server

@@ -31,6 +31,8 @@ const (
 	clientsAtOnce = 25
 	// backlog is how many small events follow a flood, to overflow a subscriber's queue. Queues mostly hold up to 256.
 	backlog = 280
+	// longestHead is how much a client reads of a replay, to see the status of its response.
+	longestHead = 8 << 10
 )
 
 func leakServer(t *conformance.T) leak.Server {
@@ -70,8 +72,8 @@ func leakServer(t *conformance.T) leak.Server {
 				}
 				return played, err
 			},
-			Control: func(n int) error {
-				_, err := h.inBatch(n, func(b *history) int { v.control(b, n); return 0 })
+			Control: func(calls, n int) error {
+				_, err := h.inBatch(calls+n, func(b *history) int { v.control(b, calls, n); return 0 })
 				return err
 			},
 		})
@@ -108,7 +110,7 @@ func (v visit) play(h *history, n int, present func()) (came, played int) {
 		for range n {
 			s := h.open("client", lastID, "identity")
 			if lastID != "" {
-				s.hold()
+				s.Conn.HoldAfter(longestHead)
 			} else if h.known.headAtOnce {
 				s.until(h.Reply(), s.answered) // or they would overflow a short listen queue
 			}
@@ -143,27 +145,34 @@ func (h *history) served(clients []*subscriber) []*subscriber {
 			return s.Resp.Status >= 300 || !s.reaches(first, h.Timing().Quiet/10) && !s.sync()
 		})
 	}
+	// A server that waits for one stalled client answers no other, so only the first gets the whole deadline.
+	within := h.Reply() + h.known.delay
 	return slices.DeleteFunc(slices.Clone(clients), func(s *subscriber) bool {
-		// A read that was under way before the hold may have brought the head already.
-		if s.stalled && !s.until(0, s.answered) {
-			s.release()
-			defer s.hold()
+		answered := s.until(within, s.answered)
+		if within = h.Timing().Quiet + h.known.delay; !answered {
+			within = 0
 		}
-		return !s.until(h.Reply()+h.known.delay, s.answered) || s.Resp.Status != http.StatusOK
+		return !answered || s.Resp.Status != http.StatusOK
 	})
 }
 
-func (v visit) control(h *history, n int) {
+// control has one reader that keeps up, since a server may store an event only if somebody listens.
+func (v visit) control(h *history, calls, n int) {
 	if !h.has(hasPublish) {
 		return
 	}
-	if v.before != nil {
-		v.before(h)
+	if v.before == nil {
+		defer h.subscribePlain("reader").Close()
 	}
-	if v.stay != nil {
-		v.stay(h, nil)
+	for range calls {
+		if v.before != nil {
+			v.before(h)
+		}
+		if v.stay != nil {
+			v.stay(h, nil)
+		}
+		h.publish(n)
 	}
-	h.publish(n)
 }
 
 // fillNarrow publishes enough to fill narrow connections, in at most so many events. A server that refuses large ones gets small ones.

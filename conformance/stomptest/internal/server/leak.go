@@ -99,11 +99,11 @@ func (l *leakCycles) visits(id, each string, unread bool, leave func(*wire.Conn)
 		Play: func(n int, present func()) (int, error) {
 			return leak.Batch(l.s.T, n, func(t *conformance.T) int { return play(l.inTrial(t), n, present) })
 		},
-		Control: func(n int) error {
+		Control: func(calls, n int) error {
 			if unread {
-				return l.control().send(n+leak.Flood/leak.FloodMessage, strings.Repeat("s", leak.FloodMessage))
+				return l.control().send(calls*(n+leak.Flood/leak.FloodMessage), strings.Repeat("s", leak.FloodMessage))
 			}
-			return l.control().send(n, "m")
+			return l.control().send(calls*n, "m")
 		},
 	}
 }
@@ -135,7 +135,7 @@ func (l *leakCycles) pairs(id, each, plural string, frames func(id string) (begi
 			present()
 			return n, stays.write(ends)
 		},
-		Control: func(n int) error { return l.control().send(n, "m") },
+		Control: func(calls, n int) error { return l.control().send(calls*n, "m") },
 	}
 }
 
