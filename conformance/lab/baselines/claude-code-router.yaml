@@ -71,6 +71,11 @@ entries:
   checks: "EVENTBUS-PROXY-001#missing"
   reason: events must arrive unchanged, once and in order
   link: EVENTBUS-PROXY-001
+- case: eventbus/proxy/leak/departures
+  verdict: lax
+  checks: "EVENTBUS-PROXY-012#unread"
+  reason: Keeps something of each client that leaves with unread events
+  link: EVENTBUS-PROXY-012
 - case: eventbus/proxy/llm/anthropic/ended-early
   verdict: fail
   checks: "EVENTBUS-PROXY-011#unexpected:ending"

@@ -1,4 +1,5 @@
 target: openmq
+version: 6.5.0
 entries:
 - case: stomp/server/ack/client-individual-is-not-cumulative@1.2
   verdict: fail
@@ -398,6 +399,11 @@ entries:
   checks: "STOMP-ERROR-014#15"
   reason: a valid ACK is accepted
   link: STOMP-ERROR-014
+- case: stomp/server/leak/departures
+  verdict: lax
+  checks: "STOMP-DISCONNECT-008#unread"
+  reason: Keeps something of each client that leaves with unread messages
+  link: STOMP-DISCONNECT-008
 - case: stomp/server/nack/a-valid-nack-is-accepted@1.2
   verdict: fail
   fingerprint: fe871d565594
