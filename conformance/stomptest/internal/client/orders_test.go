@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -75,6 +76,28 @@ func TestACallThatHangsAfterTheEndDoesNotPass(t *testing.T) {
 			got := suitetest.One(t, suite, conformance.Config{Target: suitetest.Target(t, "ref")}, "stomp/client/"+id+"@1.2")
 			if headline == "" && got.Verdict != conformance.Pass || headline != "" && (got.Verdict != conformance.Lax || got.Findings[0].Headline != headline) {
 				t.Errorf("want %q: %s", headline, suitetest.Told(got))
+			}
+		})
+	}
+}
+
+// go-stomp's Send waits for the RECEIPT whenever the frame has a receipt header.
+func TestWaitingForAWithheldReceiptIsNoHang(t *testing.T) {
+	t.Parallel()
+	for _, id := range []string{"receipt/id-with-escapes", "crossed/values-of-receipts"} {
+		virtual.Run(t, id, func(t *testing.T) {
+			var asked atomic.Bool
+			suite := rewriting(func(frame string) string {
+				if strings.Contains(frame, `{"receipt":"`) {
+					asked.Store(true)
+				} else if asked.Load() {
+					return strings.Replace(frame, `{"n":`, `{"hangs":true,"error":"it does not return","n":`, 1)
+				}
+				return frame
+			})
+			got := suitetest.One(t, suite, conformance.Config{Target: suitetest.Target(t, "ref")}, "stomp/client/"+id+"@1.2")
+			if got.Verdict != conformance.Unsupported || !asked.Load() {
+				t.Error(suitetest.Told(got))
 			}
 		})
 	}

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 	"time"
 	"unicode/utf16"
@@ -149,6 +150,7 @@ type Order struct {
 	Sent   time.Time
 
 	respelled bool // it introduces an id that a seed has chosen
+	asks      bool // it asks for a RECEIPT by a header of the user's
 }
 
 // Order tells the testee to do something. Its report must be taken before the next order. What may block
@@ -180,7 +182,9 @@ func (c *T) Order(do string, f Fields) *Order {
 		m.With("subscription", c.orders)
 	}
 	c.ControlConn.Send(m.With("content-type", "application/json").Carrying(text))
-	c.pending = &Order{c, n, do, wait, time.Now(), respelled}
+	headers, _ := all["headers"].(map[string]string)
+	_, asks := headers["receipt"]
+	c.pending = &Order{c, n, do, wait, time.Now(), respelled, asks}
 	return c.pending
 }
 
@@ -247,6 +251,9 @@ func (o *Order) read(f *wire.Frame) (Report, error) {
 	}
 	if r.Unsupported != "" {
 		c.Unsupported("the testee says: %s", r.Unsupported)
+	}
+	if r.Hangs && o.asks && slices.ContainsFunc(c.Subjects, func(p *wire.Conn) bool { return !p.Receipts }) {
+		c.Unsupported("the library waits by itself for a RECEIPT under an id of the user's, which this case gives only after the call")
 	}
 	if r.Hangs {
 		return r, &Lost{Order: o.Text, abandoned: r.Error}
