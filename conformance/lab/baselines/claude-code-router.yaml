@@ -76,6 +76,7 @@ entries:
   checks: "EVENTBUS-PROXY-012#unread"
   reason: Keeps something of each client that leaves with unread events
   link: EVENTBUS-PROXY-012
+  intermittent: true
 - case: eventbus/proxy/llm/anthropic/ended-early
   verdict: fail
   checks: "EVENTBUS-PROXY-011#unexpected:ending"

@@ -33,7 +33,8 @@ func leakServer(t *conformance.T) leak.Server {
 		l.visits("disconnects", "client that has left", false, (*wire.Conn).Disconnect),
 		l.visits("resets", "client that leaves by a reset", false, func(p *wire.Conn) {
 			if s.Has(wire.Transactions) {
-				p.Confirmed(wire.NewFrame("BEGIN", "transaction", p.T.Unique("tx")))
+				p.Send(wire.NewFrame("BEGIN", "transaction", p.T.Unique("tx")))
+				roundTrip(p)
 			}
 			p.Reset()
 		}),
@@ -48,6 +49,13 @@ func leakServer(t *conformance.T) leak.Server {
 		cycles = append(cycles, l.visits("unread", "client that leaves with unread messages", true, (*wire.Conn).Close))
 	}
 	return leak.Server{Cycles: cycles, Stir: l.stir}
+}
+
+// roundTrip is Sync without the pause that a broker without receipts gets there, which would add up over hundreds of clients.
+func roundTrip(p *wire.Conn) {
+	if reply := p.Behind(""); reply.Frame == nil {
+		p.Miss("", "the target deals with the frames sent so far", "the session goes on", reply)
+	}
 }
 
 // visits is a cycle of clients that connect, subscribe and leave. With unread, they stop reading and get a flood first.
@@ -80,8 +88,11 @@ func (l *leakCycles) visits(id, each string, unread bool, leave func(*wire.Conn)
 		for _, p := range clients {
 			p.Send(wire.NewFrame("SUBSCRIBE", "id", s.Unique("s"), "destination", place, "ack", mode))
 		}
+		for _, p := range clients[1:] {
+			roundTrip(p)
+		}
+		clients[0].Sync()
 		for _, p := range clients {
-			p.Sync()
 			if unread {
 				p.Socket.Hold()
 			}
