@@ -332,9 +332,9 @@ known-bugs: ## Install old releases of client libraries and find their known bug
 	ASSAY_KNOWN_BUGS=1 go test -count 1 -timeout 30m -v -run '^Test(KnownBugsAreRediscovered|WatchFindsKnownBugs)$$' ./conformance/testees/releases
 
 .PHONY: fuzz-known-bugs
-fuzz-known-bugs: ## Fuzz the releases with and without each known decoding bug for 30 s, and see 80 % found
+fuzz-known-bugs: ## Fuzz the releases with and without each known decoding bug for 3,000 sessions, and see 80 % found
 	conformance/testees/releases/install.sh --strict
-	ASSAY_KNOWN_BUGS=1 go test -count 1 -timeout 40m -v -run '^TestFuzzingFindsDecodingBugs$$' ./conformance/testees/releases
+	ASSAY_KNOWN_BUGS=1 go test -count 1 -timeout 90m -v -run '^TestFuzzingFindsDecodingBugs$$' ./conformance/testees/releases
 
 .PHONY: clean
 clean: ## Remove what these targets made

@@ -13,8 +13,12 @@ import (
 	"github.com/assay/assay/corpus"
 )
 
-// fuzzTime is how long each release is fuzzed. A find must come within it, which includes starting the testee, shrinking and confirming.
-const fuzzTime = 30 * time.Second
+const (
+	// fuzzSessions is how many sessions each release gets. A time would make the result depend on the speed of the machine.
+	fuzzSessions = 3000
+	// fuzzTimeout ends a search that does not get through its sessions, as on a library that waits for a deadline in most of them.
+	fuzzTimeout = 2 * time.Minute
+)
 
 // Fuzzing runs as a user would start it: all generators and versions, and no fixed case.
 func TestFuzzingFindsDecodingBugs(t *testing.T) {
@@ -28,11 +32,11 @@ func TestFuzzingFindsDecodingBugs(t *testing.T) {
 		}
 		t.Run(b.Name, func(t *testing.T) {
 			tried++
-			if f, after := fuzz(t, b, b.Affected); f == nil || after > fuzzTime {
-				t.Logf("%s: not found within %v", b.Affected, fuzzTime)
+			if f, sessions := fuzz(t, b, b.Affected); f == nil {
+				t.Logf("%s: not found in %d sessions", b.Affected, sessions)
 			} else {
 				found++
-				t.Logf("%s: found after %v: %s", b.Affected, after.Round(100*time.Millisecond), f.Headline)
+				t.Logf("%s: found after %d sessions: %s", b.Affected, sessions, f.Headline)
 			}
 			if f, _ := fuzz(t, b, b.Fixed); f != nil {
 				t.Errorf("%s has it too: %s; expected %s, seen %s", b.Fixed, f.Reason, f.Expected, f.Seen)
@@ -45,8 +49,8 @@ func TestFuzzingFindsDecodingBugs(t *testing.T) {
 	}
 }
 
-// fuzz returns the first confirmed finding that is the bug; nil if there is none.
-func fuzz(t *testing.T, b corpus.KnownBug, release string) (found *conformance.Finding, after time.Duration) {
+// fuzz returns the first confirmed finding that is the bug, or nil, and the number of sessions that were played.
+func fuzz(t *testing.T, b corpus.KnownBug, release string) (found *conformance.Finding, sessions int) {
 	folder, err := releasesFolder()
 	if err != nil {
 		t.Fatal(err)
@@ -57,16 +61,25 @@ func fuzz(t *testing.T, b corpus.KnownBug, release string) (found *conformance.F
 	}
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
-	start, passed := time.Now(), false
-	_, err = conformance.Run(ctx, stomptest.Client().Campaign(), conformance.Config{Target: conformance.ExecTarget(argv), For: fuzzTime, Progress: func(p conformance.Progress) {
+	passed := false
+	_, err = conformance.Run(ctx, stomptest.Client().Campaign(), conformance.Config{Target: conformance.ExecTarget(argv), For: fuzzTimeout, Progress: func(p conformance.Progress) {
 		c := p.Last
 		passed = passed || c.Verdict == conformance.Pass
-		if ctx.Err() != nil || c.Verdict != conformance.Fail || c.Attempts < 2 || !slices.Contains(b.Versions, c.Version) {
+		if ctx.Err() != nil {
+			return
+		}
+		if p.Search != nil {
+			sessions = p.Search.Sessions
+		}
+		if sessions >= fuzzSessions {
+			defer stop()
+		}
+		if c.Verdict != conformance.Fail || c.Attempts < 2 || !slices.Contains(b.Versions, c.Version) {
 			return
 		}
 		// What follows "together with" is only a condition of another defect.
 		if cause, _, _ := strings.Cut(c.Reason, ", together with"); strings.Contains(cause, "reads") && strings.Contains(cause, b.Fuzzed) {
-			found, after = &c.Findings[0], time.Since(start)
+			found = &c.Findings[0]
 			stop()
 		}
 	}})
@@ -76,5 +89,5 @@ func fuzz(t *testing.T, b corpus.KnownBug, release string) (found *conformance.F
 	if found == nil && !passed {
 		t.Errorf("%s passed no round, so its silence says nothing", release)
 	}
-	return found, after
+	return found, sessions
 }
