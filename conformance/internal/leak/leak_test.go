@@ -161,7 +161,9 @@ func TestLeaksAreFoundUnderTheirCycle(t *testing.T) {
 			conformance.Lax, "lags",
 		},
 		"beside a cache": {
-			trial{gauge: held, value: func(s *server) float64 { return min(2000, s.count("closes", time.Time{})) + s.count("lags", time.Time{}) }},
+			trial{gauge: held, value: func(s *server) float64 {
+				return min(2000, s.count("closes", time.Time{})) + s.count("lags", time.Time{})
+			}},
 			conformance.Lax, "lags",
 		},
 		"in a noisy live heap": {
