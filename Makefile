@@ -49,14 +49,11 @@ tested = go list -find -f '{{if and (or .TestGoFiles .XTestGoFiles) ($(1))}}{{.I
 # impl is never among the large ones: its tests count allocations, which depend on inlining.
 LARGE_PACKAGES := $(call tested,ge (len .GoFiles) 20,./cmd/... ./conformance/... ./model/...)
 
-# The files and the names of the tests that call testtier.Slow.
-SLOW_FILES = $(shell grep -rlF --include='*_test.go' --exclude-dir=.cache testtier.Slow .)
-SLOW_NAMES = $(shell awk -F '[ ()]' '/^func / { name = $$2 } /testtier.Slow/ { print name }' $(SLOW_FILES) | paste -sd '|' -)
-
 .PHONY: test
-test: ## Run the quick tier of every package's tests, JOBS (6) packages at a time; needs nothing but Go; SLOW=1: the slow tests that it leaves out
+test: ## Run the quick tier of every package's tests, JOBS (6) packages at a time; needs nothing but Go; SLOW=1: with the slow tests
 ifdef SLOW
-	$(GO_TEST) -run '^($(SLOW_NAMES))$$' $(sort $(dir $(SLOW_FILES)))
+	$(GO_TEST) $$($(call tested,true,./...))
+	go -C $(EXAMPLE) test -vet=off .
 else
 	@export ASSAY_SKIP_SLOW=1; status=0; \
 	large=$$($(LARGE_PACKAGES)); small=$$($(call tested,true,./...) | grep -vxF "$$large"); \
@@ -74,9 +71,12 @@ CONCURRENT := ./conformance ./conformance/adapter ./conformance/child ./conforma
 	./impl/databus/host ./impl/databus/socket ./impl/substrate ./impl/substrate/link ./impl/substrate/journal \
 	./impl/substrate/relay/... ./impl/substrate/store/sqlite
 
+# -race also checks every conversion of an unsafe pointer. SQLite, which is translated from C, would spend half of its time on that.
+RACE_FLAGS := -race -gcflags='modernc.org/...=-d=checkptr=0 -dwarf=false'
+
 .PHONY: test-race
 test-race: ## Run the tests of concurrent code under the race detector; needs a C compiler
-	go test -race -vet=off $(CONCURRENT)
+	go test $(RACE_FLAGS) -vet=off $(CONCURRENT)
 
 .PHONY: test-references
 test-references: build ## Run every case of every suite on its reference
@@ -130,9 +130,9 @@ ifndef RACE
 	$(LONG_TEST) ./fuzz -run $(FUZZ_TESTS)
 else
 # The protocol models start no goroutines, and their full tier would take an hour here.
-	$(LONG_TEST) -race $$(printf '%s\n' $(PACKAGES) | grep -v /model/)
-	$(LONG_TEST) -race ./fuzz -run $(FUZZ_TESTS)
-	printf '%s\n' $(PACKAGES) | sed -n '\|/model/|p' | xargs -r go test -race -timeout 40m
+	$(LONG_TEST) $(RACE_FLAGS) $$(printf '%s\n' $(PACKAGES) | grep -v /model/)
+	$(LONG_TEST) $(RACE_FLAGS) ./fuzz -run $(FUZZ_TESTS)
+	printf '%s\n' $(PACKAGES) | sed -n '\|/model/|p' | xargs -r go test $(RACE_FLAGS) -timeout 40m
 endif
 
 EXPLORED := $(if $(P),$(filter substrate databus,$(P)),substrate databus)

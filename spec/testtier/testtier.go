@@ -41,8 +41,7 @@ func Long(t testing.TB) {
 	}
 }
 
-// Slow marks a test of the quick tier that make test leaves out and the gate runs, such as one that waits for many processes. Call it in
-// the test function itself, where the Makefile looks for it.
+// Slow marks a test of the quick tier that make test leaves out and the gate runs, such as one that waits for many processes.
 func Slow(t testing.TB) {
 	t.Helper()
 	if os.Getenv("ASSAY_SKIP_SLOW") == "1" {

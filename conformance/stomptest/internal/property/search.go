@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"encoding/json"
 	"hash/crc32"
 	"maps"
 	"math/rand/v2"
@@ -15,9 +14,6 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
-	"github.com/assay/assay/conformance/internal/longlock"
-	"github.com/assay/assay/conformance/internal/triage"
-	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -45,33 +41,6 @@ type search struct {
 	failed        []outcome
 	complete      bool      // every session that was planned has been played
 	pursuing      time.Time // since when
-}
-
-// An outcome is what came of a session.
-type outcome struct {
-	moves []move
-	res   conformance.CaseResult
-	found []conformance.Finding
-	// What the dialogue says of itself.
-	ended, lost, refused, connected, ofFraming, reused, abandoned, paused bool
-	over                                                                  string
-	pairs                                                                 pairSet
-	points                                                                []string
-	// playedAll says that nothing cut the session short. Unlike ended, it also holds for a shrunk session that has no opEnd.
-	playedAll      bool
-	settingsMatter bool // the session has broken a condition of its settings, and shows nothing
-	redeliveries   redeliveries
-}
-
-// whyUnfinished says what stopped a session before its end.
-func (o outcome) whyUnfinished() string {
-	switch {
-	case o.lost:
-		return "it left more states possible than the model may keep"
-	case o.over == "" && len(o.found) > 0:
-		return "another defect came first: " + o.found[0].Base()
-	}
-	return cmp.Or(o.over, o.res.Reason)
 }
 
 func newSearch(t *conformance.T, p preset) *search {
@@ -106,118 +75,6 @@ func newPlainSearch(t *conformance.T, p preset) *search {
 		s.Unsupported("the target delivers nothing to the connection that has sent it")
 	}
 	return x
-}
-
-// Sessions in which more than heavyBytes arrive take turns, since dozens at once would exhaust the memory of a sound broker.
-const heavyBytes = 2 << 20
-
-type heavyKey struct{}
-
-func (x *search) awaitTurn(moves []move) (done func()) {
-	if s := sceneOf(moves); s.bytes*max(1, s.subscriptions) <= heavyBytes && !s.flooded {
-		return func() {}
-	}
-	heavy := casecontext.Shared[longlock.Mutex](x.t.Context(), heavyKey{})
-	heavy.Lock()
-	return heavy.Unlock
-}
-
-// play runs a session as a trial. In haste it takes for lost what has not come within the quiet window.
-func (x *search) play(moves []move, hasty bool) outcome {
-	return x.playOn(moves, hasty, false, func() bool { return false })
-}
-
-// playOn is like play. With reuses it takes the destinations of earlier sessions. It stops as soon as needless returns true.
-func (x *search) playOn(moves []move, hasty, reuses bool, needless func() bool) outcome {
-	o := outcome{moves: moves, reused: reuses}
-	var d *dialogue
-	done := x.awaitTurn(moves)
-	o.res = x.trial(moves, wire.Run(func(s *wire.T) {
-		s.Generated = true
-		d = newDialogue(s, x.abilities, moves, x.redelivers, reuses)
-		defer d.close()
-		s.Hasty, d.needless, o.connected = hasty, needless, d.over == ""
-		for _, m := range moves {
-			if needless() {
-				d.stop(notPlayed, "the campaign ended first")
-				o.abandoned = true
-			}
-			d.play(m)
-		}
-		if x.comparesDestinations && d.ended {
-			d.judge.found = d.renamed()
-		}
-		o.playedAll = d.going()
-		d.report()
-	}))
-	done()
-	if d == nil || d.stuck || x.t.Context().Err() != nil {
-		o.over = cmp.Or(o.res.Reason, "the target stopped reading")
-		return o
-	}
-	if why := d.s.SettingsMatter(); why != "" {
-		o.over, o.settingsMatter = why, true
-		return o
-	}
-	o.found, o.points = triage.Deviations(o.res), d.observer.points
-	if f := d.judge.found; !d.judge.lost && (f == nil || f.symptom.Subject != monitor.Bodies) {
-		// The dialogue has compared each body. The monitor does not know that they all differ, and may take a second copy for a changed next one.
-		o.found = slices.DeleteFunc(o.found, func(found conformance.Finding) bool { return found.Subject == monitor.Bodies })
-	}
-	if d.redeliveries.intact > 0 {
-		// To the monitor, a redelivery with a changed body is another message with the same id.
-		o.found = slices.DeleteFunc(o.found, func(found conformance.Finding) bool { return found.Reason == monitor.UniqueMessageID })
-	}
-	if f := d.judge.found; f != nil && f.law == wire.RefusalLaw {
-		if f.afterFlood != nil {
-			o.res.Transcript = append(beforeSends(o.res.Transcript), f.afterFlood...)
-		}
-		// The conditions under which the ERROR comes are those of the refusal, and say nothing of its headers.
-		for i, found := range o.found {
-			if found.Headline == monitor.ErrorLacksMessage.Headline {
-				o.found[i].Symptom = found.After(f.symptom)
-			}
-		}
-	}
-	o.ended, o.lost, o.refused, o.over = d.ended, d.judge.lost, d.refused, d.over
-	if x.t.Input() == nil {
-		o.pairs = pairsOf(d.played)
-	}
-	if d.interpreted {
-		o.found = slices.DeleteFunc(o.found, func(found conformance.Finding) bool { return found.Law == headersLaw })
-	}
-	o.paused, o.redeliveries = !d.resumed.IsZero(), d.redeliveries
-	if why := d.excused(); why != "" {
-		o.found, o.over = nil, why
-	}
-	if !d.held() && len(o.found) == 0 {
-		o.over = cmp.Or(o.over, o.res.Reason) // flow control has explained the departure
-	}
-	if len(o.found) == 0 {
-		d.giveBack()
-	}
-	if f := d.judge.found; f != nil && f.ofFraming {
-		o.ofFraming = true
-		if plain := x.play(changed(moves, func(m *move) { m.Framing = "" }), hasty); !plain.ended {
-			o.found = slices.DeleteFunc(o.found, func(found conformance.Finding) bool { return found.Law == f.law })
-		}
-	}
-	return o
-}
-
-// report records the departure of a dialogue, if it has one. The monitor adds its findings when the trial ends.
-func (d *dialogue) report() {
-	f := d.judge.found
-	if f == nil || d.s.SettingsMatter() != "" {
-		return
-	}
-	d.s.Step()
-	b := conformance.Break{Law: f.law, Reason: f.reason, Expected: f.expected, Seen: f.seen, Timed: f.timed, Symptom: f.symptom}
-	if f.loose {
-		d.s.Tolerated(b)
-	} else {
-		d.s.Broken(b)
-	}
 }
 
 // Bounds of a round.
@@ -298,75 +155,6 @@ func (x *search) explore() {
 	x.complete = x.played == count
 }
 
-// next returns the next session, and random numbers of its own.
-func (x *search) next(planned *plan, r *rand.Rand) (moves []move, own *rand.Rand) {
-	if moves = planned.take(); moves != nil {
-		if !x.sample {
-			moves = x.possible(x.known.Avoid(moves, x.version, r))
-		}
-		return moves, rand.New(rand.NewPCG(r.Uint64(), 0))
-	}
-	if x.settings != nil {
-		return x.possible(x.known.Avoid(x.drawWithSettings(r), x.version, r)), rand.New(rand.NewPCG(r.Uint64(), 0))
-	}
-	draw := func() []move {
-		plain := x.draw(r)
-		own = rand.New(rand.NewPCG(r.Uint64(), 0))
-		return x.withHabits(plain, own)
-	}
-	if !x.guided() {
-		moves = draw()
-		return moves, own
-	}
-	if moves = x.stored(x.shared.Corpus.Unplayed(x.corpusKey())); moves != nil {
-		return x.possible(x.known.Avoid(moves, x.version, r)), rand.New(rand.NewPCG(r.Uint64(), 0))
-	}
-	moves = x.pairs.mostNovel(draw)
-	return moves, own
-}
-
-// guided reports whether sessions depend on what earlier ones have reached. A round without a time limit is the same every time.
-func (x *search) guided() bool { return x.whole && !x.shared.Until.IsZero() }
-
-func (x *search) stored(data []byte) (moves []move) {
-	_ = json.Unmarshal(data, &moves) // what a damaged file holds is no session
-	return x.possible(moves)
-}
-
-// draw returns a new session, or a mutation of one that has reached something new.
-func (x *search) draw(r *rand.Rand) []move {
-	w := x.swarm(x.abilities, r)
-	if x.sample {
-		// Frames that do not wait for each other race, and a plain run has to give the same result every time.
-		w.bare, w.mostCount, w.largest, w.length = 0, min(w.mostCount, 129), min(w.largest, 64<<10+1), min(w.length, 40)
-		return w.session(r)
-	}
-	if x.campaign != nil {
-		x.campaign(w, r)
-	}
-	var moves []move
-	if corpus := x.shared.Corpus; x.guided() && r.IntN(2) == 0 {
-		if parent := x.stored(corpus.Pick(x.corpusKey(), r)); parent != nil {
-			moves = w.mutate(parent, x.stored(corpus.Pick(x.corpusKey(), r)), r)
-		}
-	}
-	if x.extendsPaths {
-		moves = x.extendedPath(w, r)
-	}
-	if moves == nil {
-		var owed map[string]bool
-		if s := wire.NewT(x.t); s.Has(wire.Receipts) {
-			owed = unreceipted(s)
-		}
-		if moves = w.session(r); x.dropsPrecautions() {
-			moves = withoutPrecautions(moves, owed, r)
-		}
-	}
-	return x.possible(x.known.Avoid(moves, x.version, r))
-}
-
-func (x *search) corpusKey() string { return x.id + "@" + x.version }
-
 func (x *search) tally(o outcome, r *rand.Rand) {
 	if o.abandoned && len(o.found) == 0 {
 		x.recent = append(x.recent, o.moves) // it may still have crashed the target
@@ -400,17 +188,6 @@ func (x *search) tally(o outcome, r *rand.Rand) {
 	if x.shared.Coverage.Played(append(o.points, o.pairs.names()...)...) && x.whole && o.ended && len(o.found) == 0 && cheap(o.moves) {
 		x.shared.Corpus.Keep(x.corpusKey(), encode(o.moves), r)
 	}
-}
-
-// cheap reports whether a session is worth mutating. Coverage favours long and heavy ones, whose offspring would take over the search.
-func cheap(moves []move) bool {
-	s := sceneOf(moves)
-	return len(moves) <= 32 && s.messages*max(1, s.subscriptions) <= 140 && s.bytes <= 128<<10 && !s.flooded
-}
-
-func encode(moves []move) []byte {
-	data, _ := json.Marshal(moves) // plain fields
-	return data
 }
 
 func (p preset) run(_ context.Context, t *conformance.T) { newSearch(t, p).run() }

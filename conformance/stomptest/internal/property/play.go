@@ -1,0 +1,152 @@
+package property
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/longlock"
+	"github.com/assay/assay/conformance/internal/triage"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+)
+
+// An outcome is what came of a session.
+type outcome struct {
+	moves []move
+	res   conformance.CaseResult
+	found []conformance.Finding
+	// What the dialogue says of itself.
+	ended, lost, refused, connected, ofFraming, reused, abandoned, paused bool
+	over                                                                  string
+	pairs                                                                 pairSet
+	points                                                                []string
+	// playedAll says that nothing cut the session short. Unlike ended, it also holds for a shrunk session that has no opEnd.
+	playedAll      bool
+	settingsMatter bool // the session has broken a condition of its settings, and shows nothing
+	redeliveries   redeliveries
+}
+
+// whyUnfinished says what stopped a session before its end.
+func (o outcome) whyUnfinished() string {
+	switch {
+	case o.lost:
+		return "it left more states possible than the model may keep"
+	case o.over == "" && len(o.found) > 0:
+		return "another defect came first: " + o.found[0].Base()
+	}
+	return cmp.Or(o.over, o.res.Reason)
+}
+
+// Sessions in which more than heavyBytes arrive take turns, since dozens at once would exhaust the memory of a sound broker.
+const heavyBytes = 2 << 20
+
+type heavyKey struct{}
+
+func (x *search) awaitTurn(moves []move) (done func()) {
+	if s := sceneOf(moves); s.bytes*max(1, s.subscriptions) <= heavyBytes && !s.flooded {
+		return func() {}
+	}
+	heavy := casecontext.Shared[longlock.Mutex](x.t.Context(), heavyKey{})
+	heavy.Lock()
+	return heavy.Unlock
+}
+
+// play runs a session as a trial. In haste it takes for lost what has not come within the quiet window.
+func (x *search) play(moves []move, hasty bool) outcome {
+	return x.playOn(moves, hasty, false, func() bool { return false })
+}
+
+// playOn is like play. With reuses it takes the destinations of earlier sessions. It stops as soon as needless returns true.
+func (x *search) playOn(moves []move, hasty, reuses bool, needless func() bool) outcome {
+	o := outcome{moves: moves, reused: reuses}
+	var d *dialogue
+	done := x.awaitTurn(moves)
+	o.res = x.trial(moves, wire.Run(func(s *wire.T) {
+		s.Generated = true
+		d = newDialogue(s, x.abilities, moves, x.redelivers, reuses)
+		defer d.close()
+		s.Hasty, d.needless, o.connected = hasty, needless, d.over == ""
+		for _, m := range moves {
+			if needless() {
+				d.stop(notPlayed, "the campaign ended first")
+				o.abandoned = true
+			}
+			d.play(m)
+		}
+		if x.comparesDestinations && d.ended {
+			d.judge.found = d.renamed()
+		}
+		o.playedAll = d.going()
+		d.report()
+	}))
+	done()
+	if d == nil || d.stuck || x.t.Context().Err() != nil {
+		o.over = cmp.Or(o.res.Reason, "the target stopped reading")
+		return o
+	}
+	if why := d.s.SettingsMatter(); why != "" {
+		o.over, o.settingsMatter = why, true
+		return o
+	}
+	o.found, o.points = triage.Deviations(o.res), d.observer.points
+	if f := d.judge.found; !d.judge.lost && (f == nil || f.symptom.Subject != monitor.Bodies) {
+		// The dialogue has compared each body. The monitor does not know that they all differ, and may take a second copy for a changed next one.
+		o.found = slices.DeleteFunc(o.found, func(found conformance.Finding) bool { return found.Subject == monitor.Bodies })
+	}
+	if d.redeliveries.intact > 0 {
+		// To the monitor, a redelivery with a changed body is another message with the same id.
+		o.found = slices.DeleteFunc(o.found, func(found conformance.Finding) bool { return found.Reason == monitor.UniqueMessageID })
+	}
+	if f := d.judge.found; f != nil && f.law == wire.RefusalLaw {
+		if f.afterFlood != nil {
+			o.res.Transcript = append(beforeSends(o.res.Transcript), f.afterFlood...)
+		}
+		// The conditions under which the ERROR comes are those of the refusal, and say nothing of its headers.
+		for i, found := range o.found {
+			if found.Headline == monitor.ErrorLacksMessage.Headline {
+				o.found[i].Symptom = found.After(f.symptom)
+			}
+		}
+	}
+	o.ended, o.lost, o.refused, o.over = d.ended, d.judge.lost, d.refused, d.over
+	if x.t.Input() == nil {
+		o.pairs = pairsOf(d.played)
+	}
+	if d.interpreted {
+		o.found = slices.DeleteFunc(o.found, func(found conformance.Finding) bool { return found.Law == headersLaw })
+	}
+	o.paused, o.redeliveries = !d.resumed.IsZero(), d.redeliveries
+	if why := d.excused(); why != "" {
+		o.found, o.over = nil, why
+	}
+	if !d.held() && len(o.found) == 0 {
+		o.over = cmp.Or(o.over, o.res.Reason) // flow control has explained the departure
+	}
+	if len(o.found) == 0 {
+		d.giveBack()
+	}
+	if f := d.judge.found; f != nil && f.ofFraming {
+		o.ofFraming = true
+		if plain := x.play(changed(moves, func(m *move) { m.Framing = "" }), hasty); !plain.ended {
+			o.found = slices.DeleteFunc(o.found, func(found conformance.Finding) bool { return found.Law == f.law })
+		}
+	}
+	return o
+}
+
+// report records the departure of a dialogue, if it has one. The monitor adds its findings when the trial ends.
+func (d *dialogue) report() {
+	f := d.judge.found
+	if f == nil || d.s.SettingsMatter() != "" {
+		return
+	}
+	d.s.Step()
+	b := conformance.Break{Law: f.law, Reason: f.reason, Expected: f.expected, Seen: f.seen, Timed: f.timed, Symptom: f.symptom}
+	if f.loose {
+		d.s.Tolerated(b)
+	} else {
+		d.s.Broken(b)
+	}
+}
