@@ -68,6 +68,9 @@ func Active(ctx context.Context) bool {
 	return v != nil && len(v.choices) > 0
 }
 
+// InSearch reports whether a search of varied cases plays the case, with choices or as the control without any.
+func InSearch(ctx context.Context) bool { return variationOf(ctx) != nil }
+
 // Choice returns the value for a dimension; empty if the case is to use its own. Ask only where the value is then used, since asking
 // counts as coverage.
 func Choice(ctx context.Context, dimension string) string {

@@ -173,6 +173,10 @@ func (h *history) isSteady(b basic, found conformance.Finding) bool {
 	if _, seenBefore := h.memory().symptoms.Load(found.Key()); seenBefore || h.memory().split.Load() != nil {
 		return false
 	}
+	// A loss at regular intervals can meet each of the tries below, since they all publish as many events.
+	if _, losesAtAnyAge := h.memory().symptoms.Load(eventdiff.Lost().Key()); losesAtAnyAge && found.Kind == conformance.SymptomMissing {
+		return false
+	}
 	for i := 0; i < 3 && !found.Timed; i++ {
 		if _, again := h.try(b); again == nil || again.Key() != found.Key() {
 			return false

@@ -12,6 +12,7 @@ import (
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
 	"github.com/assay/assay/conformance/internal/triage"
+	"github.com/assay/assay/conformance/internal/vary"
 )
 
 // Before a case reports a failure, it runs simpler experiments as controls. It blames its own subject only if they pass.
@@ -124,8 +125,8 @@ func (h *history) undelivered(b conformance.Break) {
 
 func (h *history) report(b conformance.Break) {
 	b.Symptom = h.noteDisorder(b.Symptom)
-	if !b.Timed && !h.isControl && !h.generated {
-		h.memory().races.Store(casecontext.From(h.Context()).ID, b.Symptom.Kind)
+	if !b.Timed && !h.isControl && !h.generated && !vary.InSearch(h.Context()) {
+		h.memory().races.Store(casecontext.From(h.Context()).ID, b.Symptom)
 	}
 	if h.attaches {
 		h.attachScript(b.Symptom)
@@ -136,16 +137,22 @@ func (h *history) report(b conformance.Break) {
 // seekRace follows the repeat of a case that has passed, although events were lost, repeated or out of order at first. That was no pause
 // but a race, which more tries bring back.
 func (h *history) seekRace(run func(*history)) {
-	kind, seen := h.memory().races.Load(casecontext.From(h.Context()).ID)
+	stored, seen := h.memory().races.Load(casecontext.From(h.Context()).ID)
 	if !seen || h.Verdict() != conformance.Pass {
 		return
 	}
-	if kind == conformance.SymptomReordered && !h.resumes {
+	first := stored.(conformance.Symptom)
+	simplified := first.Kind == conformance.SymptomReordered && !h.resumes
+	if simplified {
 		run = func(c *history) { oneSubscriber(c, 200) }
 	}
 	for start := time.Now(); time.Since(start) < h.allowance()/2; {
 		trial, f, failed := h.control(run)
-		if failed && f.Kind == kind && !f.Timed {
+		if failed && f.Kind == first.Kind && !f.Timed {
+			// Only the first failure had controls, which have shown what belongs in its headline.
+			if !simplified && f.Key() == first.Key() {
+				f.Headline = first.Headline
+			}
 			f.Symptom, f.Monitored = h.noteDisorder(f.Symptom), true
 			h.Adopt(trial, f)
 		}

@@ -20,7 +20,7 @@ type memory struct {
 	disorder atomic.Pointer[disorder]
 	record   atomic.Pointer[record]
 	replay   atomic.Pointer[replayTrait]
-	races    sync.Map // by id, the kind of symptom of each case that has had a wrong result
+	races    sync.Map // by id, the symptom of each case that has had a wrong result
 	sighted  sync.Map // by id, the cases in which a witness has seen a fault
 
 	refusesStreams atomic.Bool // it has done so with none open

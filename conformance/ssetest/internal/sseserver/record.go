@@ -68,6 +68,7 @@ type entry struct {
 	kind      *eventType
 	ambiguous bool // another event looks the same
 	sharesID  bool // with the entry before it
+	begins    bool // it is the first of its witness, so unknown events may have come just before it
 	confirmed bool // a second stream has brought it
 }
 
@@ -110,7 +111,7 @@ func (r *record) add(e *wire.Event, first int) {
 		r.types[e.Kind()] = &eventType{}
 	}
 	n := len(r.entries) + 1
-	r.entries = append(r.entries, &entry{Event: e, kind: r.types[e.Kind()], sharesID: r.byID && n > 1 && r.entry(n-1).LastID == e.LastID})
+	r.entries = append(r.entries, &entry{Event: e, kind: r.types[e.Kind()], begins: n == first, sharesID: r.byID && n > 1 && r.entry(n-1).LastID == e.LastID})
 	r.keys[r.key(e)] = n
 	addUnique(r.ids, r.ownID(e), n)
 	addUnique(r.data, e.Data(), n)

@@ -280,7 +280,7 @@ func (w *witness) hasStandIn(s *subscriber, n int) bool {
 	for _, e := range s.Events {
 		switch number := max(numbers[e], w.number(e)); {
 		case number == 0:
-			unknown = unknown || !w.isForeign(e) && w.keys[w.key(e)] == 0
+			unknown = unknown || !w.isForeign(e) && w.keys[w.key(e)] == 0 && !w.missedByWitness(e)
 		case unknown && (anywhere || number > n):
 			return true
 		case number > n && !anywhere:

@@ -15,7 +15,7 @@ import (
 	"github.com/assay/assay/conformance/internal/sse/wire"
 )
 
-// A mark is an id that the server has issued, and an event that has followed it.
+// A mark is an id that the server has issued, and the event that has followed it.
 type mark struct {
 	cursor
 	next   *wire.Event
@@ -25,7 +25,8 @@ type mark struct {
 // marks returns those of the record, oldest first.
 func (w *witness) marks() (all []mark) {
 	for n := 1; n < w.h.last; n++ {
-		if at, next := w.entry(n), w.entry(n+1); !at.ambiguous && !next.ambiguous && !next.sharesID && next.kind.replayed && !next.kind.private {
+		at, next := w.entry(n), w.entry(n+1)
+		if !at.ambiguous && !next.ambiguous && !next.sharesID && !next.begins && next.kind.replayed && !next.kind.private {
 			all = append(all, mark{cursor: cursor{n, at.Event}, next: next.Event})
 		}
 	}
@@ -57,13 +58,19 @@ func (w *witness) serves(m mark) (s *subscriber, served bool) {
 	return s, hasNext()
 }
 
-// oldestServed returns the index of the first mark that the server serves, or the number of marks.
+// oldestServed returns the index of one of the first marks that the server still serves, or else the number of marks. The buffer
+// moves on during the search, so the mark keeps a distance from its end.
 func (w *witness) oldestServed(marks []mark) int {
-	return sort.Search(len(marks), func(i int) bool {
+	i := sort.Search(len(marks), func(i int) bool {
 		s, served := w.serves(marks[i])
 		s.Close()
 		return served
 	})
+	if i == 0 || i == len(marks) {
+		return i
+	}
+	moved := w.h.last - marks[len(marks)-1].n
+	return min(i+moved+w.h.stride(), len(marks)-1)
 }
 
 // longReplay resumes from near the old end of the buffer, or of the record.
@@ -78,11 +85,7 @@ func longReplay(h *history) {
 			w.await(min(severalMissed*h.stride(), h.eventsWithin(h.Timing().Reply)))
 		}
 		marks := w.marks()
-		// The buffer moves on during the search, so the resume keeps a distance from its end.
 		i := w.oldestServed(marks)
-		if i > 0 {
-			i += h.last - marks[len(marks)-1].n + h.stride()
-		}
 		if i >= len(marks)-severalMissed {
 			h.Unsupported("the server keeps too few events for a longer replay than witness/missed-events has")
 		}
@@ -123,6 +126,16 @@ func (w *witness) counts() bool {
 		ok = w.entry(w.h.last-back).LastID == prefix+strconv.Itoa(newest-back)
 	}
 	return ok
+}
+
+// missedByWitness reports whether the id of an event shows that it came while no witness was open.
+func (w *witness) missedByWitness(e *wire.Event) bool {
+	if !w.byID || w.ids[e.LastID] > 0 || !w.counts() {
+		return false
+	}
+	prefix, counter, ok := splitCounter(e.LastID)
+	ownPrefix, firstOwn, _ := splitCounter(w.entry(w.first).LastID)
+	return ok && prefix == ownPrefix && counter < firstOwn
 }
 
 // olderMark looks for the old end of the buffer, if ids count the events. It counts back to ask, but takes only ids that come in a replay.

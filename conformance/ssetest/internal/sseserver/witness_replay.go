@@ -97,7 +97,8 @@ func (w *witness) keeps(n, after int) bool {
 		control := w.resume(from)
 		w.awaitReplay(control)
 		control.Close()
-		if control.events[n] != nil {
+		// What follows the notice of a gap is no replay, and need not leave out what a replay does.
+		if control.events[n] != nil && w.notices(control).sure == nil {
 			return true
 		}
 	}
