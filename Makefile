@@ -126,13 +126,17 @@ LONG_TEST := ASSAY_FULL=1 GOGC=400 go test -count 1 -timeout 90m $(if $(RACE),,-
 .PHONY: test-long
 test-long: ## Run the full tier of every package's tests, with new seeds; takes P; RACE=1: under the race detector
 ifndef RACE
-	$(LONG_TEST) $(PACKAGES)
-	$(LONG_TEST) ./fuzz -run $(FUZZ_TESTS)
+	status=0; \
+	$(LONG_TEST) $(PACKAGES) || status=1; \
+	$(LONG_TEST) ./fuzz -run $(FUZZ_TESTS) || status=1; \
+	exit $$status
 else
 # The protocol models start no goroutines, and their full tier would take an hour here.
-	$(LONG_TEST) $(RACE_FLAGS) $$(printf '%s\n' $(PACKAGES) | grep -v /model/)
-	$(LONG_TEST) $(RACE_FLAGS) ./fuzz -run $(FUZZ_TESTS)
-	printf '%s\n' $(PACKAGES) | sed -n '\|/model/|p' | xargs -r go test $(RACE_FLAGS) -timeout 40m
+	status=0; \
+	$(LONG_TEST) $(RACE_FLAGS) $$(printf '%s\n' $(PACKAGES) | grep -v /model/) || status=1; \
+	$(LONG_TEST) $(RACE_FLAGS) ./fuzz -run $(FUZZ_TESTS) || status=1; \
+	printf '%s\n' $(PACKAGES) | sed -n '\|/model/|p' | xargs -r go test $(RACE_FLAGS) -timeout 40m || status=1; \
+	exit $$status
 endif
 
 EXPLORED := $(if $(P),$(filter substrate databus,$(P)),substrate databus)
@@ -217,6 +221,8 @@ lint: $(STATICCHECK) $(GOFUMPT) ## Vet, staticcheck, shellcheck, formatting, and
 	go vet ./...
 	$(STATICCHECK) ./...
 	for module in $(EXAMPLE) .ci/vet; do (cd $$module && go vet . && $(STATICCHECK) .); done
+# This module follows the versions in go.mod, and only the long checks build it.
+	go -C conformance/lab/parts mod tidy -diff
 	shellcheck .ci/run .ci/full .ci/compat .ci/dist .ci/platforms .ci/lab-reports .ci/lint-scripts
 	.ci/lint-scripts
 	@unformatted=$$($(GOFUMPT) -l .ci cmd conformance corpus docs fuzz impl model spec); if [ -n "$$unformatted" ]; then echo "not formatted:"; echo "$$unformatted"; exit 1; fi
