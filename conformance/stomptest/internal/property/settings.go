@@ -70,6 +70,9 @@ func (x *search) findUsableSettings() {
 		s.UndoSoFar()
 	}
 	for _, setting := range x.settings {
+		if unused[setting.Name()] == wire.BrokerDown {
+			x.t.Inconclusive("%s: %s", setting.Label, wire.BrokerDown)
+		}
 		if why := unused[setting.Name()]; why != "" {
 			x.t.Note("not used", "%s: %s", setting.Label, why)
 		}

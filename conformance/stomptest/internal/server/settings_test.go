@@ -1,6 +1,7 @@
 package server
 
 import (
+	"context"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -8,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	syncatomic "sync/atomic"
 	"testing"
 	"time"
 
@@ -290,4 +292,34 @@ func TestALossThatNeedsASettingHidesNoOtherLoss(t *testing.T) {
 			t.Error(headlines(defects))
 		}
 	})
+}
+
+// A broker may die at any moment, also while Assay is finding out which settings it accepts.
+func TestASettingIsNotGivenUpBecauseTheBrokerWasDown(t *testing.T) {
+	testtier.Slow(t)
+	t.Parallel()
+	for name, down := range map[string]effect{"silent": loses, "closes": func(l *link, f *passing) { f.drop, _ = true, l.client.Close() }} {
+		virtual.Run(t, name, func(t *testing.T) {
+			var state syncatomic.Int32
+			const well, dead, revived = 0, 1, 2
+			diesOnce := fault{apply: func(l *link, f *passing) {
+				if f.is("SEND") && string(f.Body) == "alone" {
+					state.CompareAndSwap(well, dead)
+				}
+				if state.Load() == dead {
+					down(l, f)
+				}
+			}}
+			cfg := conformance.Config{Target: faulty(t, diesOnce), Selection: conformance.Selection{Only: []string{"settings/persistence"}}}
+			cfg.Revive = func(context.Context) error {
+				state.CompareAndSwap(dead, revived)
+				return nil
+			}
+			res := suitetest.Whole(t, Suite(), cfg, time.Hour)
+			c := res.Cases[slices.IndexFunc(res.Cases, func(c conformance.CaseResult) bool { return strings.HasSuffix(c.ID, "/persistence") })]
+			if state.Load() != revived || c.Verdict != conformance.Pass || strings.Contains(fmt.Sprint(c), "not used") {
+				t.Errorf("state %d: %s\n%+v", state.Load(), suitetest.Told(c), c.Notes)
+			}
+		})
+	}
 }

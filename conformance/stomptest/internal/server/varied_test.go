@@ -73,7 +73,7 @@ func unwrittenFaults() []fault {
 				}
 			})
 		})},
-		{"numeric-ids", "^The subscription header of a MESSAGE is not .* when a subscription id (is a number with a leading zero|looks like a number)", on("SUBSCRIBE", func(_ *link, f *passing) {
+		{"numeric-ids", "^The subscription header of a MESSAGE is not .* when a subscription id (is a number with a leading zero|looks like a number|is \"\\+1\")", on("SUBSCRIBE", func(_ *link, f *passing) {
 			if n, err := strconv.Atoi(f.Get("id")); err == nil && n >= 0 {
 				f.set("id", strconv.Itoa(n))
 			}

@@ -23,9 +23,14 @@ type acceptance struct {
 	certain  bool
 	silences int
 	tried    time.Time
+	// A broker that was down has said nothing of the setting. The setting itself may bring it down, so only mostOutages are excused.
+	outages int
 }
 
-const mostSilences = 3
+const mostSilences, mostOutages = 3, 3
+
+// BrokerDown is why a setting is not used this time. The broker is asked again next time.
+const BrokerDown = "the broker was down when the setting was tried"
 
 // Unanswered is why a setting is not used on a broker that may only have been slow.
 const Unanswered = "the broker gives no answer to it"
@@ -85,14 +90,36 @@ func (s *T) whyUnusable(version string, setting scenario.Setting) string {
 	if a.certain || a.silences > 0 && time.Since(a.tried) < 5*s.Profile().Timing().Reply {
 		return a.why
 	}
+	run := casecontext.From(s.Context())
+	try := func(play func(*T)) {
+		s.TryCase(vary.Without(s.Context()), conformance.Instance{Case: &conformance.Case{ID: run.ID, Run: Run(play)}, Version: version})
+	}
+	restarts := run.Restarts()
 	a.why = Unanswered
-	alone := conformance.Case{ID: casecontext.From(s.Context()).ID, Run: Run(func(s *T) { a.why, a.certain = s.tryAlone(setting) })}
-	s.TryCase(vary.Without(s.Context()), conformance.Instance{Case: &alone, Version: version})
+	try(func(s *T) { a.why, a.certain = s.tryAlone(setting) })
+	if a.why != "" && a.outages < mostOutages {
+		connected := false
+		try(func(s *T) {
+			_, reply := s.askToConnect("control")
+			connected = reply.Frame != nil
+		})
+		if !connected || run.Restarts() != restarts {
+			a.certain, a.outages = false, a.outages+1
+			return BrokerDown
+		}
+	}
 	if !a.certain && s.Context().Err() == nil {
 		a.silences, a.tried = a.silences+1, time.Now()
 		a.certain = a.silences == mostSilences
 	}
 	return a.why
+}
+
+// askToConnect leaves a refusal to its caller.
+func (s *T) askToConnect(name string) (*Conn, Reply) {
+	p := s.Open(name)
+	p.Send(s.ConnectFrame(s.Version()))
+	return p, p.Await(Is("CONNECTED"), s.Timing().Reply)
 }
 
 // tryAlone sends one message to each kind of destination that a setting is for. A broker that delivers it at only one of them has
@@ -108,13 +135,8 @@ func (s *T) tryAlone(setting scenario.Setting) (why string, certain bool) {
 		places = append(places, s.Topic())
 	}
 	// A refusal counts as one even if it is of the CONNECT.
-	open := func(name string) (*Conn, Reply) {
-		p := s.Open(name)
-		p.Send(s.ConnectFrame(s.Version()))
-		return p, p.Await(Is("CONNECTED"), s.Timing().Reply)
-	}
-	subscriber, first := open("subscriber")
-	sender, second := open("sender")
+	subscriber, first := s.askToConnect("subscriber")
+	sender, second := s.askToConnect("sender")
 	o := first
 	if o.Frame != nil {
 		o = second
