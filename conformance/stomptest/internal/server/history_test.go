@@ -1,6 +1,8 @@
 package server
 
 import (
+	"errors"
+	"os"
 	"slices"
 	"strings"
 	"sync"
@@ -146,7 +148,8 @@ func isEvicted(l *link, f *passing) bool {
 	if err != nil {
 		_ = l.client.Close()
 	}
-	return err != nil
+	// A write also fails if the client has just left, which is no eviction.
+	return errors.Is(err, os.ErrDeadlineExceeded)
 }
 
 // afterLeavers applies a fault to the messages of a topic that so many subscribers have left.
@@ -266,9 +269,10 @@ func TestAHealthySubscriberThatIsThrownOutIsNamedAndShown(t *testing.T) {
 	t.Parallel()
 	for generator, thrownOut := range map[string]func(*link, *passing) bool{"bystanders": isRefused, "overflow": isEvicted} {
 		virtual.Run(t, generator, func(t *testing.T) {
-			_, defects := night(t, fuzzing(generator, 0), fault{apply: harmsNeighbour(thrownOut, endsWithBareError)})
+			res, defects := night(t, fuzzing(generator, 0), fault{apply: harmsNeighbour(thrownOut, endsWithBareError)})
 			if len(defects) != 1 || !strings.HasPrefix(defects[0].Headline, "Ends a healthy subscriber's connection with ERROR when another") {
-				t.Fatalf("want one defect about the subscriber:%s", headlines(defects))
+				played := res.Cases[slices.IndexFunc(res.Cases, func(c conformance.CaseResult) bool { return c.Verdict != conformance.NotRun })]
+				t.Fatalf("want one defect about the subscriber:%s\n%s", headlines(defects), suitetest.Told(played))
 			}
 			marked := slices.DeleteFunc(defects[0].Exchange, func(s report.Step) bool { return s.Mark == "" })
 			if len(marked) != 1 || marked[0].Conn != "c2" || marked[0].Mark != "ERROR" {
