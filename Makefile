@@ -123,6 +123,9 @@ endif
 # The tests of STOMP's broker cases take most of an hour on two slow cores. Most others wait, and two at a time would leave a core idle.
 LONG_TEST := ASSAY_FULL=1 GOGC=400 go test -count 1 -timeout 90m $(if $(RACE),,-p 3 -parallel 4)
 
+# Under the race detector the full tier of these takes hours. It has more seeds and rows than the quick tier, and runs without the detector.
+QUICK_UNDER_RACE := /model/|/stomptest/internal/server$$
+
 .PHONY: test-long
 test-long: ## Run the full tier of every package's tests, with new seeds; takes P; RACE=1: under the race detector
 ifndef RACE
@@ -131,11 +134,10 @@ ifndef RACE
 	$(LONG_TEST) ./fuzz -run $(FUZZ_TESTS) || status=1; \
 	exit $$status
 else
-# The protocol models start no goroutines, and their full tier would take an hour here.
 	status=0; \
-	$(LONG_TEST) $(RACE_FLAGS) $$(printf '%s\n' $(PACKAGES) | grep -v /model/) || status=1; \
+	$(LONG_TEST) $(RACE_FLAGS) $$(printf '%s\n' $(PACKAGES) | grep -vE '$(QUICK_UNDER_RACE)') || status=1; \
 	$(LONG_TEST) $(RACE_FLAGS) ./fuzz -run $(FUZZ_TESTS) || status=1; \
-	printf '%s\n' $(PACKAGES) | sed -n '\|/model/|p' | xargs -r go test $(RACE_FLAGS) -timeout 40m || status=1; \
+	printf '%s\n' $(PACKAGES) | { grep -E '$(QUICK_UNDER_RACE)' || [ $$? = 1 ]; } | xargs -r go test $(RACE_FLAGS) -timeout 40m || status=1; \
 	exit $$status
 endif
 
