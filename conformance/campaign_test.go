@@ -274,6 +274,30 @@ func TestSearchGoesOnWhileAnEndlessRoundShrinksForLong(t *testing.T) {
 	})
 }
 
+func TestOnlyALongCampaignOpensWithSomeGeneratorsAlone(t *testing.T) {
+	for length, delay := range map[time.Duration]time.Duration{30 * time.Second: 0, time.Minute: 15 * time.Second} {
+		synctest.Test(t, func(t *testing.T) {
+			began := time.Now()
+			var starts []time.Duration
+			opener := sleeper("opens", true, func(t *conformance.T) {
+				for !t.TimeUp() {
+					time.Sleep(101 * time.Millisecond)
+				}
+			})
+			opener.Opens = true
+			other := sleeper("other", false, func(*conformance.T) {
+				starts = append(starts, time.Since(began))
+				time.Sleep(time.Second)
+			})
+			cfg := conformance.Config{Target: suitetest.Target(t, "ref"), For: length}
+			suitetest.Whole(t, new(digitTarget).suite().WithCases(opener, other), cfg, time.Hour)
+			if len(starts) == 0 || starts[0].Truncate(time.Second) != delay {
+				t.Errorf("in a campaign of %v the other generator starts after %v, want %v", length, starts, delay)
+			}
+		})
+	}
+}
+
 func TestFindingsOfOneTurnAreConfirmedSideBySide(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var cases []conformance.Case

@@ -9,7 +9,8 @@ import (
 // turn with a new one is followed by another. The time for that is not taken from the other generators.
 func (c *campaign[R]) open(ctx context.Context, all []*generator[R]) {
 	share, began := min(c.For/4, 4*turn), time.Now()
-	if share < turn || c.Parallel == 1 {
+	// An opening of a single turn would only delay the other generators, beside which these get that turn too.
+	if share < 2*turn || c.Parallel == 1 {
 		return
 	}
 	release := c.Coverage.stopAt(share)
