@@ -275,7 +275,7 @@ func TestSearchGoesOnWhileAnEndlessRoundShrinksForLong(t *testing.T) {
 }
 
 func TestOnlyALongCampaignOpensWithSomeGeneratorsAlone(t *testing.T) {
-	for length, delay := range map[time.Duration]time.Duration{30 * time.Second: 0, time.Minute: 15 * time.Second} {
+	for length, delay := range map[time.Duration]time.Duration{39 * time.Second: 0, 40 * time.Second: 10 * time.Second} {
 		synctest.Test(t, func(t *testing.T) {
 			began := time.Now()
 			var starts []time.Duration
