@@ -114,9 +114,9 @@ func (h *house) background(url string) (*tab, error) {
 	return t, nil
 }
 
-// patience is how long one call of a tab may take: longer than a page waits for another, and short enough that what hangs does not
-// use up the time of all.
-const patience = 15 * time.Second
+// patience is how long one call of a tab may take: long enough for 2,000 round trips between two processes on a busy machine, and
+// short enough that what hangs does not use up the time of all.
+const patience = 45 * time.Second
 
 // visit goes to an address and waits until the page has loaded.
 func (t *tab) visit(url string) error {
