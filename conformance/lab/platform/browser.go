@@ -114,8 +114,8 @@ func (h *house) background(url string) (*tab, error) {
 	return t, nil
 }
 
-// patience is how long one call of a tab may take: long enough for 2,000 round trips between two processes on a busy machine, and
-// short enough that what hangs does not use up the time of all.
+// patience is how long one call of a tab may take. It is longer than a page waits for another, and than 2,000 round trips between two
+// processes take on a busy machine. It is short enough that a call which hangs does not use up all of [Limit].
 const patience = 45 * time.Second
 
 // visit goes to an address and waits until the page has loaded.
