@@ -14,6 +14,7 @@ import (
 	"github.com/assay/assay/conformance/eventbustest/internal/bus"
 	"github.com/assay/assay/conformance/internal/suitedef"
 	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/model/eventbusmodel"
 	"github.com/assay/assay/spec/testtier"
 )
 
@@ -94,6 +95,42 @@ func TestAnUnserialisableEventBehindAnOversizedOneMayEvict(t *testing.T) {
 		res := suitetest.One(t, bus.Suite(), cfg, "eventbus/bus/property/history@seed")
 		if evicted := slices.Contains(res.Laws, "EVENTBUS-EVICT-002"); res.Verdict != conformance.Pass || evicted != weighsAll {
 			t.Errorf("%t: %v: %s", weighsAll, res.Laws, suitetest.Told(res))
+		}
+	}
+}
+
+// everyChoice returns a port for each way to read the description.
+func everyChoice() (all []portChoices) {
+	for _, r := range eventbusmodel.BusReadings() {
+		all = append(all, portChoices{
+			rearmsOnRead: r.Rearm == eventbusmodel.RearmOnRead, rearmsOnHand: r.Rearm == eventbusmodel.RearmOnPublish, rearmsBelow: r.RearmBelow,
+			framesFirst: !r.BytesFirst, weighsAll: r.RefusesUnsized,
+		})
+	}
+	return all
+}
+
+// Here the subscriber count is the first thing to show which choice a bus has made.
+func TestAChoiceThatShowsInTheCountIsAllowed(t *testing.T) {
+	for _, choices := range everyChoice() {
+		cfg := configFor(choices.newBus)
+		cfg.Steps = []byte(`{"ringSize":6,"maxQueuedBytes":400,"moves":[{"op":"subscribe","live":true,"maxQueued":1},` +
+			`{"op":"subscribe","sub":2,"live":true,"maxQueued":2},{"op":"take","sub":2,"count":1},{"op":"publish","count":1},` +
+			`{"op":"publish","count":1,"size":450},{"op":"publish","count":1,"unserialisable":true},{"op":"abort"},{"op":"end"}]}`)
+		if res := suitetest.One(t, bus.Suite(), cfg, "eventbus/bus/property/history@seed"); res.Verdict != conformance.Pass {
+			t.Errorf("%+v: %s", choices, suitetest.Told(res))
+		}
+	}
+}
+
+func TestFuzzingAccusesNoAllowedChoice(t *testing.T) {
+	testtier.Slow(t)
+	for _, choices := range everyChoice() {
+		play := randomInputs(t, choices.newBus)
+		for range testtier.Pick(15, 1500) {
+			if res := play(); res.Verdict != conformance.Pass {
+				t.Fatalf("%+v: %s", choices, suitetest.Told(res))
+			}
 		}
 	}
 }

@@ -26,6 +26,8 @@ type port struct {
 
 type portChoices struct {
 	rearmsOnRead bool // otherwise when an event is queued
+	rearmsOnHand bool // also when an event goes to a blocked Next
+	framesFirst  bool // an event that exceeds both caps is refused for the frame cap
 	rearmsBelow  bool // and not at 37.5 % itself
 	weighsAll    bool // an event that cannot be measured is refused behind an oversized one
 	bug          string
@@ -156,13 +158,16 @@ func (s *portSub) push(e envelope) {
 	if s.reader != nil {
 		s.reader <- e
 		s.reader = nil
+		if s.bus.rearmsOnHand {
+			s.rearm()
+		}
 		return
 	}
 	size, bug := s.bus.size(e), s.bus.bug
 	heavy := s.live > 0 && (size > 0 || s.bus.weighsAll) && s.bytes+size > s.bus.MaxQueuedBytes
 	if (heavy || s.live >= s.limit) && bug != "never evicts" {
 		data := object{"reason": "queue_overflow", "queueSize": s.live, "maxQueued": s.limit, "queuedBytes": s.bytes, "maxQueuedBytes": s.bus.MaxQueuedBytes}
-		if heavy {
+		if heavy && (s.live < s.limit || !s.bus.framesFirst) {
 			data["reason"], data["eventBytes"] = "queue_bytes_overflow", size
 		}
 		s.bus.Diagnose("a subscriber was evicted")

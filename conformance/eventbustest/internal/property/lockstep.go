@@ -99,6 +99,7 @@ func (l *lockstep) play(m Move) *conformance.Break {
 }
 
 // observe steps the model. If the two differ, it goes on with another reading that explains all that the target has done, if there is one.
+// Whatever can differ between readings must be compared here, since any observation may be the first to show the target's choice.
 func (l *lockstep) observe(seen observation) *conformance.Break {
 	l.history = append(l.history, seen)
 	found := seen(l.oracle)
@@ -237,7 +238,15 @@ func (l *lockstep) leave(m Move) *conformance.Break {
 		return nil // what it yields now is open (EVENTBUS-ABORT-006)
 	}
 	if l.oracle.State.Sub(m.Sub).Evicted && sub.Listens() {
-		return broken("EVICT-006", "an eviction removes the abort listener", "no listener", "a listener")
+		found := l.observe(func(o *Oracle) *conformance.Break {
+			if o.State.Sub(m.Sub).Evicted {
+				return broken("EVICT-006", "an eviction removes the abort listener", "no listener", "a listener")
+			}
+			return nil
+		})
+		if found != nil {
+			return found
+		}
 	}
 	sub.Abort()
 	l.do(eventbusmodel.BusAction{Op: eventbusmodel.OpAbort, Sub: m.Sub})
@@ -287,9 +296,15 @@ func (l *lockstep) counts() *conformance.Break {
 	if want := l.oracle.State.LastEventID(); got.LastEventID != want {
 		return broken("ID-001", nextID, want, got.LastEventID)
 	}
-	if want := l.oracle.State.Count(); got.SubscriberCount != want {
+	found := l.observe(func(o *Oracle) *conformance.Break {
+		if want := o.State.Count(); got.SubscriberCount != want {
+			return broken("SUBSCRIBE-007", "subscriptions that were made and have not left are counted", want, got.SubscriberCount)
+		}
+		return nil
+	})
+	if found != nil {
 		// A stream shows whether the cause is a wrong eviction.
-		return cmp.Or(l.drainAll(), broken("SUBSCRIBE-007", "subscriptions that were made and have not left are counted", want, got.SubscriberCount))
+		return cmp.Or(l.drainAll(), found)
 	}
 	return nil
 }
