@@ -70,7 +70,8 @@ func (h head) complete(protocol string) error {
 	}
 	known := spec.Versions(protocol)
 	if *h.versions == nil {
-		*h.versions = known
+		// Parsers and reducers of event streams are the same in bounded as in later, and programs that play vectors know two dialects.
+		*h.versions = slices.DeleteFunc(slices.Clone(known), func(v string) bool { return v == "bounded" })
 	}
 	if len(*h.versions) == 0 && len(known) > 0 {
 		return errors.New("versions are empty")

@@ -41,12 +41,12 @@ func TestCountsOfTheCatalogue(t *testing.T) {
 		}
 	}
 	want := map[string]int{
-		"all": 895, "withdrawn": 2,
+		"all": 903, "withdrawn": 2,
 		"stomp": 295, "stomp MUST": 108, "stomp SHOULD": 26, "stomp MAY": 15, "stomp REFERENCE": 146,
 		"stomp codec": 86, "stomp client": 47, "stomp server": 58, "stomp reference-client": 104,
-		"eventbus": 213, "eventbus MUST": 171, "eventbus SHOULD": 31, "eventbus MAY": 2, "eventbus REFERENCE": 9,
-		"eventbus bus": 98, "eventbus sse-server": 23, "eventbus sse-client": 48, "eventbus reducer": 10, "eventbus stream-server": 22,
-		"eventbus stream-proxy": 12, "eventbus seed": 194, "eventbus later": 19,
+		"eventbus": 221, "eventbus MUST": 179, "eventbus SHOULD": 31, "eventbus MAY": 2, "eventbus REFERENCE": 9,
+		"eventbus bus": 106, "eventbus sse-server": 23, "eventbus sse-client": 48, "eventbus reducer": 10, "eventbus stream-server": 22,
+		"eventbus stream-proxy": 12, "eventbus seed": 194, "eventbus later": 19, "eventbus bounded": 8,
 		"substrate": 193, "substrate MUST": 189, "substrate SHOULD": 2, "substrate REFERENCE": 2, "substrate decision": 92,
 		"substrate codec": 8, "substrate peer": 68, "substrate sender": 26, "substrate receiver": 60,
 		"substrate acceptor": 6, "substrate relay": 14, "substrate journal": 8, "substrate model": 3,

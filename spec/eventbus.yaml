@@ -5,16 +5,17 @@
 #            the group WHATWG, which binds any client of an event stream, a section of the HTML standard.
 # basis      stated: the text of the source says so; derived: it follows from that text, or was read from code; assay: no source demands it.
 # since      seed: stated by the seed, or a detail of a feature it describes that only the source spells out;
-#            later: a feature newer than the seed, or behaviour that replaced the seed's.
+#            later: a feature newer than the seed, or behaviour that replaced the seed's, in qwen-code 0.21.2 to 0.24.4;
+#            bounded: what qwen-code 0.35.1 has added to that.
 #            A port of the seed dialect that differs in one of the details that docs/eventbus.md lists gets lax.
 #
-# versions   the dialects in which a law holds: seed, the document's, or later, that of releases newer than it. Two pairs exclude
-#            each other: EVENTBUS-PUBLISH-007 and 008, EVENTBUS-LIMIT-004 and 005.
+# versions   the dialects in which a law holds: seed, later or bounded. Two pairs exclude each other:
+#            EVENTBUS-PUBLISH-007 and 008, EVENTBUS-LIMIT-004 and 005.
 - id: EVENTBUS-ID-001
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: First event id is 1 and ids grow by exactly 1
   statement: On a fresh bus the first accepted publish gets id 1. Every later accepted publish gets the previous
@@ -27,7 +28,7 @@
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: lastEventId is the highest id assigned so far
   statement: The lastEventId property is 0 before any publish and always equals the highest id assigned so far.
@@ -38,7 +39,7 @@
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Every frame carries schema version 1
   statement: Every frame an iterator yields, real or synthetic, has the integer field v equal to 1.
@@ -48,7 +49,7 @@
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Synthetic frames have no id key at all
   statement: 'client_evicted, slow_client_warning, state_resync_required and replay_complete are built without an
@@ -59,7 +60,7 @@
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Synthetic frames never consume a sequence number
   statement: Producing any number of synthetic frames for any subscriber leaves the id sequence untouched, so healthy
@@ -72,7 +73,7 @@
   role: bus
   level: REFERENCE
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   kind: record
   title: Caller-supplied id or v overrides the assigned one
@@ -87,7 +88,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [later]
+  versions: [later, bounded]
   since: later
   title: Each bus instance has a fresh opaque epoch token
   statement: A bus exposes an epoch string, a random UUID generated at construction, constant for its life, never
@@ -98,11 +99,12 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Ring keeps the newest ringSize events, default 8000
   statement: 'After P accepted publishes with ring size R, exactly the events with ids max(1,P-R+1)..P are replayable.
-    The default R is 8000: after 8001 publishes ids 2..8001 remain. Subscribers are not needed for retention.'
+    The default R is 8000: after 8001 publishes ids 2..8001 remain. Subscribers are not needed for retention. In the dialect
+    bounded, RING-008 to RING-010 may leave fewer.'
   source: 'EventBus document: Обязанности; EventBus document: Состояние и жизненный цикл'
   check: Publish P>R events and subscribe with lastEventId 0; the id-bearing frames are exactly P-R+1..P, also when
     nobody was subscribed before.
@@ -110,11 +112,11 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: The oldest event is dropped only when the ring exceeds ringSize
   statement: Trimming happens after append and only when length > R, removing exactly one oldest entry per publish.
-    With P == R nothing has been evicted yet.
+    With P == R nothing has been evicted yet. In the dialect bounded, RING-008 to RING-010 may remove more.
   source: 'EventBus document: Состояние и жизненный цикл'
   check: 'R=3: after 3 publishes resume 0 replays 1,2,3 with no resync; after the 4th it yields ring_evicted with
     earliestAvailableId 2, then 2,3,4.'
@@ -122,7 +124,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Synthetic frames never enter the ring
   statement: No subscriber ever receives by replay a warning, eviction, resync or replay_complete frame that was
@@ -134,7 +136,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: A frame rejected for one subscriber is still in the ring
   statement: The ring append precedes the fan-out, so the event whose push evicted a subscriber is delivered to
@@ -145,7 +147,7 @@
   role: sse-server
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Ring size option is an integer in [1, 1000000]
   statement: --event-ring-size (and the embedding option eventRingSize) accepts integers 1..1000000 only. 0, negatives,
@@ -156,7 +158,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [later]
+  versions: [later, bounded]
   since: later
   title: Seeding history assigns ids and empties the ring
   statement: Seeding k historical events assigns the next k ids, stamps _meta, delivers nothing to subscribers and
@@ -168,7 +170,7 @@
   role: bus
   level: REFERENCE
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   kind: record
   title: The bus itself does not validate ringSize or maxQueued
@@ -177,11 +179,62 @@
   source: qwen-code source (seed text silent)
   check: Construct with 0 and record the behaviour; do not fail a port that rejects 0.
   notes: 'A record of the original: a port that refuses such sizes, as the one of this project does, is not at fault.'
+- id: EVENTBUS-RING-008
+  role: bus
+  level: MUST
+  basis: derived
+  versions: [bounded]
+  since: bounded
+  title: The ring holds at most maxRingBytes, default 8388608
+  statement: 'After an event is stored, the oldest events leave the ring while the sum of its sizes is greater than
+    maxRingBytes. A sum equal to the bound is kept. The newest event stays whatever its size.'
+  source: qwen-code source, 0.35.1
+  check: 'Three events of size s: a bound of 3s keeps all, 3s-1 keeps the last two, and 1 keeps the last.'
+  notes: 'The original stores an available_commands_update event without the bodies of its skills, and counts the newest
+    whole one against this bound too. No case publishes such an event, and the law says nothing of it.'
+- id: EVENTBUS-RING-009
+  role: bus
+  level: MUST
+  basis: derived
+  versions: [bounded]
+  since: bounded
+  title: Oversized events share maxOversizedRingBytes, default 2097152
+  statement: 'An event is oversized if its size is at least oversizedFrameThresholdBytes, default 262144. After an event
+    is stored, the oldest oversized event leaves the ring, with all events before it, while the oversized events together
+    have more than maxOversizedRingBytes. The newest event stays, but only until another is stored. The default share is
+    maxRingBytes if that is less than 2097152.'
+  source: qwen-code source, 0.35.1
+  check: 'Threshold s, share 2s, events small, s, small, s, s: the ring holds 3, 4, 5.'
+- id: EVENTBUS-RING-010
+  role: bus
+  level: MUST
+  basis: derived
+  versions: [bounded]
+  since: bounded
+  title: An oversized event expires after oversizedFrameRetentionMs, default 60000
+  statement: 'An oversized event that was stored that long ago or longer is not replayed, and neither is any event before
+    it. Its age comes from the clock of the bus, and not from a serverTimestamp that the publisher gave. Other events do
+    not expire, and a retention of 0 means that none does. If no event is left, a resume gives the frame of RESYNC-012.'
+  source: qwen-code source, 0.35.1
+  check: 'Events small, oversized, small: after 59999 ms a resume from 0 replays all; after 60000 ms it gives ring_evicted
+    and 3.'
+- id: EVENTBUS-RING-011
+  role: bus
+  level: MUST
+  basis: derived
+  versions: [bounded]
+  since: bounded
+  title: The bounds of the ring are validated
+  statement: 'maxRingBytes is an integer from 1 to 268435456. oversizedFrameThresholdBytes and maxOversizedRingBytes are
+    integers from 1 to 2^53-1, and oversizedFrameRetentionMs is one from 0. Any other number that JSON can carry raises
+    TypeError.'
+  source: qwen-code source, 0.35.1
+  check: 'Construct with -1, 1.5 and the first integer beyond each range; 1 and 268435456 are accepted.'
 - id: EVENTBUS-PUBLISH-001
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: publish returns the event as stored
   statement: 'On an open bus publish returns the event as stored: id, v, type, data, optional originatorClientId
@@ -192,7 +245,7 @@
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: publish on a closed bus returns undefined
   statement: After close, publish returns undefined, assigns no id and reaches nobody. It does not throw.
@@ -202,7 +255,7 @@
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: publish never throws
   statement: 'No subscriber state (full, evicted, aborted, closed), diagnostic failure or payload (circular reference,
@@ -214,7 +267,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: serverTimestamp is stamped once, at publish
   statement: If _meta.serverTimestamp is missing or is not a finite number, publish sets it to the wall clock in
@@ -227,7 +280,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Envelope fields pass through unchanged
   statement: type, data and originatorClientId are carried verbatim; originatorClientId stays on the envelope, is
@@ -238,7 +291,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Fan-out reaches every live subscriber once
   statement: One publish enqueues the event exactly once to each subscriber registered at that moment, whatever
@@ -262,7 +315,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [later]
+  versions: [later, bounded]
   since: later
   title: Unserialisable event is rejected without consuming an id
   statement: 'Later: JSON serialisation is attempted before the id counter moves. On failure publish returns undefined,
@@ -270,11 +323,23 @@
     line names only the event type. Supersedes PUBLISH-007.'
   source: qwen-code source, later version
   check: 'Publish good, circular, good: results are id k, undefined, id k+1.'
+- id: EVENTBUS-PUBLISH-009
+  role: bus
+  level: MUST
+  basis: derived
+  versions: [bounded]
+  since: bounded
+  title: retain stores an event without delivering it
+  statement: 'retain is publish without the fan-out: the event takes the next id, is stamped, enters the ring under its
+    bounds and is returned. No current subscriber gets it, and it counts for no subscriber''s backlog, so their ids have a
+    gap. A later resume replays it. What publish refuses, retain refuses.'
+  source: qwen-code source, 0.35.1
+  check: 'Subscribe, publish, retain, publish: the subscriber gets 1 and 3, and a resume from 0 gets 1, 2, 3.'
 - id: EVENTBUS-SUBSCRIBE-001
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Registration completes before subscribe returns
   statement: Any publish after subscribe returned is delivered, even when the consumer has not asked for its first
@@ -285,7 +350,7 @@
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Without a cursor the stream is live-only
   statement: When lastEventId is absent nothing older is delivered and no synthetic frame (no resync, no replay_complete)
@@ -296,7 +361,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Cursor 0 is a cursor, not an absent value
   statement: lastEventId 0 requests replay of everything retained and a replay_complete; it is distinct from leaving
@@ -307,7 +372,7 @@
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Default live cap is 256 frames
   statement: Without maxQueued a subscriber that never drains holds 256 live frames; publish 257 evicts it.
@@ -317,7 +382,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'Byte cap is a bus option: default 2097152, else TypeError'
   statement: maxQueuedBytes is given to the constructor only and applies to every subscriber. The default is 2 MiB.
@@ -328,7 +393,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Each subscriber has its own queue and position
   statement: Draining, stalling or losing one subscriber neither consumes nor delays items of another.
@@ -338,7 +403,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: subscriberCount tracks attached subscribers exactly
   statement: It grows by 1 per successful subscribe and falls by 1 once per subscription on abort, eviction, iterator
@@ -350,7 +415,7 @@
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Replay is exactly the retained events with id > cursor
   statement: With cursor N the ring events with id strictly greater than N are delivered in ascending id order,
@@ -361,7 +426,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Every subscription with a cursor gets one replay_complete after its replay
   statement: 'Every subscription with a cursor yields exactly one replay_complete, after the last replayed frame
@@ -373,7 +438,7 @@
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Shape of replay_complete
   statement: '{"v":1,"type":"replay_complete","data":{"replayedCount":<int>,"lastReplayedEventId":<id>}} with no
@@ -384,7 +449,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Empty replay omits lastReplayedEventId
   statement: When nothing was replayed data is {"replayedCount":0}; lastReplayedEventId (and its alias) is absent
@@ -395,7 +460,7 @@
   role: bus
   level: SHOULD
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: lastEventId is a deprecated alias in replay_complete
   statement: A non-empty replay_complete also carries data.lastEventId equal to data.lastReplayedEventId. The seed
@@ -406,7 +471,7 @@
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Replayed frames bypass both live caps
   statement: Any number and size of replayed frames is queued whatever maxQueued and maxQueuedBytes are; replay
@@ -417,7 +482,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Unread replay frames do not reduce the live cap
   statement: With K undrained replay frames and cap M, exactly M live events are still admitted; event M+1 evicts,
@@ -428,7 +493,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: No gap and no duplicate between replay and live
   statement: Over the boundary the id-bearing frames of one cursor subscription are strictly consecutive, starting
@@ -442,7 +507,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Up-to-date cursor yields only replay_complete
   statement: Cursor equal to lastEventId replays nothing and raises no resync. A new bus with cursor 0 behaves the
@@ -454,7 +519,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [later]
+  versions: [later, bounded]
   since: later
   title: Replay burst is limited by a byte budget, default 8388608
   statement: Walking the ring in order, each candidate's UTF-8 JSON size is added to a running sum; if the sum is
@@ -468,7 +533,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [later]
+  versions: [later, bounded]
   since: later
   title: 'Budget cut-off order: prefix, resync, replay_complete'
   statement: After a cut-off the replayed prefix comes first, then state_resync_required with reason replay_budget_exceeded,
@@ -476,11 +541,26 @@
     may also be present.
   source: qwen-code source, later version
   check: 'R=3, budget for 2 frames, 5 published, cursor 0: ring_evicted, 3, 4, replay_budget_exceeded, replay_complete{2}.'
+- id: EVENTBUS-REPLAY-012
+  role: bus
+  level: MUST
+  basis: derived
+  versions: [bounded]
+  since: bounded
+  title: canReplayFrom says whether a resume would be complete
+  statement: 'canReplayFrom(N) is true if and only if the bus is open and a subscription with cursor N would get no
+    state_resync_required frame: N is at most lastEventId, every event after N is in the ring, and the replay budget cuts
+    off none of them. It changes nothing.'
+  source: qwen-code source, 0.35.1
+  check: 'R=3, P=5: false for cursors 1 and 6, true for 2 to 5; false for 2 under a budget of two events; false after
+    close.'
+  notes: 'The original lets a timer remove expired events, and does not look at their age here. So the answer is not
+    judged between an expiry and the next publish or resume.'
 - id: EVENTBUS-RESYNC-001
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: ring_evicted iff earliest retained id > cursor + 1
   statement: Evaluated when no epoch reset applies and the ring is not empty. cursor + 1 equal to the earliest id
@@ -491,7 +571,7 @@
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Exact ring_evicted frame
   statement: '{"v":1,"type":"state_resync_required","data":{"reason":"ring_evicted","lastDeliveredId":<cursor>,"earliestAvailableId":<first
@@ -502,7 +582,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Leading resync frame precedes all replayed frames
   statement: At most one of epoch_reset, ring_evicted (later also seeded_replay_not_in_ring) is sent, as the very
@@ -513,7 +593,7 @@
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Resync is not terminal
   statement: After state_resync_required the surviving suffix, replay_complete and later live events keep flowing
@@ -524,7 +604,7 @@
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: epoch_reset iff cursor >= nextId
   statement: nextId is lastEventId + 1. Cursor == lastEventId is up to date; cursor == lastEventId + 1 already resets.
@@ -535,7 +615,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: epoch_reset frame and its earliestAvailableId
   statement: data is {"reason":"epoch_reset","lastDeliveredId":<cursor>,"earliestAvailableId":<first ring id, or
@@ -547,7 +627,7 @@
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: epoch_reset replays the whole ring, ignoring the cursor
   statement: After an epoch reset every retained event is replayed from the oldest, also those with id <= cursor.
@@ -557,7 +637,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [later]
+  versions: [later, bounded]
   since: later
   title: Epoch token mismatch forces epoch_reset
   statement: With a cursor and an epoch string different from the bus epoch (exact, case-sensitive comparison) the
@@ -570,7 +650,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [later]
+  versions: [later, bounded]
   since: later
   title: Cursor >= nextId gives epoch_reset even with a matching epoch
   statement: Cursor >= nextId with the right epoch still gives epoch_reset, without detail; with a wrong epoch as
@@ -581,7 +661,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [later]
+  versions: [later, bounded]
   since: later
   title: Epoch without a cursor has no effect
   statement: A subscription that gives an epoch but no lastEventId is plain live-only, even when the epoch is wrong.
@@ -591,7 +671,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [later]
+  versions: [later, bounded]
   since: later
   title: replay_budget_exceeded frame fields
   statement: lastDeliveredId is the id of the last frame replayed before the cut; earliestAvailableId is the id
@@ -602,7 +682,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [later]
+  versions: [later, bounded]
   since: later
   title: An empty ring and an outdated cursor give seeded_replay_not_in_ring
   statement: If no epoch reset applies, the ring is empty and cursor < lastEventId, data is {"reason":"seeded_replay_not_in_ring","lastDeliveredId":<cursor>,"earliestAvailableId":<nextId>}.
@@ -614,7 +694,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: A live event is refused when maxQueued live frames are already buffered
   statement: A live event is refused when the number of buffered live frames is already >= maxQueued. So maxQueued
@@ -625,7 +705,7 @@
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Replayed and synthetic frames do not count towards the caps
   statement: Replayed frames, replay_complete, resync, warning and eviction frames change neither live count nor
@@ -637,7 +717,7 @@
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: An event handed to a waiting consumer does not count
   statement: 'If a next call is pending the event resolves it directly and never enters the buffer: live count,
@@ -650,18 +730,19 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'Byte cap: reject only if liveCount > 0 and sum > cap'
   statement: A live event that would be buffered is refused when at least one live frame is buffered and liveBytes
-    + eventBytes is strictly greater than maxQueuedBytes. Reaching the cap exactly is accepted.
+    + eventBytes is strictly greater than maxQueuedBytes. Reaching the cap exactly is accepted. In the dialect bounded,
+    QUEUE-012 makes one exception.
   source: 'EventBus document: BoundedAsyncQueue'
   check: 'Four equal events of size s: cap 4s accepts all four, cap 4s-1 rejects the fourth.'
 - id: EVENTBUS-QUEUE-005
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: One oversized event is admitted on an empty live queue
   statement: With no live frame buffered an event of any size is accepted, even if forced frames are buffered in
@@ -672,7 +753,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Frame cap takes precedence over byte cap
   statement: When both caps would refuse the event the reason is queue_overflow and no eventBytes is reported.
@@ -682,7 +763,7 @@
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Reading a live frame frees its slot and its recorded bytes
   statement: Each live item a consumer takes lowers the live count by 1 and live bytes by the size recorded when
@@ -694,7 +775,7 @@
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Event size is the UTF-8 byte length of its JSON
   statement: The size covers the whole envelope (id, v, type, data, _meta, originatorClientId) in compact JSON as
@@ -706,7 +787,7 @@
   role: bus
   level: REFERENCE
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: When the size is computed differs between versions
   statement: 'Seed: only if the event is going to be buffered, so an event delivered directly to every subscriber
@@ -718,7 +799,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: The queue is strictly first-in first-out
   statement: Live and forced frames leave in the order they were put in; forced frames are appended at the back,
@@ -729,17 +810,33 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Nothing is added to a closed queue
   statement: After abort, close or eviction neither live nor forced frames are added to that subscription.
   source: 'EventBus document: Процесс прерывания; EventBus document: Терминальный поток исключения'
   check: 'Abort or evict, publish more, drain: nothing newer appears.'
+- id: EVENTBUS-QUEUE-012
+  role: bus
+  level: MUST
+  basis: derived
+  versions: [bounded]
+  since: bounded
+  title: An MCP app that exceeds the byte cap is queued without its HTML
+  statement: 'This concerns an event of type session_update whose data.update has sessionUpdate tool_call or
+    tool_call_update, and a rawOutput with type mcp_app and with html and fallbackText that are strings and not empty. If
+    the byte cap would refuse it for a subscriber, a copy whose html is empty is offered to that subscriber in its place,
+    and counts with its own size. If the cap refuses the copy too, the subscriber is evicted, and eventBytes is the size
+    of the copy. The ring and all other subscribers get the whole event. No other event is changed, and the frame cap
+    makes no such exception.'
+  source: qwen-code source, 0.35.1
+  check: 'Behind one queued event, publish an app that fits only without its HTML: that subscriber gets it with html "",
+    and one who waits gets it whole.'
 - id: EVENTBUS-WARN-001
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Warning fires when live count after push >= 0.75 * cap
   statement: 'The comparison uses the count including the event just buffered and the unrounded product. First warning
@@ -750,7 +847,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Byte warning fires when live bytes after push >= 0.75 * cap
   statement: Same rule on live bytes against maxQueuedBytes, inclusive; either dimension alone is enough.
@@ -760,7 +857,7 @@
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: No second warning until the warning is re-armed
   statement: After a warning no further one is sent until re-armed, however many events follow and even if the other
@@ -771,7 +868,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Re-arm needs both backlogs <= 0.375 * cap after a push
   statement: 'Inclusive comparison: live count <= 0.375*maxQueued and live bytes <= 0.375*maxQueuedBytes, both measured
@@ -782,7 +879,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Draining alone does not re-arm; the next publish decides
   statement: 'The test runs only inside publish and includes the event just buffered. cap 8 (reset line 3): drained
@@ -793,7 +890,7 @@
   role: bus
   level: REFERENCE
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Caps 1 and 2 re-arm only through a direct delivery
   statement: There 0.375*cap is below 1, so a buffered event can never satisfy the reset test; a publish handed
@@ -805,7 +902,7 @@
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: The warning is queued directly after the event that triggered it
   statement: 'The frame is appended after the event that crossed the line: items already queued and that event come
@@ -816,7 +913,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Base fields of slow_client_warning
   statement: data has queueSize (live count including the trigger), maxQueued (the cap) and lastEventId (id of the
@@ -827,7 +924,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [later]
+  versions: [later, bounded]
   since: later
   title: Byte fields and threshold of slow_client_warning
   statement: 'data also has queuedBytes, maxQueuedBytes and threshold: "frames" or "bytes" for the dimension that
@@ -838,7 +935,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: A warning goes only to the slow subscriber and does not end its stream
   statement: Only the lagging subscriber gets it, its subscription keeps receiving events, and it may recover completely
@@ -849,7 +946,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: A rejected push evicts without a new warning
   statement: The warning test runs only for accepted pushes, so the event that evicts never produces a warning.
@@ -859,7 +956,7 @@
   role: bus
   level: REFERENCE
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: A byte eviction can come with no warning before it
   statement: 'Frame fills with cap >= 1 always pass the warning line first. Byte fills need not: one event of 70%
@@ -870,7 +967,7 @@
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: First rejected push evicts, synchronously
   statement: 'The subscriber is removed during the publish that was refused: subscriberCount is already lower when
@@ -881,7 +978,7 @@
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: An evicted subscriber gets its buffered frames, then one client_evicted
   statement: The consumer still gets everything buffered before, then one client_evicted as the last item, then
@@ -892,7 +989,7 @@
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Reason and measurements in client_evicted
   statement: 'data.reason is "queue_overflow" for the frame cap and "queue_bytes_overflow" for the byte cap. Both
@@ -904,7 +1001,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: droppedAfter is the id of the refused event itself
   statement: Despite its name the field holds the id of the first event the subscriber did not get; the last one
@@ -915,7 +1012,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: client_evicted has no id and no other members
   statement: The frame is {v, type, data}; data holds reason, droppedAfter, the four measurements, and eventBytes
@@ -926,7 +1023,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Eviction detaches the abort listener
   statement: 'After eviction an abort of the subscription signal has no effect: buffered frames and client_evicted
@@ -938,7 +1035,7 @@
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Eviction is per subscriber and leaves the session usable
   statement: Other subscribers are unaffected, and the evicted client may subscribe again at once, taking the slot
@@ -950,7 +1047,7 @@
   role: bus
   level: SHOULD
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Each eviction writes one diagnostic
   statement: 'One stderr line with the eviction data is written per eviction; a failing write is ignored. Later
@@ -963,7 +1060,7 @@
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Abort ends the subscription at once and drops its buffer
   statement: After abort the next item is done; buffered live and forced frames are discarded; a pending next resolves
@@ -974,7 +1071,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Abort releases the slot without consumer action
   statement: subscriberCount falls inside the abort call even if the consumer never asked for an item.
@@ -984,7 +1081,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Signal already aborted at subscribe yields a finished iterator
   statement: 'The subscription is torn down before subscribe returns: count unchanged, first next is done, no replay,
@@ -995,7 +1092,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Teardown is idempotent
   statement: Any order and repetition of abort, iterator return, eviction and bus close releases the slot once and
@@ -1006,7 +1103,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Leaving the loop early releases the slot
   statement: When the consumer stops iterating, the iterator return closes the queue and removes the subscriber;
@@ -1017,18 +1114,31 @@
   role: bus
   level: REFERENCE
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Iterator return keeps what was buffered
   statement: Unlike abort, return closes the queue in draining mode, so a consumer that calls next again after return
     still gets the buffered items before done.
   source: qwen-code source (seed text silent)
   check: '3 buffered, return, next: record 1,2,3,done; a port that discards them is not a failure.'
+- id: EVENTBUS-ABORT-007
+  role: bus
+  level: MUST
+  basis: derived
+  versions: [bounded]
+  since: bounded
+  title: closeClientSubscribers aborts the subscriptions of one client
+  statement: 'closeClientSubscribers(clientId) ends every attached subscription that was made with that clientId as an
+    abort does: its buffer is dropped, a pending next is told that the stream is over, and its slot is free. It returns
+    how many it has ended. All other subscriptions go on, and the client may subscribe again.'
+  source: qwen-code source, 0.35.1
+  check: 'Two subscriptions of client a, one of b and one without a client: closing a returns 2, and the other two get the
+    next event.'
 - id: EVENTBUS-CLOSE-001
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: After close, subscribers get their buffered events and then done
   statement: On close every subscriber still yields what is buffered and then done. No synthetic terminal frame
@@ -1039,7 +1149,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: close empties the subscriber set and is idempotent
   statement: subscriberCount is 0 right after close; a second close does nothing.
@@ -1049,7 +1159,7 @@
   role: bus
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: subscribe on a closed bus gives an empty iterable
   statement: 'The result ends at once: no replay, no resync, no replay_complete even with a cursor. It does not
@@ -1060,7 +1170,7 @@
   role: sse-server
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: The bus is closed before the agent channel is killed
   statement: During session shutdown late agent notifications meet a closed bus and are dropped without error.
@@ -1070,7 +1180,7 @@
   role: bus
   level: SHOULD
   basis: derived
-  versions: [later]
+  versions: [later, bounded]
   since: later
   title: close detaches abort listeners
   statement: close removes the abort listener of every subscription, so a long-lived signal keeps nothing of the
@@ -1082,7 +1192,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: At most maxSubscribers, default 64
   statement: 'subscribe throws when the current count is >= the limit: 64 subscriptions succeed, the 65th throws.'
@@ -1092,7 +1202,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: SubscriberLimitExceededError carries the limit
   statement: SubscriberLimitExceededError has that name, a numeric limit and the message "EventBus subscriber limit
@@ -1103,7 +1213,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: A refused subscribe changes nothing
   statement: No slot, queue or replay is created, existing subscribers keep running, and freeing one slot by abort,
@@ -1125,7 +1235,7 @@
   role: sse-server
   level: MUST
   basis: derived
-  versions: [later]
+  versions: [later, bounded]
   since: later
   title: 'Limit over HTTP, later form: 429'
   statement: 'The 65th stream of a session gets status 429, header Retry-After: 5 and JSON {"error":<message>,"code":"subscriber_limit_exceeded","limit":64};
@@ -1136,18 +1246,20 @@
   role: sse-server
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Frame layout
   statement: 'A frame is an optional line "id: <n>", then "event: <type>", then one "data: <json>" line, then an
     empty line, with LF. The id line is present exactly when the envelope has an id.'
   source: 'EventBus document: Сетевой формат'
   check: 'Parse the raw body bytes: line order, one data line, the id line absent for synthetic frames.'
+  notes: 'In the dialect bounded, a server may join consecutive agent_message_chunk or agent_thought_chunk text events into one
+    frame, which has the last of their ids. A case that meets such a gap in the ids is blocked, whatever its law.'
 - id: EVENTBUS-SSE-002
   role: sse-server
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: data is the whole envelope and agrees with the field lines
   statement: The JSON has v, type, data, _meta and, if present, id, originatorClientId; its id equals the id line
@@ -1158,7 +1270,7 @@
   role: sse-server
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'The body opens with retry: 3000'
   statement: 'The first bytes of the body are the block "retry: 3000" and an empty line, before any replayed frame.'
@@ -1168,7 +1280,7 @@
   role: sse-server
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Every wire frame has a numeric _meta.serverTimestamp
   statement: Published events keep the publish-time value; synthetic frames get the time of writing.
@@ -1178,7 +1290,7 @@
   role: sse-server
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Eviction reaches the client as the last frame and a clean end
   statement: After an overflow the client gets the frames queued before, then client_evicted without id line, then
@@ -1192,7 +1304,7 @@
   role: sse-server
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: stream_error has no id and ends the response
   statement: If the event iterator fails after the stream was opened the server sends {"type":"stream_error","data":{"error":<text>}}
@@ -1203,7 +1315,7 @@
   role: sse-server
   level: SHOULD
   basis: derived
-  versions: [later]
+  versions: [later, bounded]
   since: later
   title: Heartbeat comment every 15 s
   statement: 'An idle stream gets the comment block ": heartbeat" every 15 s; it carries no event and never splits
@@ -1214,7 +1326,7 @@
   role: sse-server
   level: SHOULD
   basis: derived
-  versions: [later]
+  versions: [later, bounded]
   since: later
   title: Writer idle timeout evicts with its own reason
   statement: With --writer-idle-timeout-ms n, if no write completed for n ms the client gets client_evicted with
@@ -1226,7 +1338,7 @@
   role: sse-server
   level: SHOULD
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: A session ends with an event that has an id, then the response ends normally
   statement: session_closed (after DELETE) and session_died (agent killed, daemon shutdown) carry the next id and
@@ -1237,7 +1349,7 @@
   role: sse-client
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Frame separators LF LF and CRLF CRLF, split anywhere
   statement: Both forms, also mixed between frames, and any split of bytes between reads (inside a separator or
@@ -1248,7 +1360,7 @@
   role: sse-client
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Comments, retry and unknown fields do not produce or suppress events
   statement: 'Blocks without a data line yield nothing; a block that mixes comment, retry or id lines with a data
@@ -1259,7 +1371,7 @@
   role: sse-client
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: data lines join with LF; one leading space is dropped
   statement: Several data lines of a block are joined with a line feed; exactly one space after the colon is removed.
@@ -1269,7 +1381,7 @@
   role: sse-client
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Bad frames are skipped, the stream goes on
   statement: Non-JSON data, non-objects, arrays, v other than the number 1, a non-string type, or an id that is
@@ -1280,7 +1392,7 @@
   role: sse-client
   level: REFERENCE
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   kind: record
   title: End-of-stream and line-ending deviations from the SSE standard
@@ -1293,7 +1405,7 @@
   role: sse-client
   level: SHOULD
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Unframed input is bounded at 16 Mi UTF-16 units
   statement: If the unread buffer is longer than 16777216 code units the parser fails instead of growing (later
@@ -1304,7 +1416,7 @@
   role: sse-server
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Last-Event-ID must be ASCII decimal digits only
   statement: '"42", "0" and "007" (=7) are cursors. "-1", "+5", "1.5", "abc", "5, 6" (also from a repeated header)
@@ -1315,7 +1427,7 @@
   role: sse-server
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: An invalid Last-Event-ID gets a 200 without replay
   statement: 'The request is not rejected: status 200, no replay, no resync, no replay_complete; one line
@@ -1326,7 +1438,7 @@
   role: sse-server
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Cursor upper bound is 2^53 - 1, inclusive
   statement: 9007199254740991 is accepted (and gives epoch_reset); 9007199254740992 and longer digit strings are
@@ -1337,7 +1449,7 @@
   role: sse-server
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: maxQueued query accepts integers 16..2048 inclusive
   statement: Out-of-range, empty, signed, fractional, exponent, space-padded or repeated values get 400 with JSON
@@ -1348,7 +1460,7 @@
   role: sse-server
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Clients cannot raise the byte cap
   statement: 'There is no maxQueuedBytes query parameter: it is ignored, and evictions and warnings still report
@@ -1359,7 +1471,7 @@
   role: sse-server
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Resume over HTTP equals resume on the bus
   statement: 'With header Last-Event-ID: N the frames are those of subscribe({lastEventId:N}): leading resync if
@@ -1370,7 +1482,7 @@
   role: sse-server
   level: MUST
   basis: derived
-  versions: [later]
+  versions: [later, bounded]
   since: later
   title: Epoch header is advertised and honoured
   statement: Every event stream answers with X-Qwen-Event-Epoch, constant for one bus. A request header of that
@@ -1382,7 +1494,7 @@
   role: sse-server
   level: SHOULD
   basis: derived
-  versions: [later]
+  versions: [later, bounded]
   since: later
   title: snapshot=1 adds one id-less session_snapshot
   statement: Only the literal value 1 enables it. Without a cursor it is the first frame; with a cursor it follows
@@ -1393,7 +1505,7 @@
   role: sse-server
   level: SHOULD
   basis: derived
-  versions: [later]
+  versions: [later, bounded]
   since: later
   title: Status codes and headers of a stream request
   statement: 'Unknown session: 404 with code "session_not_found". A bad maxQueued is reported (400) before the session
@@ -1404,7 +1516,7 @@
   role: sse-server
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Capability tags announce the features
   statement: The features list of the capabilities document contains session_events, slow_client_warning and typed_event_schema.
@@ -1414,7 +1526,7 @@
   role: sse-client
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Cursor is the largest id seen; id-less frames do not move it
   statement: On reconnect the client sends the largest id it received as Last-Event-ID; a client that never saw
@@ -1425,7 +1537,7 @@
   role: sse-client
   level: SHOULD
   basis: derived
-  versions: [later]
+  versions: [later, bounded]
   since: later
   title: Cursor advances only after the event was consumed
   statement: The reference client records an id after its consumer came back for the next event, so a crash while
@@ -1436,7 +1548,7 @@
   role: sse-client
   level: SHOULD
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Ask for maxQueued only if slow_client_warning is advertised
   statement: A client checks the capability list first; older daemons ignore the parameter.
@@ -1446,7 +1558,7 @@
   role: reducer
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: state_resync_required sets awaitingResync and keeps the stream alive
   statement: awaitingResync becomes true, resyncRequiredCount grows by 1, lastResyncRequired holds the data. alive,
@@ -1458,7 +1570,7 @@
   role: reducer
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: While awaitingResync only the pass-through types are applied
   statement: 'Applied: state_resync_required, session_died, session_closed, client_evicted, stream_error and full-state
@@ -1470,7 +1582,7 @@
   role: reducer
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Skipped events still advance lastEventId
   statement: lastEventId becomes max(previous, id) for every id-bearing frame, applied, skipped, malformed or unknown;
@@ -1481,7 +1593,7 @@
   role: reducer
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Only reloading the session clears awaitingResync
   statement: 'No frame clears it: not replay_complete, not session_snapshot, not a second resync. A state newly
@@ -1492,7 +1604,7 @@
   role: reducer
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Terminal frames set alive to false
   statement: client_evicted, stream_error, session_died and session_closed set alive to false, record terminalEvent
@@ -1504,7 +1616,7 @@
   role: reducer
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: session_died and session_closed replace a stream-level terminalEvent
   statement: terminalEvent keeps the first terminal frame, except that session_died or session_closed replaces client_evicted
@@ -1515,7 +1627,7 @@
   role: reducer
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: slow_client_warning is counted and recorded; alive stays true
   statement: slowClientWarningCount grows by 1 and lastSlowClientWarning holds the data; alive stays true.
@@ -1525,7 +1637,7 @@
   role: reducer
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Unknown types are ignored, malformed known types are counted
   statement: A type outside the known list changes only the cursor. A known type whose data fails validation raises
@@ -1536,7 +1648,7 @@
   role: reducer
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Validation of the stream-control payloads
   statement: 'state_resync_required: non-empty string reason (any value) and finite numeric lastDeliveredId, earliestAvailableId.
@@ -1549,7 +1661,7 @@
   role: reducer
   level: REFERENCE
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: replay_complete is a known type but counts as unrecognized
   statement: It is in the known-type list yet has no typed mapping, so the reference reducer raises unrecognizedKnownEventCount
@@ -1560,7 +1672,7 @@
   role: bus
   level: REFERENCE
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Concurrent next calls on one iterator are outside the contract
   statement: The reference queue serves pending calls in call order and gives each event to exactly one of them.
@@ -1571,7 +1683,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: publish and subscribe are atomic with respect to each other
   statement: For any interleaving an event is seen by a cursor subscription either in the replay or live, never
@@ -1582,7 +1694,7 @@
   role: bus
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: A stalled subscriber never delays publish or others
   statement: publish does not wait for any consumer; with one subscriber that never reads, others get every event
@@ -1594,7 +1706,7 @@
   role: sse-client
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'Streams are UTF-8, whatever the headers say'
   statement: 'A body is decoded as UTF-8 always: a charset parameter changes nothing, and bytes that are not UTF-8
@@ -1608,7 +1720,7 @@
   role: sse-client
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'One byte-order mark at the start is dropped'
   statement: 'One BOM (EF BB BF) before the first line is no part of it. A second one, or one anywhere else, is an
@@ -1621,7 +1733,7 @@
   role: sse-client
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'Lines end with LF, CR LF or CR, in any mix'
   statement: 'Each of LF, CR LF and a lone CR ends a line; a stream may mix them, and CR LF is one ending, also when a
@@ -1634,7 +1746,7 @@
   role: sse-client
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'Chunk and read boundaries do not affect parsing'
   statement: 'Chunks of the transfer coding, segments of the connection and reads do not delimit anything: lines,
@@ -1645,7 +1757,7 @@
   role: sse-client
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'A line that begins with a colon is ignored'
   statement: 'A comment yields nothing, ends nothing and resets nothing, be it between events or inside one; it may be
@@ -1657,7 +1769,7 @@
   role: sse-client
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'The first colon separates name and value; one space after it is dropped'
   statement: 'The name is what stands before the first colon, the value all behind it; if the value begins with a
@@ -1669,7 +1781,7 @@
   role: sse-client
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'A line without a colon is a field with an empty value'
   statement: 'A line that is not empty and has no colon is processed as the field of that name with the empty string
@@ -1681,7 +1793,7 @@
   role: sse-client
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'Field names must match exactly; unknown fields are ignored'
   statement: 'Only event, data, id and retry in exactly this spelling mean something. Other letter case, spaces around
@@ -1693,7 +1805,7 @@
   role: sse-client
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'A blank line dispatches the event; events keep their order'
   statement: 'Each blank line ends a block; blocks yield their events in the order of the stream. Further blank lines
@@ -1704,7 +1816,7 @@
   role: sse-client
   level: SHOULD
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'An event is delivered as soon as its blank line arrives'
   statement: 'The client does not wait for further bytes, a full buffer or the end of the stream before it delivers
@@ -1718,7 +1830,7 @@
   role: sse-client
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'data lines are joined with LF and the last LF is removed'
   statement: 'Each data field appends its value and a LF to the data; at the dispatch exactly one LF is removed from
@@ -1730,7 +1842,7 @@
   role: sse-client
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'A block without a data field yields no event'
   statement: 'If no data field was in the block nothing is dispatched; the collected type is dropped and is not that
@@ -1743,7 +1855,7 @@
   role: sse-client
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'A data field with an empty value yields an event'
   statement: 'data: or data with nothing behind it collects one LF, so that the block yields an event whose data is
@@ -1755,7 +1867,7 @@
   role: sse-client
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'The event field sets the type; the default is message'
   statement: 'The last event field of a block gives the type of its event, as text that means nothing to the client.
@@ -1768,7 +1880,7 @@
   role: sse-client
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'The event type is reset after each event'
   statement: 'After each dispatch the collected type is empty again: an event without an event field is a message
@@ -1779,7 +1891,7 @@
   role: sse-client
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'An incomplete event at the end of the stream is discarded'
   statement: 'A block that is not followed by its blank line when the body ends is never dispatched, and nothing of it
@@ -1792,7 +1904,7 @@
   role: sse-client
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'The id field sets the last event id, which stays until it is set again'
   statement: 'An event carries the last id seen up to its dispatch on that stream, its own block included: one without
@@ -1804,7 +1916,7 @@
   role: sse-client
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'An id that contains NUL is ignored'
   statement: 'An id field whose value contains U+0000 changes nothing: the last event id stays what it was.'
@@ -1814,7 +1926,7 @@
   role: sse-client
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'An empty id resets the last event id'
   statement: 'id with an empty value, or without a colon, sets the last event id to the empty string; the next request
@@ -1825,7 +1937,7 @@
   role: sse-client
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'An id takes effect at the blank line'
   statement: 'The id that a reconnecting client reports is the one of the last block that was ended by a blank line;
@@ -1837,7 +1949,7 @@
   role: sse-client
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'An id without data still sets the last event id'
   statement: 'A block with an id field and no data yields no event, but its id is the last event id from its blank
@@ -1849,7 +1961,7 @@
   role: sse-client
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'An id is text, not a number'
   statement: 'Any text without NUL, CR and LF is an id and comes back byte for byte: letters, leading zeros, signs,
@@ -1864,7 +1976,7 @@
   role: sse-client
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'retry with digits sets the reconnection time in milliseconds'
   statement: 'A retry field of ASCII digits only sets the time that the client waits before it reconnects. It needs no
@@ -1877,7 +1989,7 @@
   role: sse-client
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'A retry value that is not all ASCII digits is ignored'
   statement: 'A value with a sign, a point, a unit, a space inside or behind, letters or digits outside ASCII leaves
@@ -1891,7 +2003,7 @@
   role: sse-client
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'The client reconnects to the same URL when the body ends'
   statement: 'The end of the body is no end of the source: after the reconnection time the client sends the same
@@ -1903,7 +2015,7 @@
   role: sse-client
   level: SHOULD
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'The client reconnects after a broken connection'
   statement: 'A reset, a close inside a chunk and a close before the announced length make the client reconnect as the
@@ -1917,7 +2029,7 @@
   role: sse-client
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'A reconnecting client sends Last-Event-ID'
   statement: 'If the last event id is not the empty string the next request carries it as Last-Event-ID. It stays over
@@ -1931,7 +2043,7 @@
   role: sse-client
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'A client without an id sends no Last-Event-ID'
   statement: 'The first request, and those after streams that had no id, carry no such header; an empty one is none
@@ -1943,7 +2055,7 @@
   role: sse-client
   level: SHOULD
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'A reconnect that gets no response is retried'
   statement: 'A reconnect that is refused, reset or closed before a response is a network error: the client waits and
@@ -1957,7 +2069,7 @@
   role: sse-client
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'A status other than 200 fails the connection without a reconnect'
   statement: 'After redirects, a response whose status is not 200 is not read as a stream, and the client does not
@@ -1970,7 +2082,7 @@
   role: sse-client
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'Status 204 stops reconnecting'
   statement: 'A client that reconnects and gets 204 No Content does not ask again.'
@@ -1981,7 +2093,7 @@
   role: sse-client
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'A Content-Type other than text/event-stream fails the connection'
   statement: 'A 200 whose Content-Type is absent or has another essence fails the source for good. Letter case and
@@ -1993,7 +2105,7 @@
   role: sse-client
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'Redirects are followed'
   statement: '301, 302, 303, 307 and 308 to another address lead to the stream there, with the last event id in the
@@ -2007,7 +2119,7 @@
   role: sse-client
   level: MAY
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'The request may send Accept: text/event-stream'
   statement: 'A client may say Accept: text/event-stream; some servers answer with a stream only then.'
@@ -2017,7 +2129,7 @@
   role: sse-client
   level: SHOULD
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'The request sends Cache-Control: no-cache or no-store'
   statement: 'The request is made as one that no cache answers: Cache-Control: no-cache or no-store.'
@@ -2028,7 +2140,7 @@
   role: sse-client
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'The state is open as soon as a valid response header arrives'
   statement: 'With a 200 of the right type the source is announced as open, before and without any event; while it
@@ -2040,7 +2152,7 @@
   role: sse-client
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'A closed client disconnects, delivers nothing and does not reconnect'
   statement: 'After its user has closed it a source ends its connection, delivers nothing more and does not
@@ -2052,7 +2164,7 @@
   role: sse-client
   level: MAY
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'A client may limit event size but delivers no truncated event'
   statement: 'The standard knows no limit of lines and events, and lets software have limits against exhaustion. An
@@ -2066,7 +2178,7 @@
   role: sse-client
   level: SHOULD
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: 'A client object that is started again reads its new stream from the start'
   statement: 'If a library lets its user start a closed client again, the client sends a request and delivers the
@@ -2078,7 +2190,7 @@
   role: stream-server
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: A stream has status 200
   statement: "A GET that is answered with an event stream has status 200."
@@ -2089,7 +2201,7 @@
   role: stream-server
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: The media type is text/event-stream
   statement: "A response that carries events has the media type text/event-stream."
@@ -2099,7 +2211,7 @@
   role: stream-server
   level: MUST
   basis: stated
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: A stream is UTF-8
   statement: "Every line of an event stream is valid UTF-8."
@@ -2109,7 +2221,7 @@
   role: stream-server
   level: SHOULD
   basis: assay
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Every line is a comment or a valid data, event, id or retry field
   statement: "Each line is a comment or a data, event, id or retry field. An id has no NUL and a retry has only digits."
@@ -2119,7 +2231,7 @@
   role: stream-server
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: A stream does not end inside an event
   statement: "The body is framed as its headers say, and a response that ends in order ends its last event with a blank line."
@@ -2129,7 +2241,7 @@
   role: stream-server
   level: MUST
   basis: assay
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: An event is sent without waiting for more output
   statement: "A published event is completed and sent without waiting for more output."
@@ -2140,7 +2252,7 @@
   role: stream-server
   level: MUST
   basis: assay
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Compression does not delay events
   statement: "A client that accepts gzip, as browsers do, gets events as one does that does not."
@@ -2150,7 +2262,7 @@
   role: stream-server
   level: SHOULD
   basis: assay
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: An idle stream gets the keep-alives that are promised
   statement: "A server whose profile states a keep-alive interval sends a comment or an event at least that often."
@@ -2161,7 +2273,7 @@
   role: stream-server
   level: MUST
   basis: assay
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: The official SDKs can assemble a streamed answer
   statement: "A stream of OpenAI chat completions, Anthropic messages or OpenAI Responses has the events and fields that the stream helpers of the Python and JavaScript SDKs need, in the order that they need."
@@ -2171,7 +2283,7 @@
   role: stream-server
   level: SHOULD
   basis: assay
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: A streamed answer keeps to the documentation of its format
   statement: "A streamed answer also has the events and fields that its format documents and the SDKs can do without, such as ids, sequence numbers, the end of each block and the usage that was asked for."
@@ -2181,7 +2293,7 @@
   role: stream-server
   level: MUST
   basis: assay
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: An answer that is cut at the limit of output tokens says so
   statement: "An answer that the request's limit of output tokens has cut ends with the format's reason for that: length, max_tokens, or the status incomplete."
@@ -2191,7 +2303,7 @@
   role: stream-server
   level: MUST
   basis: assay
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Published text arrives unchanged, apart from line endings
   statement: "Text that a server accepts reaches a browser unchanged, except that CR LF and CR become LF."
@@ -2202,7 +2314,7 @@
   role: stream-server
   level: MUST
   basis: assay
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Published text cannot inject an id, a type or an event
   statement: "No published text sets the id or type of an event, or starts another event."
@@ -2212,7 +2324,7 @@
   role: stream-server
   level: MUST
   basis: assay
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Every subscriber gets every event in order
   statement: "An open stream that is being read brings each published event once, in the order of publishing."
@@ -2223,7 +2335,7 @@
   role: stream-server
   level: MUST
   basis: assay
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Resuming gives exactly the missed events
   statement: "A server that replays, or whose profile promises it, sends exactly the events after Last-Event-ID while it still keeps them."
@@ -2234,7 +2346,7 @@
   role: stream-server
   level: SHOULD
   basis: assay
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: A server that sends ids replays missed events
   statement: "A server that gives its events ids replays what a client missed after one."
@@ -2244,7 +2356,7 @@
   role: stream-server
   level: SHOULD
   basis: assay
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: A stalled reader does not delay publishing or other streams
   statement: "A client that stops reading delays neither publishing nor other streams."
@@ -2254,7 +2366,7 @@
   role: stream-server
   level: MUST
   basis: assay
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: A stalled reader does not lose events silently
   statement: "A client that falls behind gets every event, an event that tells it of the gap, or the end of its stream."
@@ -2264,7 +2376,7 @@
   role: stream-server
   level: SHOULD
   basis: assay
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: A client is told when its replay is incomplete
   statement: "A server that cannot replay all events after Last-Event-ID says so with an event, refuses the request, or ends the stream."
@@ -2274,7 +2386,7 @@
   role: stream-server
   level: MUST
   basis: assay
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: Clients that have left do not keep others out
   statement: "A server goes on serving new streams, however many clients have come and gone."
@@ -2284,7 +2396,7 @@
   role: stream-server
   level: MUST
   basis: assay
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: A user gets no events of another user
   statement: "Where a profile names two users with events of their own, no stream of one brings an event of the other."
@@ -2294,7 +2406,7 @@
   role: stream-server
   level: SHOULD
   basis: assay
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: A server keeps nothing of clients that have left
   statement: "Within a bounded time, a server releases what it has held for a client, however that client has left."
@@ -2304,7 +2416,7 @@
   role: stream-proxy
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: A relay passes on each event unchanged
   statement: "A client parses from the relayed stream the events that it would parse from the upstream's, with the same data, type and last event id, once and in order. Framing may change, and the relay may add comments and events of its own types. It may end the stream of a client that falls behind, but leaves no silent gap."
@@ -2314,7 +2426,7 @@
   role: stream-proxy
   level: SHOULD
   basis: assay
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: A relay passes on an event without waiting for more
   statement: "An event reaches the client without the upstream having to send more or to end the stream."
@@ -2324,7 +2436,7 @@
   role: stream-proxy
   level: SHOULD
   basis: assay
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: A relay passes on the response head at once
   statement: "Status and headers reach the client before the first event has been sent."
@@ -2334,7 +2446,7 @@
   role: stream-proxy
   level: SHOULD
   basis: assay
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: A relay passes on comments and retry
   statement: "Comments reach the client promptly, since they keep an idle connection open, and so does the reconnection time of a retry field."
@@ -2344,7 +2456,7 @@
   role: stream-proxy
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: A relay does not complete half an event
   statement: "An event whose blank line the upstream never sent is not dispatched at the client."
@@ -2354,7 +2466,7 @@
   role: stream-proxy
   level: SHOULD
   basis: assay
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: A relay passes on how the stream ended
   statement: "The client's response ends when the upstream's does. If the upstream's broke, the client's breaks too, or an event says so."
@@ -2364,7 +2476,7 @@
   role: stream-proxy
   level: SHOULD
   basis: assay
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: A relay closes the upstream request when the client leaves
   statement: "When the client closes its connection the upstream request is closed, whether or not events are flowing."
@@ -2374,7 +2486,7 @@
   role: stream-proxy
   level: SHOULD
   basis: assay
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: A relay passes on the status and Last-Event-ID
   statement: "The upstream's status reaches the client, 429 with a Retry-After, and the client's Last-Event-ID reaches the upstream. Status 204 is what stops a browser from reconnecting."
@@ -2384,7 +2496,7 @@
   role: stream-proxy
   level: MUST
   basis: derived
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: A relay keeps concurrent streams apart
   statement: "No client gets any part of the response to another client's request."
@@ -2395,7 +2507,7 @@
   role: stream-proxy
   level: SHOULD
   basis: assay
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: One stream holds up no other
   statement: "A stream that is open, or whose client has stopped reading, does not keep the relay from serving another."
@@ -2405,7 +2517,7 @@
   role: stream-proxy
   level: MUST
   basis: assay
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: A gateway passes on a whole answer, in a stream that the SDKs can read
   statement: "What the official SDKs assemble from a relayed stream of OpenAI chat completions, Anthropic messages or OpenAI Responses has the upstream's text, reasoning, refusal, tool calls, usage and reason for ending. An error is passed on, and an answer that broke off does not get a reason for ending."
@@ -2415,7 +2527,7 @@
   role: stream-proxy
   level: SHOULD
   basis: assay
-  versions: [seed, later]
+  versions: [seed, later, bounded]
   since: seed
   title: A proxy keeps nothing of streams that have ended
   statement: "Within a bounded time, a proxy releases what it has held for a stream, whichever side has ended it."

@@ -20,7 +20,7 @@ func TestSelect(t *testing.T) {
 		filter spec.Filter
 		want   int
 	}{
-		"zero":               {spec.Filter{}, 893},
+		"zero":               {spec.Filter{}, 901},
 		"protocol":           {spec.Filter{Protocols: []string{"stomp"}}, 293},
 		"two protocols":      {spec.Filter{Protocols: []string{"databus", "STOMP"}}, 457},
 		"group everywhere":   {spec.Filter{Groups: []string{"limit"}}, 25 + 5 + 8 + 5},
@@ -55,10 +55,10 @@ func TestSelectNamesTheKnownWords(t *testing.T) {
 		{spec.Filter{Protocols: []string{"eventbus"}, Groups: []string{"FRAME"}}, `unknown group "FRAME", known: ID, RING, PUBLISH, SUBSCRIBE, REPLAY, RESYNC, QUEUE, WARN, EVICT, ABORT, CLOSE, LIMIT, SSE, HTTP, REDUCER, CONCURRENCY, WHATWG, STREAM, DELIVERY, PROXY`},
 		{spec.Filter{Levels: []spec.Level{"SHALL"}}, `unknown level "SHALL", known: MUST, SHOULD, MAY, REFERENCE`},
 		{spec.Filter{Protocols: stomp, Roles: []string{"broker"}}, `unknown role "broker", known: codec, server, client, reference-client`},
-		{spec.Filter{Versions: []string{"1.3"}}, `unknown version "1.3", known: 1.0, 1.1, 1.2, fenced, later, seed, v010`},
+		{spec.Filter{Versions: []string{"1.3"}}, `unknown version "1.3", known: 1.0, 1.1, 1.2, bounded, fenced, later, seed, v010`},
 		{spec.Filter{Protocols: []string{"databus"}, Versions: []string{"1.2"}}, `unknown version "1.2", known: fenced, v010`},
 		{spec.Filter{Kinds: []string{"x"}}, `unknown kind "x", known: function, invariant, safety, limit, liveness, document, record`},
-		{spec.Filter{Sinces: []string{"x"}}, `unknown since "x", known: seed, later`},
+		{spec.Filter{Sinces: []string{"x"}}, `unknown since "x", known: seed, later, bounded`},
 		{spec.Filter{Protocols: stomp, Globs: []string{"STOMP-*", "DATABUS-*"}}, `unknown glob "DATABUS-*": nothing matches it`},
 		{spec.Filter{Globs: []string{"STOMP-ACK-999"}}, `unknown law "STOMP-ACK-999": nothing matches it`},
 		{spec.Filter{Globs: []string{""}}, `unknown glob "": nothing matches it`},

@@ -37,7 +37,7 @@ func dialects() []dialect {
 		{
 			name: "eventbus", prefix: "EVENTBUS",
 			roles:    []string{"bus", "sse-server", "sse-client", "reducer", "stream-server", "stream-proxy"},
-			versions: []string{"seed", "later"},
+			versions: []string{"seed", "later", "bounded"},
 			required: []string{"id", "role", "level", "versions", "since", "title", "statement", "source", "check"},
 			optional: []string{"basis", "kind", "notes", "withdrawn"},
 		},
@@ -109,4 +109,4 @@ func Kinds() []string {
 	return []string{"function", "invariant", "safety", "limit", "liveness", Document, Record}
 }
 
-func sinces() []string { return []string{"seed", "later"} }
+func sinces() []string { return []string{"seed", "later", "bounded"} }

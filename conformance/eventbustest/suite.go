@@ -73,7 +73,7 @@ func alive(ctx context.Context, t *conformance.T) {
 // are observable over HTTP.
 func Server() *conformance.Suite { return server.Suite() }
 
-// ServerProfile returns the profile of the reference daemon. Both dialects are served at one address, each under a path with its name.
+// ServerProfile returns the profile of the reference daemon. All dialects are served at one address, each under a path with its name.
 func ServerProfile() conformance.Profile { return server.Profile() }
 
 // ServeReference is the adapter for the reference, impl/eventbus. It reads requests from r and writes replies to w until r ends.

@@ -19,12 +19,17 @@ type Factory = bridge.Factory
 // Its definition:
 //
 //	type Settings struct {
-//		Dialect           string // "seed" or "later"
+//		Dialect           string // "seed", "later" or "bounded"
 //		RingSize          int    // events
 //		MaxSubscribers    int
 //		MaxQueuedBytes    int64 // bytes of live frames, per subscriber
-//		ReplayBudgetBytes int64 // bytes; only in the "later" dialect
-//		// Now is the wall clock for event timestamps. If a bus uses another clock, its timestamps cannot be checked against this one.
+//		ReplayBudgetBytes int64 // bytes; not in the "seed" dialect
+//		// The bounds of the ring are set only in the "bounded" dialect.
+//		MaxRingBytes          int64
+//		OversizedFrameBytes   int64 // oversizedFrameThresholdBytes
+//		MaxOversizedRingBytes int64
+//		OversizedRetention    time.Duration // math.MaxInt64: events never expire
+//		// Now is the wall clock for the timestamps and the ages of events. If a bus uses another clock, these cannot be checked against this one.
 //		Now func() time.Time
 //		// Diagnose receives each diagnostic line that the bus would otherwise log. It may be called from any goroutine.
 //		Diagnose func(line string)
@@ -69,6 +74,21 @@ type Seeder = bridge.Seeder
 //	}
 type Epocher = bridge.Epocher
 
+// A BoundedBus is a Bus with the operations of the "bounded" dialect. A [Factory] is asked for that dialect unless it makes a bus of an
+// older dialect that is no BoundedBus.
+//
+// Its definition:
+//
+//	type BoundedBus interface {
+//		// Retain is Publish without delivery to subscribers (EVENTBUS-PUBLISH-009).
+//		Retain(Event) (frame any, ok bool)
+//		// CanReplayFrom reports whether a resume after the id would be complete (EVENTBUS-REPLAY-012).
+//		CanReplayFrom(id int64) bool
+//		// CloseClient aborts the subscriptions that have this SubscribeOptions.Client, and returns their number (EVENTBUS-ABORT-007).
+//		CloseClient(client string) int
+//	}
+type BoundedBus = bridge.BoundedBus
+
 // A Subscription is one consumer's side of a Bus.
 //
 // Its definition:
@@ -110,6 +130,7 @@ type Event = bridge.Event
 //		After     *int64 // the cursor; nil: none
 //		MaxQueued int    // live frames; 0: the default
 //		Epoch     string // empty: absent
+//		Client    string // clientId; empty: absent
 //		// Signal is the abort signal. It is already done if the case subscribes with an aborted signal. Otherwise it is never cancelled: the
 //		// case calls Abort instead. If the bus watches it with context.AfterFunc, the suite can count the listeners.
 //		Signal context.Context

@@ -32,7 +32,7 @@ func (p *terminal) brief(t *Target) {
 		p.line(p.paint(red, calibrationShort(h)))
 	}
 	for _, n := range h.Behaviour {
-		if slices.Contains([]string{"order", "redelivery", "form", "resets", "replay", "expected", "http", "size limit", "WebSocket", "hello", "testee", "traffic", "not judged", "feed"}, n.Key) ||
+		if slices.Contains([]string{"order", "redelivery", "form", "resets", "replay", "expected", "http", "size limit", "WebSocket", "hello", "testee", "traffic", "not judged", "feed", "laws"}, n.Key) ||
 			h.Watched {
 			p.clipped(n.Key + ": " + n.Value)
 		}

@@ -13,7 +13,7 @@ import (
 // A Broken is a target that deliberately violates a law.
 type Broken struct {
 	Name   string
-	Law    string             // the law that a case must report; empty: every case that runs must report a violation
+	Law    string             // the law that a case must report; empty: every case of a version that the target has must report a violation
 	Only   []string           // the cases to run, as in Options; empty: those that cite the law
 	Config conformance.Config // its Selection.Only is overwritten
 	Suite  *conformance.Suite
@@ -92,7 +92,11 @@ func redOf(res *conformance.Result) (red []conformance.CaseResult) {
 // found reports whether the red cases are as b says.
 func (b Broken) found(res *conformance.Result, red []conformance.CaseResult) bool {
 	if b.Law == "" {
-		return len(red) > 0 && len(red) == res.Footer.Total-res.Footer.Counts[conformance.NotRun]
+		due := slices.DeleteFunc(slices.Clone(res.Cases), func(c conformance.CaseResult) bool {
+			versions := res.Header.Versions
+			return c.Verdict == conformance.NotRun || c.Version != "" && len(versions) > 0 && !slices.Contains(versions, c.Version)
+		})
+		return len(red) > 0 && len(red) == len(due)
 	}
 	return slices.ContainsFunc(red, func(c conformance.CaseResult) bool {
 		return slices.ContainsFunc(c.Findings, func(f conformance.Finding) bool { return f.Law == b.Law })

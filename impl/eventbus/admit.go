@@ -8,6 +8,18 @@ type arrival struct {
 	place int64
 	size  int64 // 0 if not known
 	known bool
+	// fallback returns the smaller form of the event, or nil if it has none. It is nil for a type of event that never has one.
+	fallback func() *Event
+}
+
+// smallest returns the smaller form of the event and its size, or nil and the size of the event itself.
+func (a arrival) smallest() (*Event, int64) {
+	if a.fallback != nil {
+		if small := a.fallback(); small != nil {
+			return small, int64(small.sizeButID() + digits(small.ID))
+		}
+	}
+	return nil, a.size
 }
 
 // admitAll offers a to every subscriber, and looks up anew from when on that is necessary again.
@@ -47,8 +59,8 @@ func (b *Bus) octetsBefore(place int64) int64 {
 // watch notes the earliest publication that can take a backlog that begins at from to a warning. Draining only puts it off.
 func (s *Subscription) watch(from int64) {
 	b := s.bus
-	s.nextPlace = from + threeQuarters(s.capacity) - 1
-	s.nextOctets = b.octetsBefore(from) + threeQuarters(b.config.MaxQueuedBytes)
+	s.nextPlace = from + threeQuarters(s.capacity) - 1 - s.marked.frames
+	s.nextOctets = b.octetsBefore(from) + threeQuarters(b.config.MaxQueuedBytes) - s.marked.octets
 	b.nextPlace = min(b.nextPlace, s.nextPlace)
 	b.nextOctets = min(b.nextOctets, s.nextOctets)
 }
@@ -73,17 +85,27 @@ func (s *Subscription) admit(a arrival, after *aftermath) {
 	breathe()
 	// EVENTBUS-QUEUE-007: the sum of what was recorded when each was queued.
 	frames, octets := a.place-from, a.event.before-b.octetsBefore(from)
+	frames, octets = frames+s.marked.frames, octets+s.marked.octets
 	// EVENTBUS-QUEUE-001, EVENTBUS-QUEUE-006: the frame cap is asked first.
 	if frames >= s.capacity {
 		s.evict(a, queueOverflow, frames, octets, after)
 		return
 	}
+	size := a.size
 	// EVENTBUS-QUEUE-004, EVENTBUS-QUEUE-005
 	if a.known && frames > 0 && octets+a.size > b.config.MaxQueuedBytes {
-		s.evict(a, bytesOverflow, frames, octets, after)
-		return
+		var small *Event
+		small, size = a.smallest()
+		// EVENTBUS-QUEUE-012
+		if small == nil || octets+size > b.config.MaxQueuedBytes {
+			s.evict(a, bytesOverflow, frames, octets, after)
+			return
+		}
+		s.leaveOut(a.place)
+		from = a.place + 1
+		s.mark(mark{at: from, frame: small, counts: backlog{frames: 1, octets: size}})
 	}
-	frames, octets = frames+1, octets+a.size
+	frames, octets = frames+1, octets+size
 	// EVENTBUS-WARN-004, EVENTBUS-WARN-005: only here, with the event counted.
 	if s.warned && allowsRearm(frames, s.capacity) && allowsRearm(octets, b.config.MaxQueuedBytes) {
 		s.rearm()
@@ -130,7 +152,7 @@ func (s *Subscription) warn(a arrival, frames, octets int64, byFrames, byOctets 
 	data.number("maxQueued", int64(s.maxQueued))
 	data.number("lastEventId", a.event.ID)
 	// EVENTBUS-WARN-009
-	if b.config.Dialect == Later {
+	if b.config.Dialect >= Later {
 		data.number("queuedBytes", octets)
 		data.number("maxQueuedBytes", b.config.MaxQueuedBytes)
 		switch {
@@ -167,7 +189,8 @@ func (s *Subscription) evict(a arrival, reason string, frames, octets int64, aft
 	data.number("queuedBytes", octets)
 	data.number("maxQueuedBytes", b.config.MaxQueuedBytes)
 	if reason == bytesOverflow {
-		data.number("eventBytes", a.size)
+		_, size := a.smallest()
+		data.number("eventBytes", size)
 	}
 	s.mark(mark{at: a.place, frame: data.frame(typeEvicted)})
 	s.detach(a.place, after)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"runtime"
+	"slices"
 	"sync"
 	"sync/atomic"
 )
@@ -38,6 +39,7 @@ type Bus struct {
 	// first is the oldest place in the ring; last+1: the ring is empty.
 	first    int64
 	retained retained
+	bounds   bounds
 	// needed is at most the oldest place that an attached subscriber has still to get. It is looked up again when
 	// a publication reaches nextLookup.
 	needed     int64
@@ -66,13 +68,14 @@ func New(c Config) (*Bus, error) {
 		parallel:   runtime.GOMAXPROCS(0) > 1,
 		first:      1,
 		retained:   newRetained(c.RingSize),
+		bounds:     newBounds(c),
 		needed:     1,
 		nextPlace:  math.MaxInt64,
 		nextOctets: math.MaxInt64,
 	}
 	b.clock.now = c.Now
 	b.pool.New = func() any { return newEncoder() }
-	if c.Dialect == Later {
+	if c.Dialect >= Later {
 		b.epoch = newEpoch()
 	}
 	return b, nil
@@ -130,9 +133,28 @@ func (b *Bus) Close() {
 		b.subs[len(b.subs)-1].detach(b.last+1, &after)
 	}
 	b.thaw()
-	b.first, b.retained = b.last+1, retained{}
+	b.first, b.retained, b.bounds = b.last+1, retained{}, newBounds(b.config)
 	b.mu.Unlock()
 	after.run()
+}
+
+// AbortClient aborts every subscription whose Options.Client is client, as Subscription.Abort does, and returns how many there were.
+// No subscription belongs to the empty client.
+//
+// EVENTBUS-ABORT-007
+func (b *Bus) AbortClient(client string) (aborted int) {
+	var after aftermath
+	b.mu.Lock()
+	for _, s := range slices.Clone(b.subs) {
+		if client != "" && s.client == client {
+			s.drop(&after)
+			aborted++
+		}
+	}
+	b.thaw()
+	b.mu.Unlock()
+	after.run()
+	return aborted
 }
 
 // Seed assigns ids to historical events and returns them. They are not delivered to subscribers, and the ring is emptied, so events
@@ -161,6 +183,13 @@ func (b *Bus) Seed(in []Input) []*Event {
 
 // release lets go what neither the ring nor an attached subscriber needs.
 func (b *Bus) release() {
+	b.releaseChunks()
+	if b.config.boundsBytes() && b.retained.n > 0 {
+		b.releaseSlots()
+	}
+}
+
+func (b *Bus) releaseChunks() {
 	for {
 		end, ok := b.retained.oldestEnd()
 		if !ok || end > b.first {

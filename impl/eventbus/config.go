@@ -1,12 +1,13 @@
 package eventbus
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"time"
 )
 
-// Dialect selects one of the two variants of the protocol.
+// Dialect selects a variant of the protocol. Each has what the one before it adds.
 type Dialect int
 
 // The dialects.
@@ -16,15 +17,20 @@ const (
 	// Later adds epoch tokens, a replay budget, byte fields in warnings, measuring an event before it gets an id, and
 	// the rejection of events that cannot be encoded.
 	Later
+	// Bounded adds default bounds on the bytes of the ring, and queues an MCP app without its HTML if that saves a
+	// subscriber from eviction.
+	Bounded
 )
 
-// String returns "seed" or "later".
+// String returns "seed", "later" or "bounded".
 func (d Dialect) String() string {
 	switch d {
 	case Seed:
 		return "seed"
 	case Later:
 		return "later"
+	case Bounded:
+		return "bounded"
 	}
 	return fmt.Sprintf("Dialect(%d)", int(d))
 }
@@ -36,8 +42,10 @@ func ParseDialect(s string) (Dialect, error) {
 		return Seed, nil
 	case "later":
 		return Later, nil
+	case "bounded":
+		return Bounded, nil
 	}
-	return Seed, fmt.Errorf(`parse dialect: want "seed" or "later", found %q`, s)
+	return Seed, fmt.Errorf(`parse dialect: want "seed", "later" or "bounded", found %q`, s)
 }
 
 // Limits and defaults of a Config and of Options.
@@ -52,6 +60,18 @@ const (
 	maxSafeInteger = 1<<53 - 1 // the largest integer every JSON reader keeps
 )
 
+// Limits of the bounds on the ring's bytes, and their defaults in the Bounded dialect.
+const (
+	DefaultMaxRingBytes          = 8 << 20          // EVENTBUS-RING-008
+	LargestRingBytes             = 256 << 20        // EVENTBUS-RING-011
+	DefaultOversizedFrameBytes   = 256 << 10        // EVENTBUS-RING-009
+	DefaultMaxOversizedRingBytes = 2 << 20          // EVENTBUS-RING-009
+	DefaultOversizedRetention    = 60 * time.Second // EVENTBUS-RING-010
+
+	// Forever is the OversizedRetention of events that never expire.
+	Forever time.Duration = math.MaxInt64
+)
+
 // Config configures a bus. The zero value is valid: each zero field selects its default.
 type Config struct {
 	// Dialect is the protocol dialect. Default: Seed.
@@ -64,10 +84,23 @@ type Config struct {
 	// MaxQueuedBytes limits the bytes of unconsumed live events per subscriber, 1 to 2^53-1. Default:
 	// DefaultMaxQueuedBytes.
 	MaxQueuedBytes int64
-	// ReplayBudgetBytes limits the replay of one Subscribe in the Later dialect, in bytes, 1 to 2^53-1. Default:
+	// ReplayBudgetBytes limits the replay of one Subscribe from the Later dialect on, in bytes, 1 to 2^53-1. Default:
 	// DefaultReplayBudgetBytes.
 	ReplayBudgetBytes int64
-	// Now provides the timestamps of events. Default: time.Now. It is called outside the bus's lock, concurrently if
+	// MaxRingBytes limits the bytes of the events kept for replay, 1 to LargestRingBytes. The newest event is kept
+	// whatever its size. Default: DefaultMaxRingBytes in the Bounded dialect, and no limit in the others.
+	MaxRingBytes int64
+	// OversizedFrameBytes is the size from which an event is oversized, 1 to 2^53-1. When an oversized event leaves the
+	// ring, all older events leave with it. Default: DefaultOversizedFrameBytes in the Bounded dialect or if one of
+	// the next two fields is set; otherwise no event is oversized.
+	OversizedFrameBytes int64
+	// MaxOversizedRingBytes limits the bytes that oversized events share in the ring, 1 to 2^53-1. Default: the lesser
+	// of DefaultMaxOversizedRingBytes and MaxRingBytes.
+	MaxOversizedRingBytes int64
+	// OversizedRetention is how long an oversized event can be replayed, or Forever. A bus has no timer, so the memory
+	// of an expired event is freed by the next call that uses the ring. Default: DefaultOversizedRetention.
+	OversizedRetention time.Duration
+	// Now provides the timestamps and the ages of events. Default: time.Now. It is called outside the bus's lock, concurrently if
 	// several goroutines publish. If it panics, time.Now is used for that event.
 	Now func() time.Time
 	// Diagnose receives diagnostics one at a time and in order, outside the bus's lock and on a publisher's goroutine.
@@ -81,13 +114,18 @@ func (c Config) Validate() error {
 		name            string
 		found, min, max int64
 	}{
-		{"Dialect", int64(c.Dialect), int64(Seed), int64(Later)},
+		{"Dialect", int64(c.Dialect), int64(Seed), int64(Bounded)},
 		{"RingSize", int64(c.RingSize), 0, MaxRingSize},
 		{"MaxSubscribers", int64(c.MaxSubscribers), 0, math.MaxInt32},
 		// EVENTBUS-SUBSCRIBE-005
 		{"MaxQueuedBytes", c.MaxQueuedBytes, 0, maxSafeInteger},
 		// EVENTBUS-REPLAY-010
 		{"ReplayBudgetBytes", c.ReplayBudgetBytes, 0, maxSafeInteger},
+		// EVENTBUS-RING-011
+		{"MaxRingBytes", c.MaxRingBytes, 0, LargestRingBytes},
+		{"OversizedFrameBytes", c.OversizedFrameBytes, 0, maxSafeInteger},
+		{"MaxOversizedRingBytes", c.MaxOversizedRingBytes, 0, maxSafeInteger},
+		{"OversizedRetention", int64(c.OversizedRetention), 0, int64(Forever)},
 	} {
 		if f.found < f.min || f.found > f.max {
 			return &ConfigError{Field: f.name, Found: f.found, Min: f.min, Max: f.max}
@@ -96,16 +134,24 @@ func (c Config) Validate() error {
 	return nil
 }
 
-// withDefaults returns c with every zero field replaced.
+// withDefaults returns c with every zero field replaced, except those of bounds that do not apply.
 func (c Config) withDefaults() Config {
 	orDefault(&c.RingSize, DefaultRingSize)
 	orDefault(&c.MaxSubscribers, DefaultMaxSubscribers)
 	orDefault(&c.MaxQueuedBytes, DefaultMaxQueuedBytes)
 	orDefault(&c.ReplayBudgetBytes, DefaultReplayBudgetBytes)
+	if c.Dialect >= Bounded {
+		orDefault(&c.MaxRingBytes, DefaultMaxRingBytes)
+	}
+	if c.Dialect >= Bounded || c.OversizedFrameBytes != 0 || c.MaxOversizedRingBytes != 0 || c.OversizedRetention != 0 {
+		orDefault(&c.OversizedFrameBytes, DefaultOversizedFrameBytes)
+		orDefault(&c.MaxOversizedRingBytes, min(DefaultMaxOversizedRingBytes, cmp.Or(c.MaxRingBytes, math.MaxInt64)))
+		orDefault(&c.OversizedRetention, DefaultOversizedRetention)
+	}
 	return c
 }
 
-func orDefault[N int | int64](n *N, d N) {
+func orDefault[N int | ~int64](n *N, d N) {
 	if *n == 0 {
 		*n = d
 	}

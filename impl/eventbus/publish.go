@@ -1,24 +1,38 @@
 package eventbus
 
+import "sync"
+
 // Publish assigns the next id to the event, stores it for replay and delivers it to every subscriber. It returns the
-// event and true, or false if the bus is closed or, in the Later dialect, the event cannot be encoded. It never panics
+// event and true, or false if the bus is closed or, from the Later dialect on, the event cannot be encoded. It never panics
 // or waits for a consumer, and makes one allocation if the payload is in.Data.
-func (b *Bus) Publish(in Input) (*Event, bool) {
+func (b *Bus) Publish(in Input) (*Event, bool) { return b.publish(in, true) }
+
+// Retain is Publish for an event that only a replay delivers: those who are subscribed do not get it, and see a gap in the ids.
+//
+// EVENTBUS-PUBLISH-009
+func (b *Bus) Retain(in Input) (*Event, bool) { return b.publish(in, false) }
+
+func (b *Bus) publish(in Input, deliver bool) (*Event, bool) {
 	e := b.event(in)
+	now := e.Timestamp
+	// EVENTBUS-RING-010: a timestamp that the publisher gives does not make an event older.
+	if len(in.Meta) > 0 {
+		now = b.ageClock()
+	}
 	// EVENTBUS-PUBLISH-008: ahead of the id. EVENTBUS-QUEUE-009: the seed dialect puts it off.
-	if e.rest != nil && b.config.Dialect == Later {
+	if e.rest != nil && b.config.Dialect >= Later {
 		if err := b.encode(e); err != nil {
 			b.refuse(e)
 			return nil, false
 		}
 	}
-	size, known := 0, e.rest == nil || b.config.Dialect == Later
+	size, known := 0, e.rest == nil || b.config.Dialect >= Later
 	if known {
 		size = e.sizeButID()
 	}
 	breathe()
 	b.mu.Lock()
-	if !known && !b.closed && b.someoneBuffers() {
+	if !known && !b.closed && (b.config.boundsBytes() || b.someoneBuffers()) {
 		// A marshaler may call the bus, so the lock is not held over it.
 		b.thaw()
 		b.mu.Unlock()
@@ -39,7 +53,15 @@ func (b *Bus) Publish(in Input) (*Event, bool) {
 		return nil, false
 	}
 	var after aftermath
-	b.append(e, size, known, &after)
+	if deliver {
+		b.append(e, size, known, now, &after)
+	} else {
+		b.store(e, size, known, now)
+		for _, s := range b.subs {
+			s.leaveOut(b.last)
+		}
+		b.release()
+	}
 	b.announce()
 	reported := b.diagnostics.pending()
 	b.mu.Unlock()
@@ -52,8 +74,9 @@ func (b *Bus) Publish(in Input) (*Event, bool) {
 	return e, true
 }
 
-// append numbers e, stores it and offers it to every subscriber. If the size is not known the event counts as no octets.
-func (b *Bus) append(e *Event, size int, known bool, after *aftermath) {
+// store numbers e and puts it into the ring. It is given the size without the id, and returns the whole size. If the size is not
+// known the event counts as no octets.
+func (b *Bus) store(e *Event, size int, known bool, now float64) int64 {
 	b.last++
 	place := b.last
 	// EVENTBUS-ID-001
@@ -72,9 +95,23 @@ func (b *Bus) append(e *Event, size int, known bool, after *aftermath) {
 			b.release()
 		}
 	}
+	if r := &b.bounds; b.octets > r.nextOctets || int64(size) >= r.oversizedFrom || len(r.oversized) > 0 {
+		b.bound(int64(size), now)
+	}
+	return int64(size)
+}
+
+// append stores e and offers it to every subscriber.
+func (b *Bus) append(e *Event, sizeButID int, known bool, now float64, after *aftermath) {
+	size := b.store(e, sizeButID, known, now)
+	place := b.last
 	// EVENTBUS-PUBLISH-006
 	if place >= b.nextPlace || b.octets >= b.nextOctets || b.warned > 0 || len(b.frozen) > 0 {
-		b.admitAll(arrival{event: e, place: place, size: int64(size), known: known}, after)
+		a := arrival{event: e, place: place, size: size, known: known}
+		if b.config.Dialect >= Bounded && e.Type == "session_update" {
+			a.fallback = sync.OnceValue(func() *Event { return textFallback(e) })
+		}
+		b.admitAll(a, after)
 	} else {
 		for i := len(b.waiting) - 1; i >= 0; i-- {
 			b.waiting[i].handOver(e, place, after)
@@ -94,7 +131,7 @@ func (b *Bus) announce() {
 // it stays so until the lock is given back.
 func (b *Bus) someoneBuffers() bool {
 	for _, s := range b.subs {
-		if s.waiters.empty() && b.last+1-s.from(s.freeze()) < s.capacity {
+		if s.waiters.empty() && b.last+1-s.from(s.freeze())+s.marked.frames < s.capacity {
 			return true
 		}
 	}

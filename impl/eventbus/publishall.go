@@ -3,13 +3,16 @@ package eventbus
 // slab is how many events of one PublishAll lie together in memory.
 const slab = 32
 
+// slabPayload is the largest payload in a slab. One event keeps the payloads of its whole slab in memory.
+const slabPayload = 8 << 10
+
 // PublishAll publishes all of in, in order, and returns the number published and the last id. It is equivalent to
 // repeated calls of Publish, and other publishers may interleave. It is cheaper, because it reads the clock and takes
 // the lock once for up to 32 events with encoded payloads; such a group is allocated and freed together.
 func (b *Bus) PublishAll(in []Input) (published int, last int64) {
 	for len(in) > 0 {
 		n := 0
-		for n < len(in) && n < slab && in[n].encoded() {
+		for n < len(in) && n < slab && in[n].encoded() && len(in[n].Data.json) <= slabPayload {
 			n++
 		}
 		if n < 2 {
@@ -49,7 +52,7 @@ func (b *Bus) publishSlab(events []Event) bool {
 		return false
 	}
 	for i := range events {
-		b.append(&events[i], events[i].sizeButID(), true, &after)
+		b.append(&events[i], events[i].sizeButID(), true, events[i].Timestamp, &after)
 	}
 	b.announce()
 	reported := b.diagnostics.pending()

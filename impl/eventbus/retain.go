@@ -1,10 +1,14 @@
 package eventbus
 
+import "slices"
+
 // chunk holds a run of events with consecutive places. A slot is written once, before the place is announced, and never
 // again: a consumer that learned of the place may read it without a lock.
 type chunk struct {
 	base  int64 // place of the first slot
 	slots []*Event
+	// released is the number of slots at the front that were emptied when this chunk was copied from another.
+	released int
 }
 
 // maxChunk is the length of a run in a large ring. Events leave memory by the run, so it is also how far the ring overshoots.
@@ -91,6 +95,14 @@ func (r *retained) oldestEnd() (int64, bool) {
 		return 0, false
 	}
 	return r.at(0).base + int64(r.run), true
+}
+
+// releaseBefore replaces the oldest chunk by a copy without the events before place, which is in that chunk or just behind it.
+func (r *retained) releaseBefore(place int64) {
+	old := r.at(0)
+	c := &chunk{base: old.base, slots: slices.Clone(old.slots), released: int(place - old.base)}
+	clear(c.slots[:c.released])
+	r.chunks[r.head] = c
 }
 
 // dropOldest lets the oldest chunk go.

@@ -34,9 +34,11 @@ type SubscriberSnapshot struct {
 
 // Snapshot returns the state of the bus. It blocks publishers and consumers while it inspects each subscriber.
 func (b *Bus) Snapshot() Snapshot {
+	now := b.ageClock()
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	defer b.thaw()
+	b.dropOversized(now)
 	n := Snapshot{LastEventID: b.lastID(), Closed: b.closed, RingLen: int(b.last - b.first + 1)}
 	if n.RingLen > 0 {
 		n.RingFirst, n.RingLast = b.first+b.seeded, b.lastID()
@@ -53,8 +55,8 @@ func (s *Subscription) snapshot() SubscriberSnapshot {
 	from := s.from(pos)
 	return SubscriberSnapshot{
 		ID:        s.id,
-		Live:      int(s.bus.last + 1 - from),
-		LiveBytes: s.bus.octets - s.bus.octetsBefore(from),
+		Live:      int(s.bus.last + 1 - from + s.marked.frames),
+		LiveBytes: s.bus.octets - s.bus.octetsBefore(from) + s.marked.octets,
 		Buffered:  int(s.behind(pos)),
 		Waiting:   !s.waiters.empty(),
 		Warned:    s.warned,

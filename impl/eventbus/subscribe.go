@@ -25,11 +25,13 @@ type Options struct {
 	After Cursor
 	// MaxQueued limits the number of unconsumed live frames, 1 or more. 0 means DefaultMaxQueued.
 	MaxQueued int
-	// Epoch is the token of the bus that After comes from, in the Later dialect; empty: not known.
+	// Epoch is the token of the bus that After comes from, from the Later dialect on; empty: not known.
 	Epoch string
-	// Diagnose, in the Later dialect, receives the diagnostics of this subscription and returns true to mark one as
+	// Diagnose, from the Later dialect on, receives the diagnostics of this subscription and returns true to mark one as
 	// handled (EVENTBUS-EVICT-008). It is called as Config.Diagnose is.
 	Diagnose func(Diagnostic) bool
+	// Client names the owner of the subscription, for Bus.AbortClient.
+	Client string
 }
 
 // Subscribe attaches a subscriber: every event published after it has returned is delivered (EVENTBUS-SUBSCRIBE-001).
@@ -65,6 +67,7 @@ func (b *Bus) Subscribe(ctx context.Context, o Options) (*Subscription, error) {
 }
 
 func (b *Bus) attach(ctx context.Context, o Options) (*Subscription, error) {
+	now := b.ageClock()
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	// EVENTBUS-CLOSE-003
@@ -86,17 +89,19 @@ func (b *Bus) attach(ctx context.Context, o Options) (*Subscription, error) {
 		index:     len(b.subs),
 		waitIndex: -1,
 		maxQueued: o.MaxQueued,
+		client:    o.Client,
 		capacity:  min(int64(o.MaxQueued), maxSafeInteger),
 		liveFrom:  b.last + 1,
 		end:       math.MaxInt64,
 	}
 	s.pos.Store(s.liveFrom)
 	s.barrier.Store(math.MaxInt64)
-	if b.config.Dialect == Later {
+	if b.config.Dialect >= Later {
 		s.diagnose = o.Diagnose
 	}
 	// EVENTBUS-SUBSCRIBE-002, EVENTBUS-RESYNC-010
 	if o.After.set {
+		b.dropOversized(now)
 		b.resume(s, o)
 	}
 	b.subs = append(b.subs, s)
@@ -123,7 +128,7 @@ func (b *Bus) resume(s *Subscription, o Options) {
 	}
 	start := b.first
 	// EVENTBUS-RESYNC-003, EVENTBUS-RESYNC-004: one frame at most, in front of what is replayed all the same.
-	mismatch := b.config.Dialect == Later && o.Epoch != "" && o.Epoch != b.epoch
+	mismatch := b.config.Dialect >= Later && o.Epoch != "" && o.Epoch != b.epoch
 	switch {
 	// EVENTBUS-RESYNC-008, EVENTBUS-RESYNC-009
 	case mismatch:
@@ -152,11 +157,27 @@ func (b *Bus) resume(s *Subscription, o Options) {
 	s.mark(mark{at: s.liveFrom, frame: replayComplete(end-start, end-1+b.seeded)})
 }
 
+// CanReplayFrom reports whether a subscription with the cursor After(id) would get all events after id, without a
+// state_resync_required frame. It is false on a closed bus.
+//
+// EVENTBUS-REPLAY-012
+func (b *Bus) CanReplayFrom(id int64) bool {
+	now := b.ageClock()
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.dropOversized(now)
+	if b.closed || id > b.lastID() {
+		return false
+	}
+	from := id + 1 - b.seeded
+	return from >= b.first && b.withinBudget(from, b.last+1) == b.last+1
+}
+
 // withinBudget returns how far a replay of the places from..to-1 goes.
 //
 // EVENTBUS-REPLAY-010
 func (b *Bus) withinBudget(from, to int64) int64 {
-	if b.config.Dialect != Later || from >= to {
+	if b.config.Dialect < Later || from >= to {
 		return to
 	}
 	spent := b.octetsBefore(from)

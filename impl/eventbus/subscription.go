@@ -15,7 +15,8 @@ type Subscription struct {
 	bus *Bus
 	// pos is the place to be taken next, with the bit heldOff while consumers must not move it.
 	pos atomic.Int64
-	// barrier is the first place that may only be taken under the lock. It is only ever set beyond the newest.
+	// barrier is the first place that may only be taken under the lock. It is only ever set beyond the newest, or while pos
+	// is held off and is about to move.
 	barrier atomic.Int64
 	// chunk holds pos, unless it is nil or a different one.
 	chunk atomic.Pointer[chunk]
@@ -29,6 +30,8 @@ type Subscription struct {
 	capacity  int64 // maxQueued, small enough to be multiplied
 	liveFrom  int64 // the first place that is not a replay
 	marks     []mark
+	marked    backlog // the live events among the marks
+	client    string
 	warned    bool
 	// Outside a warning episode no threshold is reached below both of these.
 	nextPlace  int64
@@ -43,12 +46,16 @@ type Subscription struct {
 	link     *Subscription
 }
 
-// mark is a synthetic frame in front of a place.
+// mark is a frame in front of a place: a synthetic one, or an event that was taken out of the range (see leaveOut).
 type mark struct {
 	at     int64
 	frame  *Event
-	skipTo int64 // where to go on behind the frame; 0: at
+	skipTo int64   // where to go on behind the frame; 0: at
+	counts backlog // what the frame adds to the live backlog
 }
+
+// backlog measures live events.
+type backlog struct{ frames, octets int64 }
 
 const (
 	// heldOff in pos keeps consumers from moving it.
@@ -98,6 +105,8 @@ func (b *Bus) thaw() {
 // EVENTBUS-QUEUE-010
 func (s *Subscription) mark(m mark) {
 	s.marks = append(s.marks, m)
+	s.marked.frames += m.counts.frames
+	s.marked.octets += m.counts.octets
 	s.raise()
 }
 
@@ -165,17 +174,22 @@ func (s *Subscription) leave(drop bool) {
 	}
 	var after aftermath
 	if drop {
-		s.freeze()
-		s.moveTo(gone)
-		s.detached, s.end, s.marks = true, gone, nil
-		s.chunk.Store(nil)
-		s.takeOff(&after)
+		s.drop(&after)
 	} else {
 		s.detach(b.last+1, &after)
 	}
 	b.thaw()
 	b.mu.Unlock()
 	after.run()
+}
+
+// drop is detach without a buffer.
+func (s *Subscription) drop(after *aftermath) {
+	s.freeze()
+	s.moveTo(gone)
+	s.detached, s.end, s.marks = true, gone, nil
+	s.chunk.Store(nil)
+	s.takeOff(after)
 }
 
 // Ended reports whether the subscription has ended and its buffer is empty.

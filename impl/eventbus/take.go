@@ -85,10 +85,12 @@ func (s *Subscription) takeLocked() *Event {
 	b := s.bus
 	defer b.thaw()
 	pos := s.freeze()
-	if len(s.marks) > 0 && s.marks[0].at == pos {
+	if len(s.marks) > 0 && s.marks[0].at <= pos {
 		m := s.marks[0]
 		s.marks[0] = mark{}
 		s.marks = s.marks[1:]
+		s.marked.frames -= m.counts.frames
+		s.marked.octets -= m.counts.octets
 		if len(s.marks) == 0 {
 			s.marks = nil
 		}

@@ -35,6 +35,8 @@ var exploredBuses = []struct {
 	{Later, "octets", 3, 8469, 37466},
 	{Later, "episodes", 9, 25066, 62580},
 	{Later, "budget", 3, 9893, 45139},
+	{Bounded, "ring bounds", 3, 2656, 25762},
+	{Bounded, "clients", 3, 7828, 31538},
 }
 
 // TestBusScopesHold explores the scopes to their ends. The others of the later dialect are those of the seed, and its episodes have
@@ -57,11 +59,11 @@ func TestBusScopesHold(t *testing.T) {
 	}
 }
 
-// TestBusWalks takes random walks through every scope in both dialects, and sees every law that the bus machine states put to the test on the way.
+// TestBusWalks takes random walks through every scope in every dialect, and sees every law that the bus machine states put to the test on the way.
 func TestBusWalks(t *testing.T) {
 	testtier.Slow(t)
 	var machines []*Bus
-	for _, d := range []Dialect{Seed, Later} {
+	for _, d := range []Dialect{Seed, Later, Bounded} {
 		for _, sc := range BusScopes(d) {
 			// Longer than the scope that is explored: walks do not need an end.
 			sc.Config.Events *= 3

@@ -19,6 +19,7 @@ func TestEveryBusInvariantCanFail(t *testing.T) {
 func busFaults(t *testing.T) []mutanttest.Row[BusConfig] {
 	first := func(scope string) BusConfig { return machinetest.Named(t, BusScopes(Seed), scope) }
 	later := func(scope string) BusConfig { return machinetest.Named(t, BusScopes(Later), scope) }
+	bounded := func(scope string) BusConfig { return machinetest.Named(t, BusScopes(Bounded), scope) }
 	breaks := mutanttest.Breaks[BusConfig]
 	return []mutanttest.Row[BusConfig]{
 		breaks("stamps-always", first("octets"), "EVENTBUS-PUBLISH-004", "the time of an event is the publisher's if finite, else the clock's", 1),
@@ -164,5 +165,13 @@ func busFaults(t *testing.T) []mutanttest.Row[BusConfig] {
 		breaks("gap-late", first("two subscribers"), "EVENTBUS-RESYNC-001", "ring_evicted if and only if the ring begins behind the event after the cursor", 6),
 		breaks("gap-next", first("two subscribers"), "EVENTBUS-RESYNC-002", "ring_evicted names the cursor and the first id of the ring", 6),
 		breaks("gap-early", first("two subscribers"), "EVENTBUS-RESYNC-001", "ring_evicted if and only if the ring begins behind the event after the cursor", 5),
+		breaks("ring-bytes-unbounded", bounded("ring bounds"), "EVENTBUS-RING-008", "bounded: the ring is within its octets, or has one event", 2),
+		breaks("ring-drops-newest", bounded("ring bounds"), "EVENTBUS-RING-002", "bounded: the ring loses its oldest events, and no more of them than its bounds demand", 1),
+		breaks("share-unbounded", bounded("ring bounds"), "EVENTBUS-RING-009", "bounded: oversized events are within their share, or only the newest event is one", 2),
+		breaks("never-expires", bounded("ring bounds"), "EVENTBUS-RING-010", "bounded: no oversized event has reached its age", 4),
+		breaks("can-replay-ignores-budget", bounded("ring bounds"), "EVENTBUS-REPLAY-012", "bounded: canReplayFrom is true if and only if a resume gets no resync", 3),
+		breaks("retain-delivers", bounded("clients"), "EVENTBUS-PUBLISH-009", "bounded: retain stores an event, and changes no subscription", 2),
+		breaks("no-fallback", bounded("clients"), "EVENTBUS-QUEUE-012", "bounded: an event that the byte cap refuses is queued as its text fallback, if that fits", 3),
+		breaks("closes-every-client", bounded("clients"), "EVENTBUS-ABORT-007", "bounded: closing a client aborts its subscriptions, counts them, and changes no other", 2),
 	}
 }

@@ -3,6 +3,7 @@ package eventbusmodel
 import (
 	"fmt"
 	"strings"
+	"time"
 )
 
 // A BusOp is a call of a bus or of a subscription.
@@ -11,7 +12,7 @@ type BusOp string
 // The operations.
 const (
 	OpPublish   BusOp = "publish"
-	OpSeed      BusOp = "seed" // Later only
+	OpSeed      BusOp = "seed" // from Later on
 	OpSubscribe BusOp = "subscribe"
 	OpNext      BusOp = "next"     // asks for one item; waits if there is none
 	OpWithdraw  BusOp = "withdraw" // the last call of next that waits gives up
@@ -20,9 +21,17 @@ const (
 	OpClose     BusOp = "close"
 )
 
+// The operations of the dialect Bounded.
+const (
+	OpRetain      BusOp = "retain" // publishes without delivering
+	OpCanReplay   BusOp = "canReplayFrom"
+	OpCloseClient BusOp = "closeClientSubscribers"
+	OpWait        BusOp = "wait" // time passes
+)
+
 func (op BusOp) known() bool {
 	switch op {
-	case OpPublish, OpSeed, OpSubscribe, OpNext, OpWithdraw, OpAbort, OpReturn, OpClose:
+	case OpPublish, OpSeed, OpSubscribe, OpNext, OpWithdraw, OpAbort, OpReturn, OpClose, OpRetain, OpCanReplay, OpCloseClient, OpWait:
 		return true
 	}
 	return false
@@ -54,9 +63,9 @@ type BusAction struct {
 	Op BusOp
 	// Sub is the slot of the subscription: subscribe, next, withdraw, abort, return.
 	Sub int
-	// Now is the wall clock in ms: publish, seed.
+	// Now is the wall clock in ms: publish, retain, seed.
 	Now float64
-	// Input is what is published, Inputs what is seeded.
+	// Input is what is published or retained, Inputs what is seeded.
 	Input  Input
 	Inputs []Input
 	// Cursor says that lastEventId is given, and After is its value: subscribe, as are the fields below.
@@ -66,6 +75,10 @@ type BusAction struct {
 	Epoch     Epoch
 	Aborted   bool // the signal is aborted already
 	Callback  Callback
+	// Client owns the subscription, or is the one whose subscriptions are closed; empty: none. After is also the cursor of canReplayFrom.
+	Client string
+	// Wait is the time that passes.
+	Wait time.Duration
 }
 
 // String returns the action in a few words.
@@ -73,7 +86,7 @@ func (a BusAction) String() string {
 	var b strings.Builder
 	b.WriteString(string(a.Op))
 	switch a.Op {
-	case OpPublish:
+	case OpPublish, OpRetain:
 		fmt.Fprintf(&b, " %s", a.Input)
 	case OpSeed:
 		fmt.Fprintf(&b, " %d", len(a.Inputs))
@@ -90,6 +103,15 @@ func (a BusAction) String() string {
 		if a.Aborted {
 			b.WriteString(" aborted")
 		}
+		if a.Client != "" {
+			b.WriteString(" of " + a.Client)
+		}
+	case OpCanReplay:
+		fmt.Fprintf(&b, " %d", a.After)
+	case OpCloseClient:
+		b.WriteString(" " + a.Client)
+	case OpWait:
+		fmt.Fprintf(&b, " %s", a.Wait)
 	case OpNext, OpWithdraw, OpAbort, OpReturn:
 		fmt.Fprintf(&b, " #%d", a.Sub)
 	}

@@ -1,6 +1,11 @@
 package eventbusmodel
 
-import "fmt"
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"time"
+)
 
 // Defaults and bounds of a bus.
 const (
@@ -14,6 +19,15 @@ const (
 	maxSlots              = 1<<16 - 1 // so that a slot fits the key
 )
 
+// Defaults and bounds of the ring in the dialect Bounded.
+const (
+	DefaultMaxRingBytes       = 8 << 20          // EVENTBUS-RING-008
+	DefaultOversizedBytes     = 256 << 10        // EVENTBUS-RING-009
+	DefaultMaxOversizedBytes  = 2 << 20          // EVENTBUS-RING-009
+	DefaultOversizedRetention = 60 * time.Second // EVENTBUS-RING-010
+	LargestRingBytes          = 256 << 20        // EVENTBUS-RING-011
+)
+
 // A BusConfig fixes the dialect, the limits and the scope of a bus. Its zero value is a seed bus with the default limits and an empty scope; use one of
 // [BusScopes] for exploration.
 type BusConfig struct {
@@ -22,6 +36,11 @@ type BusConfig struct {
 	MaxSubscribers    int   // 0: DefaultMaxSubscribers
 	MaxQueuedBytes    int64 // live octets for each subscriber; 0: DefaultMaxQueuedBytes
 	ReplayBudgetBytes int64 // octets of a replay; 0: DefaultReplayBudget
+	// The next four bound the ring in the dialect Bounded, and mean nothing in the others.
+	MaxRingBytes       int64         // octets of the ring; 0: DefaultMaxRingBytes
+	OversizedBytes     int64         // the size from which an event is oversized; 0: DefaultOversizedBytes
+	MaxOversizedBytes  int64         // octets that oversized events share; 0: DefaultMaxOversizedBytes, or MaxRingBytes if that is less
+	OversizedRetention time.Duration // the age at which an oversized event expires; 0: DefaultOversizedRetention
 	// Slots is how many subscriptions can be told apart; a subscription that is over may be replaced. 0: MaxSubscribers+1.
 	Slots int
 	// Asks is how many calls of next may be pending on one subscription; 0: 1. More than one is outside the contract of a bus (EVENTBUS-CONCURRENCY-001).
@@ -35,9 +54,10 @@ type BusConfig struct {
 }
 
 // Validate reports the first field that is out of range. EVENTBUS-SUBSCRIBE-005, EVENTBUS-REPLAY-010: byte limits are safe integers of at least 1.
+// EVENTBUS-RING-011: so are the bounds of the ring.
 func (c BusConfig) Validate() error {
-	if c.Dialect != Seed && c.Dialect != Later {
-		return fmt.Errorf("eventbusmodel: config: Dialect is %d, want 0 or 1", c.Dialect)
+	if c.Dialect > Bounded {
+		return fmt.Errorf("eventbusmodel: config: Dialect is %d, want 0 to 2", c.Dialect)
 	}
 	for _, f := range []struct {
 		name     string
@@ -47,6 +67,10 @@ func (c BusConfig) Validate() error {
 		{"MaxSubscribers", int64(c.MaxSubscribers), maxSlots - 1},
 		{"MaxQueuedBytes", c.MaxQueuedBytes, maxSafeInteger},
 		{"ReplayBudgetBytes", c.ReplayBudgetBytes, maxSafeInteger},
+		{"MaxRingBytes", c.MaxRingBytes, LargestRingBytes},
+		{"OversizedBytes", c.OversizedBytes, maxSafeInteger},
+		{"MaxOversizedBytes", c.MaxOversizedBytes, maxSafeInteger},
+		{"OversizedRetention", int64(c.OversizedRetention), math.MaxInt64},
 		{"Slots", int64(c.Slots), maxSlots},
 		{"Asks", int64(c.Asks), maxSlots},
 		{"Events", c.Events, maxSafeInteger},
@@ -78,6 +102,12 @@ func (c BusConfig) withDefaults() BusConfig {
 	}
 	if c.ReplayBudgetBytes == 0 {
 		c.ReplayBudgetBytes = DefaultReplayBudget
+	}
+	if c.Dialect >= Bounded {
+		c.MaxRingBytes = cmp.Or(c.MaxRingBytes, DefaultMaxRingBytes)
+		c.OversizedBytes = cmp.Or(c.OversizedBytes, DefaultOversizedBytes)
+		c.MaxOversizedBytes = cmp.Or(c.MaxOversizedBytes, min(DefaultMaxOversizedBytes, c.MaxRingBytes))
+		c.OversizedRetention = cmp.Or(c.OversizedRetention, DefaultOversizedRetention)
 	}
 	return c
 }

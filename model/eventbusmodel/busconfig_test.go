@@ -5,18 +5,22 @@ import (
 	"testing"
 )
 
-// TestBusConfigValidate names the field that is wrong. EVENTBUS-SUBSCRIBE-005, EVENTBUS-REPLAY-010
+// TestBusConfigValidate names the field that is wrong. EVENTBUS-SUBSCRIBE-005, EVENTBUS-REPLAY-010, EVENTBUS-RING-011
 func TestBusConfigValidate(t *testing.T) {
 	for name, cfg := range map[string]BusConfig{
-		"Dialect":           {Dialect: 2},
-		"RingSize":          {RingSize: MaxRingSize + 1},
-		"MaxSubscribers":    {MaxSubscribers: -1},
-		"MaxQueuedBytes":    {MaxQueuedBytes: maxSafeInteger + 1},
-		"ReplayBudgetBytes": {ReplayBudgetBytes: -1},
-		"Slots":             {Slots: -1},
-		"Asks":              {Asks: -1},
-		"Events":            {Events: -1},
-		"Scope[1]":          {Scope: []BusAction{{Op: OpClose}, {Op: "stop"}}},
+		"Dialect":            {Dialect: 3},
+		"RingSize":           {RingSize: MaxRingSize + 1},
+		"MaxSubscribers":     {MaxSubscribers: -1},
+		"MaxQueuedBytes":     {MaxQueuedBytes: maxSafeInteger + 1},
+		"ReplayBudgetBytes":  {ReplayBudgetBytes: -1},
+		"MaxRingBytes":       {MaxRingBytes: LargestRingBytes + 1},
+		"OversizedBytes":     {OversizedBytes: -1},
+		"MaxOversizedBytes":  {MaxOversizedBytes: -1},
+		"OversizedRetention": {OversizedRetention: -1},
+		"Slots":              {Slots: -1},
+		"Asks":               {Asks: -1},
+		"Events":             {Events: -1},
+		"Scope[1]":           {Scope: []BusAction{{Op: OpClose}, {Op: "stop"}}},
 	} {
 		if _, err := NewBus(cfg); err == nil || !strings.Contains(err.Error(), name) {
 			t.Errorf("%+v: %v, want one that names %s", cfg, err, name)
@@ -28,12 +32,12 @@ func TestBusConfigValidate(t *testing.T) {
 		got.ReplayBudgetBytes != want.ReplayBudgetBytes || got.Slots != want.Slots || got.Asks != want.Asks {
 		t.Errorf("%+v, want %+v", got, want)
 	}
-	for _, cfg := range []ReducerConfig{{Dialect: 2}, {Most: -1}, {Scope: []ReducerFrame{{ID: -1}}}} {
+	for _, cfg := range []ReducerConfig{{Dialect: 3}, {Most: -1}, {Scope: []ReducerFrame{{ID: -1}}}} {
 		if _, err := NewReducer(cfg); err == nil {
 			t.Errorf("%+v is taken", cfg)
 		}
 	}
-	for _, d := range []Dialect{Seed, Later} {
+	for _, d := range []Dialect{Seed, Later, Bounded} {
 		if got, err := ParseDialect(d.String()); got != d || err != nil {
 			t.Errorf("%s: %v %v", d, got, err)
 		}

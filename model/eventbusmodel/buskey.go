@@ -13,11 +13,15 @@ func (m *Bus) AppendKey(dst []byte, s BusState) []byte {
 	for _, f := range s.ring {
 		k.frame(f)
 	}
+	for _, o := range s.oversized {
+		k.ints(o.id, int64(o.age))
+	}
 	for _, sub := range s.subs {
 		k.flags(sub.opened, sub.attached, sub.ended, sub.evicted, sub.warned, sub.seen.cursor)
 		if !sub.opened {
 			continue
 		}
+		k.texts(sub.client)
 		k.ints(int64(sub.callback), int64(sub.limit), int64(sub.live), sub.bytes, int64(sub.asks), int64(len(sub.queue)))
 		for _, e := range sub.queue {
 			k.flags(e.forced)

@@ -31,7 +31,29 @@ type BusOutput struct {
 	Sized, Unsized bool
 	// Evictions are the subscribers evicted, by slot, each with what was reported.
 	Evictions []BusEviction
+	// Dropped are the events that have left the ring for one of its bounds, oldest first.
+	Dropped []BusDrop
+	// Replayable is the answer of canReplayFrom, and ClosedSubs that of closeClientSubscribers.
+	Replayable bool
+	ClosedSubs int
 }
+
+// A BusDrop is an event that has left the ring.
+type BusDrop struct {
+	ID    int64
+	Bound RingBound
+}
+
+// A RingBound is a reason for an event to leave the ring.
+type RingBound uint8
+
+// The bounds. An event that is not oversized leaves for the last two if it is older than an oversized one that does.
+const (
+	BoundCount RingBound = iota + 1 // EVENTBUS-RING-002
+	BoundBytes                      // EVENTBUS-RING-008
+	BoundShare                      // EVENTBUS-RING-009
+	BoundAge                        // EVENTBUS-RING-010
+)
 
 // A BusHanded is the answer of a call of next that waited.
 type BusHanded struct {

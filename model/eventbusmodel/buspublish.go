@@ -32,7 +32,7 @@ func (m *Bus) publish(s *BusState, a BusAction, o *BusOutput) {
 	}
 	id := s.published + 1
 	f := m.finish(a.Input, id, a.Now)
-	if m.cfg.Dialect == Later {
+	if m.cfg.Dialect >= Later {
 		o.Sized = true
 		// EVENTBUS-PUBLISH-008
 		if f.Unserialisable {
@@ -42,25 +42,36 @@ func (m *Bus) publish(s *BusState, a BusAction, o *BusOutput) {
 	}
 	s.published++
 	// EVENTBUS-RING-001, EVENTBUS-RING-002, EVENTBUS-RING-004: the ring comes first.
-	m.retain(s, f)
-	for slot := range s.subs {
-		if s.subs[slot].attached {
-			m.deliver(s, slot, f, o)
+	m.retain(s, f, o)
+	// EVENTBUS-PUBLISH-009
+	if a.Op == OpRetain {
+		s.skipIDs()
+	} else {
+		for slot := range s.subs {
+			if s.subs[slot].attached {
+				m.deliver(s, slot, f, o)
+			}
 		}
 	}
 	o.Event = &f
 }
 
-func (m *Bus) retain(s *BusState, f Frame) {
+func (m *Bus) retain(s *BusState, f Frame, o *BusOutput) {
 	s.ring = append(slices.Clone(s.ring), f)
 	if len(s.ring) > m.cfg.RingSize {
+		o.Dropped = append(o.Dropped, BusDrop{ID: s.ring[0].ID, Bound: BoundCount})
 		s.ring = s.ring[1:]
 	}
+	// EVENTBUS-RING-009
+	if m.cfg.Dialect >= Bounded && f.Size >= m.cfg.OversizedBytes {
+		s.oversized = append(slices.Clone(s.oversized), oversizedEvent{id: f.ID, size: f.Size})
+	}
+	m.trim(s, o)
 }
 
 // deliver offers an event to one subscriber, evicts it if its queue refuses, and else sees whether to warn it.
 func (m *Bus) deliver(s *BusState, slot int, f Frame, o *BusOutput) {
-	reason := m.push(s, slot, f, o)
+	reason := m.push(s, slot, m.offered(s.subs[slot], f), o)
 	if reason != "" {
 		m.evict(s, slot, f, reason, o)
 		return
@@ -115,13 +126,13 @@ func (m *Bus) evict(s *BusState, slot int, f Frame, reason string, o *BusOutput)
 		QueuedBytes: sub.bytes, MaxQueuedBytes: m.cfg.MaxQueuedBytes,
 	}
 	if reason == ReasonBytesOverflow {
-		c.EventBytes = f.Size
+		c.EventBytes = m.offered(*sub, f).Size
 	}
 	m.force(s, slot, synthetic(TypeEvicted, c), o)
 	m.end(s, slot, o)
 	m.detach(s, slot)
 	note := BusEviction{Sub: slot, Data: c, Line: true}
-	if m.cfg.Dialect == Later && sub.callback != CallbackAbsent {
+	if m.cfg.Dialect >= Later && sub.callback != CallbackAbsent {
 		note.Callback, note.TriggerType, note.TriggerBytes = true, f.Type, f.Size
 		note.Line = sub.callback != CallbackTakes
 	}
@@ -143,7 +154,7 @@ func (m *Bus) warn(s *BusState, slot int, f Frame, o *BusOutput) {
 	}
 	sub.warned = true
 	w := m.warning(sub, f)
-	if m.cfg.Dialect == Later {
+	if m.cfg.Dialect >= Later {
 		w.Control.Threshold = threshold(manyFrames, manyBytes)
 	}
 	m.force(s, slot, w, o)
@@ -152,7 +163,7 @@ func (m *Bus) warn(s *BusState, slot int, f Frame, o *BusOutput) {
 // warning is the frame that a lagging subscriber gets. EVENTBUS-WARN-008, EVENTBUS-WARN-009
 func (m *Bus) warning(sub *busSub, f Frame) Frame {
 	c := Control{QueueSize: int64(sub.live), MaxQueued: int64(sub.limit), LastEventID: f.ID}
-	if m.cfg.Dialect == Later {
+	if m.cfg.Dialect >= Later {
 		c.QueuedBytes, c.MaxQueuedBytes = sub.bytes, m.cfg.MaxQueuedBytes
 	}
 	return synthetic(TypeWarning, c)
@@ -179,10 +190,16 @@ func (m *Bus) seed(s *BusState, a BusAction, o *BusOutput) {
 		o.Events = append(o.Events, f)
 	}
 	s.seeded = s.published
+	s.skipIDs()
+	s.oversized = nil
+	s.ring = nil
+}
+
+// skipIDs notes that those who are attached get none of the ids that were just assigned.
+func (s *BusState) skipIDs() {
 	for slot := range s.subs {
 		if seen := &s.subs[slot].seen; s.subs[slot].attached {
 			seen.holes = append(slices.Clone(seen.holes), s.published+1)
 		}
 	}
-	s.ring = nil
 }

@@ -33,7 +33,7 @@ func evictRules() []edgeRule {
 		}},
 		{"EVENTBUS-EVICT-003", "reason and measures are those before the refused event", func(e *busEdge) (bool, error) {
 			return e.evicting(func(t turn, goodbye Frame) (bool, error) {
-				size, _ := e.size()
+				size, _ := e.size(t)
 				c := goodbye.Control
 				want := Control{
 					QueueSize: int64(t.before.live), MaxQueued: int64(t.before.limit), QueuedBytes: t.before.bytes, MaxQueuedBytes: e.m.cfg.MaxQueuedBytes,
@@ -73,7 +73,7 @@ func evictRules() []edgeRule {
 		{"EVENTBUS-EVICT-008", "one diagnostic an eviction, unless a callback took it", func(e *busEdge) (bool, error) {
 			return e.evicting(func(t turn, goodbye Frame) (bool, error) {
 				ev, ok := e.eviction(t.slot)
-				called := e.m.cfg.Dialect == Later && t.before.callback != CallbackAbsent
+				called := e.m.cfg.Dialect >= Later && t.before.callback != CallbackAbsent
 				line := !called || t.before.callback != CallbackTakes
 				told := !called || ev.TriggerType == e.o.Event.Type && ev.TriggerBytes == e.o.Event.Size
 				same := goodbye.Control == ev.Data || goodbye == Frame{}

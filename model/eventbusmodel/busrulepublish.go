@@ -9,7 +9,7 @@ import (
 func publishRules() []edgeRule {
 	return []edgeRule{
 		{"EVENTBUS-RING-002", "one event goes from the ring, and only when it is too long", func(e *busEdge) (bool, error) {
-			if !e.accepted() {
+			if !e.accepted() || e.m.cfg.Dialect >= Bounded {
 				return idle()
 			}
 			want := append(slices.Clone(e.before.ring), *e.o.Event)
@@ -35,7 +35,7 @@ func publishRules() []edgeRule {
 			}
 			for _, t := range e.turns() {
 				for _, entry := range t.added {
-					if !entry.forced && entry.frame != *e.o.Event {
+					if !entry.forced && entry.frame != e.form(t) {
 						return true, fmt.Errorf("returned %+v, delivered %+v", *e.o.Event, entry.frame)
 					}
 				}
@@ -93,7 +93,7 @@ func publishRules() []edgeRule {
 			})
 		}},
 		{"EVENTBUS-PUBLISH-008", "later: an event without size is refused and takes no id", func(e *busEdge) (bool, error) {
-			if e.m.cfg.Dialect != Later || e.a.Op != OpPublish || !e.a.Input.Unserialisable || e.before.closed {
+			if e.m.cfg.Dialect < Later || e.a.Op != OpPublish || !e.a.Input.Unserialisable || e.before.closed {
 				return idle()
 			}
 			quiet := e.after.published == e.before.published && slices.Equal(ids(e.after.ring), ids(e.before.ring)) && len(e.o.Handed) == 0
@@ -110,7 +110,7 @@ func publishRules() []edgeRule {
 			if e.a.Op != OpPublish || e.before.closed {
 				return idle()
 			}
-			want := e.m.cfg.Dialect == Later
+			want := e.m.cfg.Dialect >= Later
 			for _, t := range e.turns() {
 				want = want || t.before.asks == 0 && t.before.live < t.before.limit
 			}

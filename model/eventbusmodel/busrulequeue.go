@@ -131,7 +131,7 @@ func queueRules() []edgeRule {
 		}},
 		{"EVENTBUS-QUEUE-004", "octets refuse only beyond the cap and behind a live frame", func(e *busEdge) (bool, error) {
 			return e.each(func(t turn) (bool, error) {
-				size, unsized := e.size()
+				size, unsized := e.size(t)
 				if t.before.asks > 0 || t.before.live >= t.before.limit || unsized {
 					return idle()
 				}
@@ -143,7 +143,7 @@ func queueRules() []edgeRule {
 		}},
 		{"EVENTBUS-QUEUE-005", "one event of any size is admitted when no live frame is buffered, and the next is not", func(e *busEdge) (bool, error) {
 			return e.each(func(t turn) (bool, error) {
-				size, unsized := e.size()
+				size, unsized := e.size(t)
 				switch {
 				case t.before.asks > 0 || unsized:
 					return idle()
@@ -157,7 +157,7 @@ func queueRules() []edgeRule {
 		}},
 		{"EVENTBUS-QUEUE-006", "the frame cap goes first", func(e *busEdge) (bool, error) {
 			return e.each(func(t turn) (bool, error) {
-				size, _ := e.size()
+				size, _ := e.size(t)
 				if t.before.asks > 0 || t.before.live < t.before.limit || t.before.bytes+size <= e.m.cfg.MaxQueuedBytes {
 					return idle()
 				}
@@ -175,7 +175,7 @@ func queueRules() []edgeRule {
 		}},
 		{"EVENTBUS-REPLAY-007", "frames that do not count leave the whole allowance", func(e *busEdge) (bool, error) {
 			return e.each(func(t turn) (bool, error) {
-				size, _ := e.size()
+				size, _ := e.size(t)
 				forced := len(t.before.queue) - t.before.live
 				if t.before.asks > 0 || forced == 0 || t.before.live >= t.before.limit || t.before.bytes+size > e.m.cfg.MaxQueuedBytes {
 					return idle()

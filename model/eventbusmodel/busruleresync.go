@@ -81,13 +81,13 @@ func resyncRules() []edgeRule {
 		}},
 		{"EVENTBUS-RESYNC-009", "later: the right epoch leaves the rule of numbers", func(e *busEdge) (bool, error) {
 			return e.leads(func() bool {
-				return e.m.cfg.Dialect == Later && e.a.Epoch == EpochRight && e.a.After > e.before.published
+				return e.m.cfg.Dialect >= Later && e.a.Epoch == EpochRight && e.a.After > e.before.published
 			}, func(_ stream, first Control) (bool, error) {
 				return unless(first.Reason == ReasonEpochReset && first.Detail == "", "%+v", first)
 			})
 		}},
 		{"EVENTBUS-RESYNC-010", "later: an epoch without a cursor is nothing", func(e *busEdge) (bool, error) {
-			if !e.opened() || e.a.Cursor || e.a.Epoch == EpochAbsent || e.m.cfg.Dialect != Later {
+			if !e.opened() || e.a.Cursor || e.a.Epoch == EpochAbsent || e.m.cfg.Dialect < Later {
 				return idle()
 			}
 			return unless(len(e.after.subs[e.a.Sub].queue) == 0, "%v", e.after.subs[e.a.Sub])
@@ -101,7 +101,7 @@ func resyncRules() []edgeRule {
 			})
 		}},
 		{"EVENTBUS-RESYNC-012", "later: an empty ring behind the cursor is said", func(e *busEdge) (bool, error) {
-			return e.leads(func() bool { return e.m.cfg.Dialect == Later && !e.beyond() && !ringed(e) }, func(_ stream, first Control) (bool, error) {
+			return e.leads(func() bool { return e.m.cfg.Dialect >= Later && !e.beyond() && !ringed(e) }, func(_ stream, first Control) (bool, error) {
 				var want Control
 				if e.a.After < e.before.published {
 					want = Control{Reason: ReasonNotInRing, LastDelivered: e.a.After, Earliest: e.before.published + 1}

@@ -43,7 +43,7 @@ type busEdge struct {
 func stateRules() []stateRule { return slices.Concat(ringStateRules(), queueStateRules()) }
 
 func edgeRules() []timedRule {
-	return slices.Concat(only("", identityRules(), seenRules(), endRules()),
+	return slices.Concat(only("", identityRules(), seenRules(), endRules(), boundedRules()),
 		only(OpPublish, publishRules(), queueRules(), warnRules(), evictRules()), only(OpSubscribe, subscribeRules(), resyncRules()))
 }
 
@@ -121,6 +121,9 @@ func idle() (bool, error) { return false, nil }
 
 // accepted says that the step published an event.
 func (e *busEdge) accepted() bool { return e.a.Op == OpPublish && !e.o.Refused }
+
+// stored says that the step published or retained an event.
+func (e *busEdge) stored() bool { return e.accepted() || e.a.Op == OpRetain && !e.o.Refused }
 
 // opened says that the step opened a subscription on an open bus, and it stayed.
 func (e *busEdge) opened() bool {
@@ -211,8 +214,20 @@ func (e *busEdge) each(check func(t turn) (bool, error)) (bool, error) {
 	return any, nil
 }
 
-// size is the size of the published event, and unsized that it has none.
-func (e *busEdge) size() (n int64, unsized bool) { return e.o.Event.Size, e.a.Input.Unserialisable }
+// size is the size with which the published event counts for a subscriber, and unsized that it has none.
+func (e *busEdge) size(t turn) (n int64, unsized bool) {
+	return e.form(t).Size, e.a.Input.Unserialisable
+}
+
+// form is the published event as a subscriber may get it: its text fallback if the whole event exceeds the byte cap.
+func (e *busEdge) form(t turn) Frame {
+	whole := *e.o.Event
+	if e.m.cfg.Dialect < Bounded || t.before.live == 0 || t.before.bytes+whole.Size <= e.m.cfg.MaxQueuedBytes {
+		return whole
+	}
+	small, _ := textFallback(whole)
+	return small
+}
 
 // evictions returns the eviction of a slot in this step, if there is one.
 func (e *busEdge) eviction(slot int) (BusEviction, bool) {

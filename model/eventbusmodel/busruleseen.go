@@ -96,7 +96,7 @@ func seenRules() []edgeRule {
 		}},
 		{"EVENTBUS-SUBSCRIBE-006", "what one consumer does is nothing to another", func(e *busEdge) (bool, error) {
 			switch e.a.Op {
-			case OpPublish, OpSeed, OpClose:
+			case OpPublish, OpSeed, OpClose, OpCloseClient:
 				return idle()
 			}
 			any := false

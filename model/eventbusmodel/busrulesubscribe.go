@@ -40,7 +40,7 @@ func (e *busEdge) stream() (stream, bool) {
 // beyond says that the cursor is of another bus.
 func (e *busEdge) beyond() bool { return e.a.After > e.before.published || e.mismatch() }
 
-func (e *busEdge) mismatch() bool { return e.m.cfg.Dialect == Later && e.a.Epoch == EpochWrong }
+func (e *busEdge) mismatch() bool { return e.m.cfg.Dialect >= Later && e.a.Epoch == EpochWrong }
 
 // wanted returns the events that the cursor asks for, and how many of them the budget allows.
 func (e *busEdge) wanted() (all []Frame, allowed int) {
@@ -52,7 +52,7 @@ func (e *busEdge) wanted() (all []Frame, allowed int) {
 	var sum int64
 	for allowed < len(all) {
 		sum += all[allowed].Size
-		if e.m.cfg.Dialect == Later && allowed > 0 && sum > e.m.cfg.ReplayBudgetBytes {
+		if e.m.cfg.Dialect >= Later && allowed > 0 && sum > e.m.cfg.ReplayBudgetBytes {
 			break
 		}
 		allowed++
@@ -143,7 +143,7 @@ func subscribeRules() []edgeRule {
 		{"EVENTBUS-REPLAY-010", "later: a replay ends before the sum of its sizes exceeds the budget, but has one event", func(e *busEdge) (bool, error) {
 			st, ok := e.stream()
 			all, allowed := e.wanted()
-			if !ok || e.m.cfg.Dialect != Later || len(all) == 0 {
+			if !ok || e.m.cfg.Dialect < Later || len(all) == 0 {
 				return idle()
 			}
 			return unless(slices.Equal(ids(st.replayed), ids(all[:allowed])), "budget %d, %v: replayed %v", e.m.cfg.ReplayBudgetBytes, all, st.replayed)

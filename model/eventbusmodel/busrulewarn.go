@@ -14,7 +14,7 @@ func (l lag) armed(t turn) bool { return !t.before.warned || l.calm }
 func (e *busEdge) lag(t turn) lag {
 	live, bytes := int64(t.before.live), t.before.bytes
 	if t.before.asks == 0 {
-		live, bytes = live+1, bytes+e.o.Event.Size
+		live, bytes = live+1, bytes+e.form(t).Size
 	}
 	frameCap, byteCap := int64(t.before.limit), e.m.cfg.MaxQueuedBytes
 	return lag{
@@ -82,7 +82,7 @@ func warnRules() []edgeRule {
 				if len(l.warnings) == 0 {
 					return idle()
 				}
-				behind := t.inOrder && len(t.added) >= 2 && t.added[0].frame == *e.o.Event && t.added[1].frame.Type == TypeWarning && t.added[1].forced
+				behind := t.inOrder && len(t.added) >= 2 && t.added[0].frame == e.form(t) && t.added[1].frame.Type == TypeWarning && t.added[1].forced
 				return unless(behind, "queue %v became %v", t.before, t.after)
 			})
 		}},
@@ -99,7 +99,7 @@ func warnRules() []edgeRule {
 		}},
 		{"EVENTBUS-WARN-009", "later: octets and threshold of a warning", func(e *busEdge) (bool, error) {
 			return e.lagging(func(t turn, l lag) (bool, error) {
-				if e.m.cfg.Dialect != Later {
+				if e.m.cfg.Dialect < Later {
 					return idle()
 				}
 				want := "frames_and_bytes"
@@ -111,7 +111,7 @@ func warnRules() []edgeRule {
 				}
 				for _, w := range l.warnings {
 					c := w.Control
-					if c.Threshold != want || c.QueuedBytes != t.before.bytes+e.o.Event.Size || c.MaxQueuedBytes != e.m.cfg.MaxQueuedBytes {
+					if c.Threshold != want || c.QueuedBytes != t.before.bytes+e.form(t).Size || c.MaxQueuedBytes != e.m.cfg.MaxQueuedBytes {
 						return true, fmt.Errorf("%+v for %v, want threshold %s", c, t.before, want)
 					}
 				}

@@ -2,6 +2,7 @@ package eventbusmodel
 
 import (
 	"slices"
+	"time"
 
 	"github.com/assay/assay/model"
 )
@@ -38,8 +39,11 @@ func BusScopes(d Dialect) []model.Scope[BusConfig] {
 				on(0, OpNext, OpAbort, OpReturn), on(1, OpNext, OpAbort, OpReturn)),
 		}},
 	}
-	if d == Later {
-		scopes = append(scopes, model.Scope[BusConfig]{Name: "budget", Config: budgetScope()})
+	if d >= Later {
+		scopes = append(scopes, model.Scope[BusConfig]{Name: "budget", Config: budgetScope(d)})
+	}
+	if d >= Bounded {
+		scopes = append(scopes, model.Scope[BusConfig]{Name: "ring bounds", Config: ringBoundsScope()}, model.Scope[BusConfig]{Name: "clients", Config: clientScope()})
 	}
 	return scopes
 }
@@ -52,7 +56,7 @@ func cursorScope(d Dialect) BusConfig {
 	for after := range int64(8) {
 		scope = append(scope, resume(0, 2, after))
 	}
-	if d == Later {
+	if d >= Later {
 		for _, epoch := range []Epoch{EpochRight, EpochWrong} {
 			for _, a := range []BusAction{live(0, 2), resume(0, 2, 0), resume(0, 2, 2), resume(0, 2, 6)} {
 				a.Epoch = epoch
@@ -77,11 +81,39 @@ func octetScope(d Dialect) BusConfig {
 }
 
 // budgetScope holds replays that are cut short.
-func budgetScope() BusConfig {
+func budgetScope(d Dialect) BusConfig {
 	wrong := with(resume(0, 2, 1), func(a *BusAction) { a.Epoch = EpochWrong })
 	return BusConfig{
-		Dialect: Later, RingSize: 3, MaxSubscribers: 1, Slots: 1, MaxQueuedBytes: 100, ReplayBudgetBytes: 4, Events: 4,
+		Dialect: d, RingSize: 3, MaxSubscribers: 1, Slots: 1, MaxQueuedBytes: 100, ReplayBudgetBytes: 4, Events: 4,
 		Scope: append([]BusAction{weighs(2), weighs(3), weighs(5), live(0, 2), resume(0, 2, 0), resume(0, 2, 1), wrong, seeding(1), {Op: OpClose}}, on(0, OpNext)...),
+	}
+}
+
+// ringBoundsScope holds small and oversized events under each bound of the ring, and the question what can be replayed.
+func ringBoundsScope() BusConfig {
+	scope := []BusAction{weighs(1), weighs(2), weighs(3), weighs(5), weighs(8), {Op: OpWait, Wait: time.Second}, resume(0, 4, 1), seeding(1), {Op: OpClose}}
+	for after := range int64(6) {
+		scope = append(scope, BusAction{Op: OpCanReplay, After: after})
+	}
+	return BusConfig{
+		Dialect: Bounded, RingSize: 3, MaxSubscribers: 1, Slots: 1, MaxQueuedBytes: 100, ReplayBudgetBytes: 5, Events: 5, Scope: scope,
+		MaxRingBytes: 7, OversizedBytes: 3, MaxOversizedBytes: 4, OversizedRetention: 2 * time.Second,
+	}
+}
+
+// clientScope holds two subscribers of two clients, events that are only retained, and an event with a text fallback.
+func clientScope() BusConfig {
+	app := BusAction{Op: OpPublish, Now: 1, Input: Input{
+		Type: "session_update", Size: 6,
+		Data: `{"update":{"sessionUpdate":"tool_call","rawOutput":{"type":"mcp_app","html":"abcd","fallbackText":"a"}}}`,
+	}}
+	of := func(client string, slot int) BusAction {
+		return with(live(slot, 3), func(a *BusAction) { a.Client = client })
+	}
+	retain := with(weighs(1), func(a *BusAction) { a.Op = OpRetain })
+	return BusConfig{
+		Dialect: Bounded, RingSize: 1, MaxSubscribers: 2, Slots: 2, MaxQueuedBytes: 7, Events: 3,
+		Scope: append([]BusAction{weighs(3), app, retain, of("a", 0), of("a", 1), of("b", 1), {Op: OpCloseClient, Client: "a"}}, on(0, OpNext)...),
 	}
 }
 

@@ -12,7 +12,8 @@ type BusState struct {
 	closed    bool
 	count     int // subscribers attached
 	ring      []Frame
-	seeded    int64 // the highest id that seeding assigned
+	oversized []oversizedEvent // those of the ring, oldest first
+	seeded    int64            // the highest id that seeding assigned
 	subs      []busSub
 }
 
@@ -23,6 +24,7 @@ type busSub struct {
 	ended    bool // its queue takes nothing more
 	evicted  bool
 	callback Callback
+	client   string
 	limit    int // maxQueued
 	live     int
 	bytes    int64
@@ -43,7 +45,7 @@ type busSeen struct {
 	cursor    bool
 	after     int64
 	start     int64   // the id that comes first
-	holes     []int64 // ids that need not follow the one before: behind a replay that was cut short, and behind history that was seeded meanwhile
+	holes     []int64 // ids that need not follow the one before: behind a replay that was cut short, and behind events that were seeded or retained meanwhile
 	last      int64   // the last id, 0: none
 	resyncs   int
 	completes int

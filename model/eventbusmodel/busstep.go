@@ -21,7 +21,7 @@ func (m *Bus) Step(s BusState, a BusAction) iter.Seq2[BusState, BusOutput] {
 }
 
 // Do is Step for one who wants the one outcome. It returns false if a is impossible in s: a slot that does not exist or was never opened, a subscription
-// opened in a slot that is attached, more asks or events than the configuration allows, nothing to withdraw, seeding in the seed dialect.
+// opened in a slot that is attached, more asks or events than the configuration allows, nothing to withdraw, an operation of a newer dialect.
 func (m *Bus) Do(s BusState, a BusAction) (BusState, BusOutput, bool) {
 	if !m.possible(s, a) {
 		return s, BusOutput{}, false
@@ -29,7 +29,7 @@ func (m *Bus) Do(s BusState, a BusAction) (BusState, BusOutput, bool) {
 	s.subs = slices.Clone(s.subs)
 	var o BusOutput
 	switch a.Op {
-	case OpPublish:
+	case OpPublish, OpRetain:
 		m.publish(&s, a, &o)
 	case OpSeed:
 		m.seed(&s, a, &o)
@@ -45,6 +45,12 @@ func (m *Bus) Do(s BusState, a BusAction) (BusState, BusOutput, bool) {
 		m.giveUp(&s, a.Sub, &o)
 	case OpClose:
 		m.close(&s, &o)
+	case OpWait:
+		m.wait(&s, a, &o)
+	case OpCanReplay:
+		o.Replayable = m.canReplay(s, a.After)
+	case OpCloseClient:
+		m.closeClient(&s, a.Client, &o)
 	}
 	o.Last, o.Count = s.published, s.count
 	return s, o, true
@@ -56,9 +62,13 @@ func (m *Bus) possible(s BusState, a BusAction) bool {
 	case OpPublish:
 		return bounded(1)
 	case OpSeed:
-		return m.cfg.Dialect == Later && bounded(int64(len(a.Inputs)))
+		return m.cfg.Dialect >= Later && bounded(int64(len(a.Inputs)))
 	case OpClose:
 		return true
+	case OpRetain:
+		return m.cfg.Dialect >= Bounded && bounded(1)
+	case OpWait, OpCanReplay, OpCloseClient:
+		return m.cfg.Dialect >= Bounded && a.Wait >= 0 && a.After >= 0
 	}
 	if a.Sub < 0 || a.Sub >= len(s.subs) {
 		return false
@@ -131,6 +141,16 @@ func (m *Bus) abort(s *BusState, slot int, o *BusOutput) {
 	m.end(s, slot, o)
 	// EVENTBUS-ABORT-002
 	m.detach(s, slot)
+}
+
+// closeClient aborts the subscriptions of one client. EVENTBUS-ABORT-007
+func (m *Bus) closeClient(s *BusState, client string, o *BusOutput) {
+	for slot, sub := range s.subs {
+		if sub.attached && client != "" && sub.client == client {
+			m.abort(s, slot, o)
+			o.ClosedSubs++
+		}
+	}
 }
 
 // giveUp is the return of an iterator: what is buffered can still be drained. EVENTBUS-ABORT-005, EVENTBUS-ABORT-006

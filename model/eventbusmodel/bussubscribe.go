@@ -12,7 +12,7 @@ func (m *Bus) subscribe(s *BusState, a BusAction, o *BusOutput) {
 		o.Limit = m.cfg.MaxSubscribers
 		return
 	}
-	sub := busSub{opened: true, attached: true, limit: a.MaxQueued, callback: a.Callback}
+	sub := busSub{opened: true, attached: true, limit: a.MaxQueued, callback: a.Callback, client: a.Client}
 	// EVENTBUS-SUBSCRIBE-004
 	if sub.limit == 0 {
 		sub.limit = DefaultMaxQueued
@@ -76,7 +76,7 @@ func (m *Bus) retained(s *BusState, to int, after int64, o *BusOutput) (count, l
 		}
 		sum += f.Size
 		// EVENTBUS-REPLAY-010
-		over := m.cfg.Dialect == Later && sum > m.cfg.ReplayBudgetBytes && count > 0
+		over := m.cfg.Dialect >= Later && sum > m.cfg.ReplayBudgetBytes && count > 0
 		if over {
 			cut = f.ID
 			continue
@@ -97,7 +97,7 @@ func (m *Bus) complete(s *BusState, a BusAction, count, last int64, force func(s
 // leading returns the resync frame that opens the stream, if one does, and whether the cursor is of another bus.
 // EVENTBUS-RESYNC-001 to 009, EVENTBUS-RESYNC-012
 func (m *Bus) leading(s *BusState, a BusAction, next, earliest int64) (Control, bool) {
-	mismatch := m.cfg.Dialect == Later && a.Epoch == EpochWrong
+	mismatch := m.cfg.Dialect >= Later && a.Epoch == EpochWrong
 	beyond := a.After >= next
 	c := Control{LastDelivered: a.After, Earliest: earliest}
 	switch {

@@ -2,7 +2,7 @@ package eventbusmodel
 
 import "fmt"
 
-// A Dialect is one of the two versions of the protocol.
+// A Dialect is a version of the protocol. Each has what the one before it adds.
 type Dialect uint8
 
 const (
@@ -10,6 +10,9 @@ const (
 	Seed Dialect = iota
 	// Later adds epochs, history seeding, the replay budget and eager sizing.
 	Later
+	// Bounded adds bounds on the bytes and the age of the ring, retain, canReplayFrom, closeClientSubscribers, and the text
+	// fallback of an MCP app.
+	Bounded
 )
 
 // String returns the name that laws and cases use.
@@ -19,16 +22,18 @@ func (d Dialect) String() string {
 		return "seed"
 	case Later:
 		return "later"
+	case Bounded:
+		return "bounded"
 	}
 	return fmt.Sprintf("dialect %d", uint8(d))
 }
 
 // ParseDialect returns the dialect of that name.
 func ParseDialect(name string) (Dialect, error) {
-	for _, d := range []Dialect{Seed, Later} {
+	for _, d := range []Dialect{Seed, Later, Bounded} {
 		if d.String() == name {
 			return d, nil
 		}
 	}
-	return 0, fmt.Errorf("eventbusmodel: dialect %q, want seed or later", name)
+	return 0, fmt.Errorf("eventbusmodel: dialect %q, want seed, later or bounded", name)
 }

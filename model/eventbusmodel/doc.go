@@ -4,7 +4,7 @@
 // This package serves Assay's suites, and those who want to study the model. To check your code against the model, use eventbustest or
 // ssetest.
 //
-// The bus machine ([Bus]) is a model.Machine in both dialects: publishers, subscribers that ask and wait, cursors, aborts and closes. It serves
+// The bus machine ([Bus]) is a model.Machine in every dialect: publishers, subscribers that ask and wait, cursors, aborts and closes. It serves
 // exhaustive exploration of small scopes ([NewBus] with [BusConfig]'s zero value or with one of [BusScopes]) and, without bounds, going in step with an
 // implementation. The reducer machine ([Reducer]) is the session view over frames. [ParseStream] reads a whole SSE body, [DecodeEnvelope] one envelope,
 // [ParseLastEventID] and [ParseMaxQueued] what a request carries.

@@ -23,7 +23,7 @@ func Laws() []model.Embodied {
 		model.Embody("Bus: invariant", state...),
 		model.Embody("Bus: edge invariant", edge...),
 		model.Embody("Reducer: edge invariant", view...),
-		model.Embody("BusConfig.Validate", "EVENTBUS-SUBSCRIBE-005"),
+		model.Embody("BusConfig.Validate", "EVENTBUS-SUBSCRIBE-005", "EVENTBUS-RING-011"),
 		model.Embody("ParseStream: octets and lines",
 			"EVENTBUS-SSE-010", "EVENTBUS-WHATWG-001", "EVENTBUS-WHATWG-002", "EVENTBUS-WHATWG-003", "EVENTBUS-WHATWG-016",
 		),

@@ -51,8 +51,8 @@ type ReducerConfig struct {
 // Validate reports the first field that is out of range.
 func (c ReducerConfig) Validate() error {
 	switch {
-	case c.Dialect != Seed && c.Dialect != Later:
-		return fmt.Errorf("eventbusmodel: config: Dialect is %d, want 0 or 1", c.Dialect)
+	case c.Dialect > Bounded:
+		return fmt.Errorf("eventbusmodel: config: Dialect is %d, want 0 to 2", c.Dialect)
 	case c.Most < 0:
 		return fmt.Errorf("eventbusmodel: config: Most is %d, want 0 or more", c.Most)
 	}
@@ -130,7 +130,7 @@ func (m *Reducer) passes(kind string) bool {
 	case TypeResync, "session_died", "session_closed", TypeEvicted, "stream_error", "session_snapshot":
 		return true
 	case "history_truncated", "session_recording_degraded":
-		return m.cfg.Dialect == Later
+		return m.cfg.Dialect >= Later
 	}
 	return false
 }

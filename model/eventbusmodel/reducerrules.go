@@ -76,7 +76,7 @@ func reducerRules() []reducerRule {
 		}},
 		{"EVENTBUS-REDUCER-002", "while a resync is awaited only some types are applied", func(m *Reducer, before View, f ReducerFrame, after View) (bool, error) {
 			some := append([]string{TypeResync, "session_snapshot"}, terminalTypes...)
-			if m.cfg.Dialect == Later {
+			if m.cfg.Dialect >= Later {
 				some = append(some, "session_recording_degraded", "history_truncated")
 			}
 			if !before.Awaiting || !good(m, f) || slices.Contains(some, f.Type) {

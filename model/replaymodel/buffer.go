@@ -29,6 +29,11 @@ type Contract struct {
 	EvictedOnly bool
 }
 
+// Admits reports whether count events, with so many bytes of data and of which the oldest has that age, are within all limits.
+func (c Contract) Admits(count, bytes int, age time.Duration) bool {
+	return (c.Count == 0 || count <= c.Count) && (c.Bytes == 0 || bytes+count*c.Overhead <= c.Bytes) && (c.Age == 0 || age < c.Age)
+}
+
 // An Event is what a buffer stores.
 type Event struct {
 	ID   string `json:"id"`
@@ -123,13 +128,9 @@ func (b *Buffer) Append(e Event) *partlaw.Violation {
 
 // Oldest returns the position of the oldest event that is promised, or Len if none is.
 func (b *Buffer) Oldest() int {
-	c := b.Contract
 	return sort.Search(len(b.events), func(i int) bool {
 		count := len(b.events) - i + b.shared - b.events[i].sharedBefore
-		return i >= b.restarted &&
-			(c.Count == 0 || count <= c.Count) &&
-			(c.Bytes == 0 || b.bytes-b.events[i].bytesBefore+count*c.Overhead <= c.Bytes) &&
-			(c.Age == 0 || b.now-b.events[i].at < c.Age)
+		return i >= b.restarted && b.Contract.Admits(count, b.bytes-b.events[i].bytesBefore, b.now-b.events[i].at)
 	})
 }
 

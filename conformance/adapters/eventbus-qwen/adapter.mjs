@@ -7,7 +7,7 @@
 
 import { Fault, Unsupported, serve } from '../serve.mjs';
 import { getEventListeners } from 'node:events';
-import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -21,18 +21,56 @@ process.stderr.write = (chunk) => {
 };
 
 const folder = resolve(process.argv[2] ?? process.env.ASSAY_QWEN_DIR ?? '.');
-const mark = 'EventBus subscriber limit reached';
 const release = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+
+// The names in a bundle are minified, and the types of frames are not. Only chunks that have these are imported.
+const frameTypes = ['replay_complete', 'slow_client_warning', 'client_evicted'];
+
+function isBus(exported) {
+  if (!['publish', 'subscribe', 'close'].every((method) => typeof exported?.prototype?.[method] === 'function')) return false;
+  try {
+    const bus = new exported();
+    const event = bus.publish({ type: 'note' });
+    bus.close();
+    return event?.id === 1;
+  } catch {
+    return false;
+  }
+}
 
 async function findBus() {
   const chunks = join(folder, 'chunks');
-  for (const name of readdirSync(chunks).filter((n) => n.endsWith('.js'))) {
-    const text = readFileSync(join(chunks, name), 'utf8');
-    if (!text.includes(mark)) continue;
-    const found = await import(pathToFileURL(join(chunks, name)));
-    if (found.EventBus) return { ...found, text };
+  const files = readdirSync(chunks).filter((name) => name.endsWith('.js')).map((name) => join(chunks, name));
+  // The daemon's large chunks name these frames too, and are slow to load.
+  const bySize = files.map((file) => ({ file, size: statSync(file).size })).sort((a, b) => a.size - b.size);
+  for (const { file } of bySize) {
+    const bytes = readFileSync(file);
+    if (!frameTypes.every((type) => bytes.includes(type))) continue;
+    const found = Object.values(await import(pathToFileURL(file))).find(isBus);
+    if (found) return found;
   }
-  throw new Error(`no chunk of ${chunks} exports EventBus`);
+  throw new Error(`no chunk of ${chunks} exports a class that publishes events as the bus does`);
+}
+
+// One sign of a dialect is enough, so that a bus which has lost one of its rules is still judged by all of them.
+async function dialectOf(EventBus) {
+  const bus = new EventBus(undefined, undefined, undefined, { maxRingBytes: 1 });
+  bus.publish({ type: 'note' });
+  bus.publish({ type: 'note' });
+  const first = await bus.subscribe({ lastEventId: 0 })[Symbol.asyncIterator]().next();
+  bus.close();
+  if (first.value?.id !== 1 || typeof bus.retain === 'function') return 'bounded';
+  return bus.epoch === undefined ? 'seed' : 'later';
+}
+
+function callsBack(EventBus) {
+  const bus = new EventBus();
+  let called = false;
+  bus.subscribe({ maxQueued: 1, onSubscriberDiagnostic: () => (called = true) });
+  bus.publish({ type: 'note' });
+  bus.publish({ type: 'note' });
+  bus.close();
+  return called;
 }
 
 async function findSDK() {
@@ -44,9 +82,11 @@ async function findSDK() {
   return undefined;
 }
 
-const { EventBus, text } = await findBus();
+const EventBus = await findBus();
 const sdk = await findSDK();
-const hasCallbacks = text.includes('onSubscriberDiagnostic');
+const ownDialect = await dialectOf(EventBus);
+const hasCallbacks = callsBack(EventBus);
+lines.length = 0;
 
 const buses = new Map();
 const subs = new Map();
@@ -61,6 +101,14 @@ const need = (map, name) => {
 };
 const isNew = (map, name) => {
   if (typeof name !== 'string' || map.has(name)) throw new Fault(`name is missing or taken: ${name}`);
+};
+const needDialect = (dialect) => {
+  if (dialect !== undefined && dialect !== ownDialect) throw new Unsupported(`dialect ${dialect}`);
+};
+// Returns a bus that has a method which not every release has.
+const having = (method, bus) => {
+  if (typeof need(buses, bus)[method] !== 'function') throw new Unsupported(`this release has no ${method}`);
+  return need(buses, bus);
 };
 
 // All that a bus does later is done in microtasks, so two macrotasks are a sure end of it.
@@ -152,15 +200,15 @@ async function ask(sub, count) {
 }
 
 const ops = {
-  new({ bus, dialect, ringSize, maxSubscribers, maxQueuedBytes, replayBudgetBytes }) {
+  new({ bus, dialect, ringSize, maxSubscribers, ...options }) {
     isNew(buses, bus);
-    if (dialect !== undefined && dialect !== 'later') throw new Unsupported(`dialect ${dialect}`);
-    buses.set(bus, new EventBus(ringSize, maxSubscribers, undefined, { maxQueuedBytes, replayBudgetBytes }));
+    needDialect(dialect);
+    buses.set(bus, new EventBus(ringSize, maxSubscribers, undefined, options));
   },
   clock(request) {
     now = request.now;
   },
-  subscribe({ bus, sub, lastEventId, maxQueued, epoch, aborted, diagnose }) {
+  subscribe({ bus, sub, lastEventId, maxQueued, epoch, aborted, diagnose, clientId }) {
     isNew(subs, sub);
     const controller = new AbortController();
     if (aborted) controller.abort();
@@ -168,6 +216,7 @@ const ops = {
     if (lastEventId !== undefined) options.lastEventId = lastEventId;
     if (maxQueued !== undefined) options.maxQueued = maxQueued;
     if (epoch !== undefined) options.epoch = epoch;
+    if (clientId !== undefined) options.clientId = clientId;
     if (diagnose !== undefined) {
       if (!hasCallbacks) throw new Unsupported('this release has no onSubscriberDiagnostic');
       options.onSubscriberDiagnostic = ({ type, data }) => {
@@ -183,6 +232,12 @@ const ops = {
     const published = need(buses, bus).publish(special(event, name));
     return { event: published === undefined ? null : shown(published) };
   },
+  retain({ bus, event, special: name }) {
+    const retained = having('retain', bus).retain(special(event, name));
+    return { event: retained === undefined ? null : shown(retained) };
+  },
+  replayable: ({ bus, lastEventId }) => ({ replayable: having('canReplayFrom', bus).canReplayFrom(lastEventId) }),
+  'close-client': ({ bus, clientId }) => ({ count: having('closeClientSubscribers', bus).closeClientSubscribers(clientId) }),
   burst({ bus, events, count, event }) {
     const target = need(buses, bus);
     let published = 0;
@@ -191,7 +246,7 @@ const ops = {
     }
     return { published, lastEventId: target.lastEventId };
   },
-  seed: ({ bus, events }) => ({ events: need(buses, bus).seedReplayEvents(events) }),
+  seed: ({ bus, events }) => ({ events: having('seedReplayEvents', bus).seedReplayEvents(events) }),
   next: ({ sub, count }) => ask(need(subs, sub), count),
   poll: ({ sub }) => ask(need(subs, sub), 0),
   drain: ({ sub }) => ask(need(subs, sub), Infinity),
@@ -238,7 +293,7 @@ const ops = {
     return { events };
   },
   reduce({ dialect, events }) {
-    if (dialect !== undefined && dialect !== 'later') throw new Unsupported(`dialect ${dialect}`);
+    needDialect(dialect);
     if (!sdk) throw new Unsupported('@qwen-code/sdk is not beside the package');
     const views = [sdk.createDaemonSessionViewState()];
     for (const event of events) views.push(sdk.reduceDaemonSessionEvent(views.at(-1), event));
@@ -251,13 +306,17 @@ await serve({
   hello: {
     software: `${release.name} ${release.version}`,
     roles: ['bus', ...(sdk ? ['sse-client', 'reducer'] : [])],
-    versions: ['later'],
+    versions: [ownDialect],
     options: hasCallbacks ? {} : { callbacks: 'this release has no onSubscriberDiagnostic' },
   },
   ops,
   members: {
-    new: ['bus', 'dialect', 'ringSize', 'maxSubscribers', 'maxQueuedBytes', 'replayBudgetBytes'], clock: ['now'],
-    subscribe: ['bus', 'sub', 'lastEventId', 'maxQueued', 'epoch', 'aborted', 'diagnose'], publish: ['bus', 'event', 'special'],
+    new: [
+      'bus', 'dialect', 'ringSize', 'maxSubscribers', 'maxQueuedBytes', 'replayBudgetBytes',
+      'maxRingBytes', 'oversizedFrameThresholdBytes', 'maxOversizedRingBytes', 'oversizedFrameRetentionMs',
+    ],
+    clock: ['now'], retain: ['bus', 'event', 'special'], replayable: ['bus', 'lastEventId'], 'close-client': ['bus', 'clientId'],
+    subscribe: ['bus', 'sub', 'lastEventId', 'maxQueued', 'epoch', 'aborted', 'diagnose', 'clientId'], publish: ['bus', 'event', 'special'],
     burst: ['bus', 'events', 'count', 'event'], seed: ['bus', 'events'], next: ['sub', 'count'], poll: ['sub'], drain: ['sub'],
     return: ['sub'], abort: ['sub'], close: ['bus'], state: ['bus'], listeners: ['sub'], diagnostics: [], sized: [],
     parse: ['chunks'], reduce: ['dialect', 'events'],

@@ -16,7 +16,7 @@
   file: impl/eventbus/subscription.go
   find: |-
     s.moveTo(gone)
-    		s.detached, s.end, s.marks = true, gone, nil
+    	s.detached, s.end, s.marks = true, gone, nil
   replace: |-
     s.moveTo(gone)
     		s.detached, s.end = true, gone
@@ -27,11 +27,14 @@
 
 - name: abort-keeps-the-slot
   file: impl/eventbus/subscription.go
-  find: 's.takeOff(&after)'
+  find: |-
+    s.chunk.Store(nil)
+    	s.takeOff(after)
   replace: |-
-    s.raise()
+    s.chunk.Store(nil)
+    	s.raise()
     		for !s.waiters.empty() {
-    			s.serve(nil, &after)
+    			s.serve(nil, after)
     		}
   breaks: [EVENTBUS-ABORT-002]
 

@@ -7,13 +7,13 @@
   law: EVENTBUS-ABORT-003
   by: case eventbus/bus/abort/signal-aborted-before@later
 - mutant: abort-keeps-forced-frames
-  hash: 1806794d5119
+  hash: 472787f4ce00
   law: EVENTBUS-ABORT-001
-  by: case eventbus/bus/abort/drops-forced-frames@later
+  by: case eventbus/bus/abort/drops-forced-frames@bounded
 - mutant: abort-keeps-the-slot
-  hash: 09e2b90a78bb
+  hash: 7c2eba9dcd2d
   law: EVENTBUS-ABORT-002
-  by: case eventbus/bus/abort/releases-the-slot-at-once@later
+  by: case eventbus/bus/abort/releases-the-slot-at-once@bounded
 - mutant: abort-leaves-a-parked-ask-waiting
   hash: 296b3b2459f6
   law: EVENTBUS-ABORT-001
@@ -42,6 +42,10 @@
   hash: f2fae36e1261
   law: EVENTBUS-SUBSCRIBE-007
   by: case eventbus/bus/subscribe/count-at-random@later
+- mutant: age-is-by-the-given-timestamp
+  hash: 2e8de73a291f
+  law: EVENTBUS-RING-010
+  by: case eventbus/bus/ring/age-is-by-the-clock-of-the-bus@bounded
 - mutant: answer-begins-without-its-role
   hash: 426c9c5c58cc
   law: EVENTBUS-STREAM-009
@@ -54,6 +58,26 @@
   hash: 7b70a2ed5483
   law: EVENTBUS-STREAM-010
   by: case eventbus/sse/llm/documented
+- mutant: app-has-no-fallback
+  hash: ccc061ebec82
+  law: EVENTBUS-QUEUE-012
+  by: case eventbus/bus/queue/app-is-queued-without-html@bounded
+- mutant: app-without-text-has-a-fallback
+  hash: bcad3050f06a
+  law: EVENTBUS-QUEUE-012
+  by: case eventbus/bus/queue/only-an-app-has-a-fallback@bounded
+- mutant: can-replay-ignores-the-budget
+  hash: 2c1ad13e8026
+  law: EVENTBUS-REPLAY-012
+  by: case eventbus/bus/replay/can-replay-from-every-cursor@bounded
+- mutant: can-replay-needs-the-cursor-event
+  hash: 996f7a77e1fe
+  law: EVENTBUS-REPLAY-012
+  by: case eventbus/bus/replay/can-replay-after-expiry@bounded
+- mutant: can-replay-when-closed
+  hash: 0bee6e5f00a3
+  law: EVENTBUS-REPLAY-012
+  by: case eventbus/bus/replay/closed-bus-cannot-replay@bounded
 - mutant: client-asks-for-max-queued-of-anybody
   hash: f201ba6cc6c5
   law: EVENTBUS-HTTP-013
@@ -87,9 +111,9 @@
   law: EVENTBUS-CLOSE-001
   by: case eventbus/bus/close/buffered-events-drain@later
 - mutant: close-keeps-the-abort-listeners
-  hash: 400345f49a37
+  hash: e71444cacf03
   law: EVENTBUS-CLOSE-005
-  by: case eventbus/bus/close/detaches-listeners@later
+  by: case eventbus/bus/close/detaches-listeners@bounded
 - mutant: close-leaves-a-parked-ask-waiting
   hash: 243963ceeb58
   law: EVENTBUS-CLOSE-001
@@ -122,6 +146,14 @@
   hash: 3ffa59085c73
   law: EVENTBUS-CLOSE-002
   by: case eventbus/bus/close/empties-the-set-and-is-idempotent@later
+- mutant: closed-client-keeps-its-backlog
+  hash: d6f701ad8e52
+  law: EVENTBUS-ABORT-007
+  by: case eventbus/bus/abort/client-is-closed@bounded
+- mutant: closing-a-client-closes-all-clients
+  hash: 8456642d1923
+  law: EVENTBUS-ABORT-007
+  by: case eventbus/bus/abort/client-is-closed@bounded
 - mutant: concurrency-ask-is-served-twice
   hash: 4210e89c4529
   law: EVENTBUS-CONCURRENCY-001
@@ -222,6 +254,14 @@
   hash: 3e0616d4fbe7
   law: EVENTBUS-EVICT-001
   by: case eventbus/bus/evict/first-refusal-is-enough@later
+- mutant: fallback-counts-as-the-whole-app
+  hash: 878c4eade0fa
+  law: EVENTBUS-QUEUE-012
+  by: case eventbus/bus/queue/fallback-counts-with-its-own-size@bounded
+- mutant: fallback-passes-the-byte-cap
+  hash: 30f9177832d2
+  law: EVENTBUS-QUEUE-012
+  by: case eventbus/bus/queue/fallback-at-the-byte-cap@bounded
 - mutant: http-any-snapshot-will-do
   hash: ff5ac219a4bc
   law: EVENTBUS-HTTP-008
@@ -447,7 +487,7 @@
   law: EVENTBUS-LIMIT-005
   by: case eventbus/server/limit/status-429@later
 - mutant: limit-over-http-is-429-in-seed
-  hash: e869b06327a5
+  hash: 00e6aadfff6e
   law: EVENTBUS-LIMIT-004
   by: case eventbus/server/limit/stream-error@seed
 - mutant: limit-over-http-is-503
@@ -455,9 +495,9 @@
   law: EVENTBUS-LIMIT-005
   by: case eventbus/server/limit/status-429@later
 - mutant: limit-over-http-is-a-stream-in-later
-  hash: bc5ea2fe07c1
+  hash: f57b6310384c
   law: EVENTBUS-LIMIT-005
-  by: case eventbus/server/limit/status-429@later
+  by: case eventbus/server/limit/status-429@bounded
 - mutant: limit-over-http-says-nothing
   hash: 7ee69522a72e
   law: EVENTBUS-LIMIT-004
@@ -466,12 +506,36 @@
   hash: 08312bf4c8a7
   law: EVENTBUS-LIMIT-003
   by: case eventbus/bus/limit/every-exit-frees-a-slot@later
+- mutant: oversized-begins-above-the-threshold
+  hash: 3b3b6c7fcff4
+  law: EVENTBUS-RING-009
+  by: case eventbus/bus/ring/default-oversized-share@bounded
+- mutant: oversized-expire-a-moment-late
+  hash: 10e88811777e
+  law: EVENTBUS-RING-010
+  by: case eventbus/bus/ring/age-is-by-the-clock-of-the-bus@bounded
+- mutant: oversized-expire-only-at-a-publish
+  hash: f3afa091ec25
+  law: EVENTBUS-RING-010
+  by: case eventbus/bus/ring/age-is-by-the-clock-of-the-bus@bounded
+- mutant: oversized-have-no-share
+  hash: 1ef83cc37a92
+  law: EVENTBUS-RING-009
+  by: case eventbus/bus/ring/default-oversized-share@bounded
+- mutant: oversized-never-expire
+  hash: 2056e4a120fa
+  law: EVENTBUS-RING-010
+  by: case eventbus/bus/ring/age-is-by-the-clock-of-the-bus@bounded
+- mutant: oversized-share-drops-the-newest
+  hash: a41a4b10c545
+  law: EVENTBUS-RING-009
+  by: case eventbus/bus/ring/oversized-share@bounded
 - mutant: parts-gap-of-one-is-silent
   hash: 6dc9b9ef15ec
   law: PARTS-REPLAY-002
   by: case parts/replay-buffer/gaps
 - mutant: parts-id-is-taken-before-the-lock
-  hash: 1ccae5785d2f
+  hash: 8b40458c2dae
   law: PARTS-CALL-002
   by: case parts/replay-buffer/concurrent
 - mutant: parts-ids-wrap-at-1024
@@ -607,7 +671,7 @@
   law: EVENTBUS-PUBLISH-008
   by: case eventbus/bus/publish/unencodable-burns-no-id@later
 - mutant: publish-refuses-what-has-no-text-early
-  hash: 548e7b096a4e
+  hash: 7ccf11818026
   law: EVENTBUS-PUBLISH-007
   by: case eventbus/bus/publish/unencodable-adds-no-octets@seed
 - mutant: publish-replaces-negative-timestamps
@@ -703,7 +767,7 @@
   law: EVENTBUS-QUEUE-007
   by: case eventbus/bus/queue/draining-all-makes-the-queue-empty@later
 - mutant: queue-size-is-computed-at-once-in-seed
-  hash: 8904104f7ab3
+  hash: 1b3fb64520a0
   law: EVENTBUS-QUEUE-009
   by: case eventbus/bus/queue/direct-delivery-is-not-sized@seed
 - mutant: queue-size-is-computed-twice
@@ -1059,9 +1123,9 @@
   law: EVENTBUS-RESYNC-004
   by: case eventbus/bus/resync/is-not-terminal@later
 - mutant: resync-right-epoch-stands-for-the-cursor
-  hash: 8bc384ecd17a
+  hash: cb4b809255ed
   law: EVENTBUS-RESYNC-009
-  by: case eventbus/bus/resync/epoch-does-not-lift-the-numeric-rule@later
+  by: case eventbus/bus/resync/epoch-does-not-lift-the-numeric-rule@bounded
 - mutant: resync-ring-evicted-counts-what-is-lost
   hash: 146762ab8d73
   law: EVENTBUS-RESYNC-002
@@ -1078,10 +1142,34 @@
   hash: 71718c9ffa51
   law: EVENTBUS-RESYNC-012
   by: case eventbus/bus/resync/history-behind-the-cursor@later
+- mutant: retain-counts-against-a-subscriber
+  hash: b37f2d8f95dc
+  law: EVENTBUS-PUBLISH-009
+  by: case eventbus/bus/publish/retain-fills-no-queue@bounded
+- mutant: retain-delivers
+  hash: 2a3b98824695
+  law: EVENTBUS-PUBLISH-009
+  by: case eventbus/bus/publish/retain-fills-no-queue@bounded
+- mutant: ring-bytes-have-no-upper-limit
+  hash: ce385fec67f9
+  law: EVENTBUS-RING-011
+  by: case eventbus/bus/ring/bounds-out-of-range@bounded
+- mutant: ring-drops-at-its-byte-bound
+  hash: 2264dfb94046
+  law: EVENTBUS-RING-008
+  by: case eventbus/bus/ring/bytes-at-their-bound@bounded
+- mutant: ring-drops-one-event-for-its-bytes
+  hash: e3e2f03e76e6
+  law: EVENTBUS-RING-008
+  by: case eventbus/bus/ring/bytes-at-their-bound@bounded
 - mutant: ring-drops-two-at-a-time
   hash: 5fcb68a871a8
   law: EVENTBUS-RING-002
   by: case eventbus/bus/ring/burst-beyond-its-size@later
+- mutant: ring-has-no-byte-bound
+  hash: 7ed309a239d9
+  law: EVENTBUS-RING-008
+  by: case eventbus/bus/ring/bytes-at-their-bound@bounded
 - mutant: ring-holds-warnings
   hash: 5918ceebc0d2
   law: EVENTBUS-RING-003
@@ -1118,6 +1206,10 @@
   hash: 43f7b75263c6
   law: EVENTBUS-RING-001
   by: case eventbus/bus/ring/default-drops-at-8001@later
+- mutant: ring-of-16-mib-by-default
+  hash: bdc780f2dde7
+  law: EVENTBUS-RING-008
+  by: case eventbus/bus/ring/default-bytes-are-8-mib@bounded
 - mutant: ring-replays-frames-of-others
   hash: 336572b14978
   law: EVENTBUS-RING-003
@@ -1483,13 +1575,13 @@
   law: EVENTBUS-WARN-010
   by: case eventbus/server/warn/is-private@later
 - mutant: warn-has-byte-fields-in-seed
-  hash: 07c59b55f9b6
+  hash: 461d89bcf430
   law: EVENTBUS-WARN-008
   by: case eventbus/server/warn/base-members@seed
 - mutant: warn-has-no-byte-fields
-  hash: 4479e942c505
+  hash: 1cb7fccbfca9
   law: EVENTBUS-WARN-009
-  by: case eventbus/bus/warn/byte-fields-and-threshold@later
+  by: case eventbus/bus/warn/byte-fields-and-threshold@bounded
 - mutant: warn-in-front-of-its-trigger
   hash: 6dd7e41e763e
   law: EVENTBUS-WARN-007

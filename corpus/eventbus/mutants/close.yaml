@@ -85,10 +85,12 @@
 - name: close-keeps-the-abort-listeners
   file: impl/eventbus/bus.go
   find: |-
-    b.mu.Unlock()
+    newBounds(b.config)
+    	b.mu.Unlock()
     	after.run()
   replace: |-
-    b.mu.Unlock()
+    newBounds(b.config)
+    	b.mu.Unlock()
     	after.detached = nil
     	after.run()
   breaks: [EVENTBUS-CLOSE-005]

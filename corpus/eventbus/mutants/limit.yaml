@@ -36,7 +36,7 @@
 
 - name: limit-over-http-is-429-in-seed
   file: impl/eventbus/sse/handler.go
-  find: 'if errors.As(err, &limit) && h.bus.Dialect() == eventbus.Later {'
+  find: 'if errors.As(err, &limit) && h.bus.Dialect() >= eventbus.Later {'
   replace: 'if errors.As(err, &limit) {'
   breaks: [EVENTBUS-LIMIT-004]
 
@@ -57,8 +57,8 @@
 
 - name: limit-over-http-is-a-stream-in-later
   file: impl/eventbus/sse/handler.go
-  find: 'if errors.As(err, &limit) && h.bus.Dialect() == eventbus.Later {'
-  replace: 'if errors.As(err, &limit) && h.bus.Dialect() > eventbus.Later {'
+  find: 'if errors.As(err, &limit) && h.bus.Dialect() >= eventbus.Later {'
+  replace: 'if errors.As(err, &limit) && h.bus.Dialect() > eventbus.Bounded {'
   breaks: [EVENTBUS-LIMIT-005]
 
 - name: limit-over-http-is-503

@@ -41,8 +41,8 @@
   breaks: [PARTS-CALL-001]
 - name: parts-id-is-taken-before-the-lock
   file: impl/eventbus/publish.go
-  find: "b.append(e, size, known, &after)"
-  replace: "id := b.lastID() + 1\n\tb.mu.Unlock()\n\tturn := make(chan struct{})\n\tgo close(turn)\n\tgo func() {}() // sends the first goroutine to the back of the run queue\n\t<-turn\n\tb.mu.Lock()\n\tb.append(e, size, known, &after)\n\te.ID = id"
+  find: "b.append(e, size, known, now, &after)"
+  replace: "id := b.lastID() + 1\n\tb.mu.Unlock()\n\tturn := make(chan struct{})\n\tgo close(turn)\n\tgo func() {}() // sends the first goroutine to the back of the run queue\n\t<-turn\n\tb.mu.Lock()\n\tb.append(e, size, known, now, &after)\n\te.ID = id"
   breaks: [PARTS-CALL-002]
 - name: parts-ring-never-evicts
   file: impl/eventbus/publish.go

@@ -151,7 +151,7 @@
 
 - name: publish-refuses-what-has-no-text-early
   file: impl/eventbus/publish.go
-  find: 'if e.rest != nil && b.config.Dialect == Later {'
+  find: 'if e.rest != nil && b.config.Dialect >= Later {'
   replace: 'if e.rest != nil {'
   breaks: [EVENTBUS-PUBLISH-007]
 

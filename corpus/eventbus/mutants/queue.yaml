@@ -110,7 +110,7 @@
 
 - name: queue-size-is-computed-at-once-in-seed
   file: impl/eventbus/publish.go
-  find: 'if !known && !b.closed && b.someoneBuffers() {'
+  find: 'if !known && !b.closed && (b.config.boundsBytes() || b.someoneBuffers()) {'
   replace: 'if !known && !b.closed {'
   breaks: [EVENTBUS-QUEUE-009]
 

@@ -102,7 +102,7 @@
   file: impl/eventbus/subscribe.go
   find: 'case cursor >= next:'
   replace: |-
-    case cursor >= next && o.Epoch != "" && b.config.Dialect == Later:
+    case cursor >= next && o.Epoch != "" && b.config.Dialect >= Later:
     		start = s.liveFrom
     	case cursor >= next:
   breaks: [EVENTBUS-RESYNC-009]

@@ -142,14 +142,14 @@
 
 - name: warn-has-byte-fields-in-seed
   file: impl/eventbus/admit.go
-  find: 'if b.config.Dialect == Later {'
+  find: 'if b.config.Dialect >= Later {'
   replace: 'if b.config.Dialect >= Seed {'
   breaks: [EVENTBUS-WARN-008]
 
 - name: warn-has-no-byte-fields
   file: impl/eventbus/admit.go
-  find: 'if b.config.Dialect == Later {'
-  replace: 'if b.config.Dialect > Later {'
+  find: 'if b.config.Dialect >= Later {'
+  replace: 'if b.config.Dialect > Bounded {'
   breaks: [EVENTBUS-WARN-009]
 
 - name: warn-threshold-is-one-of-two

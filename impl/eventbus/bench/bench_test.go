@@ -32,7 +32,10 @@ type rig struct {
 // newRig returns a rig whose events carry an encoded payload, or a value to be encoded by the bus. Without drain, caps are
 // never reached.
 func newRig(tb testing.TB, ring, subs int, encoded, drain bool) *rig {
-	c := eventbus.Config{Dialect: eventbus.Later, RingSize: ring}
+	return newRigOf(tb, eventbus.Config{Dialect: eventbus.Later, RingSize: ring}, subs, encoded, drain)
+}
+
+func newRigOf(tb testing.TB, c eventbus.Config, subs int, encoded, drain bool) *rig {
 	o := eventbus.Options{}
 	if !drain {
 		c.MaxQueuedBytes, o.MaxQueued = 1<<53-1, math.MaxInt
@@ -48,7 +51,7 @@ func newRig(tb testing.TB, ring, subs int, encoded, drain bool) *rig {
 		tb.Fatal(err)
 	}
 	r.in = eventbus.Input{Type: "session_update", Data: payload}
-	for range ring {
+	for range c.RingSize {
 		bus.Publish(r.in)
 	}
 	if !encoded {

@@ -69,7 +69,7 @@ func NewHandler(bus *eventbus.Bus, cfg Config) (*Handler, error) {
 	if err := cfg.Validate(); err != nil {
 		return nil, err
 	}
-	later := bus.Dialect() == eventbus.Later
+	later := bus.Dialect() >= eventbus.Later
 	if cfg.Heartbeat == 0 && later {
 		cfg.Heartbeat = DefaultHeartbeat
 	}
@@ -144,7 +144,7 @@ func (h *Handler) options(r *http.Request) (eventbus.Options, error) {
 	if ok {
 		o.After = eventbus.After(id)
 	}
-	if h.bus.Dialect() == eventbus.Later {
+	if h.bus.Dialect() >= eventbus.Later {
 		value, bad := epoch(r.Header)
 		if bad != "" {
 			h.cfg.Logger.Warn("rejected "+EpochHeader, "remote", r.RemoteAddr, "value", short(bad))
@@ -169,7 +169,7 @@ func (h *Handler) header(w http.ResponseWriter) {
 	header.Set("Cache-Control", "no-cache, no-transform")
 	header.Set("X-Accel-Buffering", "no")
 	header.Set("X-Content-Type-Options", "nosniff")
-	if h.bus.Dialect() == eventbus.Later {
+	if h.bus.Dialect() >= eventbus.Later {
 		header.Set(EpochHeader, h.bus.Epoch())
 	}
 	w.WriteHeader(http.StatusOK)
@@ -179,7 +179,7 @@ func (h *Handler) header(w http.ResponseWriter) {
 func (h *Handler) full(w http.ResponseWriter, r *http.Request, err error) {
 	h.cfg.Logger.Warn("event stream refused", "remote", r.RemoteAddr, "error", err)
 	var limit *eventbus.SubscriberLimitError
-	if errors.As(err, &limit) && h.bus.Dialect() == eventbus.Later {
+	if errors.As(err, &limit) && h.bus.Dialect() >= eventbus.Later {
 		// EVENTBUS-LIMIT-005
 		w.Header().Set("Retry-After", "5")
 		(&Refusal{

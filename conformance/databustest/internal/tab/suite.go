@@ -46,5 +46,5 @@ func probe(_ context.Context, t *conformance.T) conformance.Capabilities {
 	if !t.Target().Reference() && len(caps.Versions) > 0 {
 		caps.State = b.LearnDialect(caps.Versions[0])
 	}
-	return caps
+	return suitedef.Original{Package: "cross-tab-worker-databus", Release: "0.1.0"}.Named(caps)
 }

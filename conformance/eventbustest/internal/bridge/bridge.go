@@ -88,6 +88,12 @@ func (g *bridge) carryOut(r *adapter.Request) (any, error) {
 		return adapter.Op(r, g.burst)
 	case "seed":
 		return adapter.Op(r, g.seed)
+	case "retain":
+		return adapter.Op(r, g.retain)
+	case "replayable":
+		return adapter.Op(r, g.replayable)
+	case "close-client":
+		return adapter.Op(r, g.closeClient)
 	case "next":
 		return adapter.Op(r, func(q driver.SubRequest) (any, error) { return g.ask(q, q.Count) })
 	case "drain":
@@ -127,7 +133,12 @@ func (g *bridge) hello(r *adapter.Request) (any, error) {
 	if g.extras.reduce != nil {
 		h.Roles = append(h.Roles, "reducer")
 	}
-	for _, dialect := range driver.BothDialects {
+	mayBeBounded := true
+	for _, dialect := range driver.AllDialects {
+		// A factory that was written before this dialect may take its name for that of another.
+		if slices.Contains(driver.SinceBounded, dialect) && !mayBeBounded {
+			continue
+		}
 		bus, err := g.factory(Settings{Dialect: dialect, Now: g.clock, Diagnose: g.line})
 		switch {
 		case errors.Is(err, ErrDialect):
@@ -136,6 +147,9 @@ func (g *bridge) hello(r *adapter.Request) (any, error) {
 			return nil, err
 		}
 		h.Versions = append(h.Versions, dialect)
+		if _, ok := bus.(BoundedBus); !ok {
+			mayBeBounded = false
+		}
 		if _, ok := bus.(Seeder); !ok {
 			h.Options[driver.Seeding] = "the bus has no Seed"
 		}
@@ -180,7 +194,7 @@ func (g *bridge) create(q driver.NewRequest) (any, error) {
 	subscribers, err2 := goNumber("maxSubscribers", q.MaxSubscribers)
 	queued, err3 := goNumber("maxQueuedBytes", q.MaxQueuedBytes)
 	budget, err4 := goNumber("replayBudgetBytes", q.ReplayBudgetBytes)
-	if err := errors.Join(err1, err2, err3, err4); err != nil {
+	if err := errors.Join(err1, err2, err3, err4, readBounds(q, &s)); err != nil {
 		return nil, err
 	}
 	s.RingSize, s.MaxSubscribers, s.MaxQueuedBytes, s.ReplayBudgetBytes = int(ring), int(subscribers), queued, budget
@@ -232,11 +246,16 @@ func (g *bridge) publish(q driver.PublishRequest) (any, error) {
 	if err != nil {
 		return nil, err
 	}
+	return g.store(q, bus.Publish)
+}
+
+// store passes the event of a request to Publish or Retain.
+func (g *bridge) store(q driver.PublishRequest, call func(Event) (any, bool)) (any, error) {
 	event, err := g.event(q.Event, q.Special)
 	if err != nil {
 		return nil, err
 	}
-	frame, ok := bus.Publish(event)
+	frame, ok := call(event)
 	if !ok {
 		return map[string]any{"event": nil}, nil
 	}

@@ -13,12 +13,17 @@ type Factory func(Settings) (Bus, error)
 
 // Settings configures a new bus. A zero number selects the implementation's default.
 type Settings struct {
-	Dialect           string // "seed" or "later"
+	Dialect           string // "seed", "later" or "bounded"
 	RingSize          int    // events
 	MaxSubscribers    int
 	MaxQueuedBytes    int64 // bytes of live frames, per subscriber
-	ReplayBudgetBytes int64 // bytes; only in the "later" dialect
-	// Now is the wall clock for event timestamps. If a bus uses another clock, its timestamps cannot be checked against this one.
+	ReplayBudgetBytes int64 // bytes; not in the "seed" dialect
+	// The bounds of the ring are set only in the "bounded" dialect.
+	MaxRingBytes          int64
+	OversizedFrameBytes   int64 // oversizedFrameThresholdBytes
+	MaxOversizedRingBytes int64
+	OversizedRetention    time.Duration // math.MaxInt64: events never expire
+	// Now is the wall clock for the timestamps and the ages of events. If a bus uses another clock, these cannot be checked against this one.
 	Now func() time.Time
 	// Diagnose receives each diagnostic line that the bus would otherwise log. It may be called from any goroutine.
 	Diagnose func(line string)
@@ -48,6 +53,17 @@ type Seeder interface {
 // An Epocher is a Bus with an epoch token (EVENTBUS-ID-007). The seed dialect has no epochs, so its buses return an empty token.
 type Epocher interface {
 	Epoch() string
+}
+
+// A BoundedBus is a Bus with the operations of the "bounded" dialect. A [Factory] is asked for that dialect unless it makes a bus of an
+// older dialect that is no BoundedBus.
+type BoundedBus interface {
+	// Retain is Publish without delivery to subscribers (EVENTBUS-PUBLISH-009).
+	Retain(Event) (frame any, ok bool)
+	// CanReplayFrom reports whether a resume after the id would be complete (EVENTBUS-REPLAY-012).
+	CanReplayFrom(id int64) bool
+	// CloseClient aborts the subscriptions that have this SubscribeOptions.Client, and returns their number (EVENTBUS-ABORT-007).
+	CloseClient(client string) int
 }
 
 // A Subscription is one consumer's side of a Bus.
@@ -80,6 +96,7 @@ type SubscribeOptions struct {
 	After     *int64 // the cursor; nil: none
 	MaxQueued int    // live frames; 0: the default
 	Epoch     string // empty: absent
+	Client    string // clientId; empty: absent
 	// Signal is the abort signal. It is already done if the case subscribes with an aborted signal. Otherwise it is never cancelled: the
 	// case calls Abort instead. If the bus watches it with context.AfterFunc, the suite can count the listeners.
 	Signal context.Context

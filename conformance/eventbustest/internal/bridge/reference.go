@@ -28,6 +28,8 @@ func Reference(s Settings) (Bus, error) {
 	bus, err := eventbus.New(eventbus.Config{
 		Dialect: dialect, RingSize: s.RingSize, MaxSubscribers: s.MaxSubscribers,
 		MaxQueuedBytes: s.MaxQueuedBytes, ReplayBudgetBytes: s.ReplayBudgetBytes, Now: s.Now,
+		MaxRingBytes: s.MaxRingBytes, OversizedFrameBytes: s.OversizedFrameBytes,
+		MaxOversizedRingBytes: s.MaxOversizedRingBytes, OversizedRetention: s.OversizedRetention,
 		Diagnose: func(d eventbus.Diagnostic) { s.Diagnose(fmt.Sprintf("eventbus: %s %s", d.Kind, d.Data.JSON())) },
 	})
 	if err != nil {
@@ -71,6 +73,15 @@ func (b referenceBus) Publish(e Event) (any, bool) {
 	return referenceFrame{published}, ok
 }
 
+// Retain implements [BoundedBus].
+func (b referenceBus) Retain(e Event) (any, bool) {
+	retained, ok := b.Bus.Retain(input(e))
+	return referenceFrame{retained}, ok
+}
+
+// CloseClient implements [BoundedBus].
+func (b referenceBus) CloseClient(client string) int { return b.AbortClient(client) }
+
 // Seed implements [Seeder].
 func (b referenceBus) Seed(events []Event) []any {
 	var in []eventbus.Input
@@ -89,7 +100,7 @@ func (b referenceBus) CallsBack() bool { return true }
 
 // Subscribe implements [Bus].
 func (b referenceBus) Subscribe(o SubscribeOptions) (Subscription, error) {
-	options := eventbus.Options{MaxQueued: o.MaxQueued, Epoch: o.Epoch}
+	options := eventbus.Options{MaxQueued: o.MaxQueued, Epoch: o.Epoch, Client: o.Client}
 	if o.After != nil {
 		options.After = eventbus.After(*o.After)
 	}

@@ -34,7 +34,7 @@ func parseByReference(chunks []driver.ParseChunk) driver.EventsReply {
 
 // reduceByReference returns the fresh view and the view after each event.
 func reduceByReference(dialect string, events []json.RawMessage) ([]json.RawMessage, error) {
-	known := map[string]reducer.Dialect{"": reducer.Later, "later": reducer.Later, "seed": reducer.Seed}
+	known := map[string]reducer.Dialect{"": reducer.Later, "later": reducer.Later, "bounded": reducer.Later, "seed": reducer.Seed}
 	d, ok := known[dialect]
 	if !ok {
 		return nil, fmt.Errorf("no dialect %q", dialect)

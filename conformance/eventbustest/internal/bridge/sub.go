@@ -46,7 +46,7 @@ func (g *bridge) subscribe(q driver.SubscribeRequest) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	o := SubscribeOptions{MaxQueued: int(queued)}
+	o := SubscribeOptions{MaxQueued: int(queued), Client: q.ClientID}
 	if q.LastEventID != nil {
 		var after int64
 		if err := json.Unmarshal(q.LastEventID, &after); err != nil || string(q.LastEventID) == "null" {

@@ -13,7 +13,7 @@ func busAbortCases() []conformance.Case {
 			ID:       "eventbus/bus/abort/drops-the-buffer",
 			Title:    "three buffered events, then an abort",
 			Laws:     []string{"EVENTBUS-ABORT-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub := bus.Subscribe()
@@ -27,7 +27,7 @@ func busAbortCases() []conformance.Case {
 			ID:       "eventbus/bus/abort/drops-forced-frames",
 			Title:    "an abort with a resync, a replay and a warning in the buffer, at once and after some were taken",
 			Laws:     []string{"EVENTBUS-ABORT-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, taken := range []int{0, 1, 3, 5, 7} {
 					bus := b.New(driver.BusSettings{RingSize: 2})
@@ -46,7 +46,7 @@ func busAbortCases() []conformance.Case {
 			ID:       "eventbus/bus/abort/ends-a-pending-ask",
 			Title:    "a consumer that waits, then an abort",
 			Laws:     []string{"EVENTBUS-ABORT-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub := bus.Subscribe()
@@ -62,7 +62,7 @@ func busAbortCases() []conformance.Case {
 			ID:       "eventbus/bus/abort/releases-the-slot-at-once",
 			Title:    "subscriberCount right behind an abort, before any ask",
 			Laws:     []string{"EVENTBUS-ABORT-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{MaxSubscribers: 3})
 				subs := []*driver.Sub{bus.Subscribe(), bus.Subscribe(driver.ResumeAfter(0)), bus.Subscribe()}
@@ -79,7 +79,7 @@ func busAbortCases() []conformance.Case {
 			ID:       "eventbus/bus/abort/releases-the-slot-of-a-waiting-consumer",
 			Title:    "an abort while the consumer waits, others go on",
 			Laws:     []string{"EVENTBUS-ABORT-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub, other := bus.Subscribe(), bus.Subscribe()
@@ -94,7 +94,7 @@ func busAbortCases() []conformance.Case {
 			ID:       "eventbus/bus/abort/signal-aborted-before",
 			Title:    "subscribing with a signal that is aborted already, with every kind of cursor",
 			Laws:     []string{"EVENTBUS-ABORT-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{RingSize: 3})
 				bus.Burst(5)
@@ -114,7 +114,7 @@ func busAbortCases() []conformance.Case {
 			ID:       "eventbus/bus/abort/signal-aborted-before-frees-its-slot",
 			Title:    "more subscriptions with an aborted signal than there are slots",
 			Laws:     []string{"EVENTBUS-ABORT-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{MaxSubscribers: 2})
 				bus.Subscribe()
@@ -134,7 +134,7 @@ func busAbortCases() []conformance.Case {
 			ID:       "eventbus/bus/abort/all-pairs-of-exits",
 			Title:    "abort, return, eviction and close, each behind each",
 			Laws:     []string{"EVENTBUS-ABORT-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, first := range exits {
 					for _, second := range exits {
@@ -147,7 +147,7 @@ func busAbortCases() []conformance.Case {
 			ID:       "eventbus/bus/abort/all-pairs-of-exits-of-a-waiting-consumer",
 			Title:    "the same with a consumer that waits when the first exit comes",
 			Laws:     []string{"EVENTBUS-ABORT-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, first := range exits {
 					for _, second := range exits {
@@ -160,7 +160,7 @@ func busAbortCases() []conformance.Case {
 			ID:       "eventbus/bus/abort/all-exits-in-a-row",
 			Title:    "every exit three times, in several orders",
 			Laws:     []string{"EVENTBUS-ABORT-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, order := range [][]string{
 					{"abort", "return", "evict", "abort", "return", "evict", "abort", "return", "evict"},
@@ -177,7 +177,7 @@ func busAbortCases() []conformance.Case {
 			ID:       "eventbus/bus/abort/frees-no-slot-of-another",
 			Title:    "exits of a subscription whose slot another has taken",
 			Laws:     []string{"EVENTBUS-ABORT-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, first := range exits[:3] {
 					bus := b.New(driver.BusSettings{MaxSubscribers: 2})
@@ -204,7 +204,7 @@ func busAbortCases() []conformance.Case {
 			ID:       "eventbus/bus/abort/return-releases-the-slot",
 			Title:    "leaving the loop before and after the first item",
 			Laws:     []string{"EVENTBUS-ABORT-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for taken := range 3 {
 					bus := b.New(driver.BusSettings{})
@@ -226,7 +226,7 @@ func busAbortCases() []conformance.Case {
 			ID:       "eventbus/bus/abort/return-is-no-eviction",
 			Title:    "what the side channel says of a subscription that was left",
 			Laws:     []string{"EVENTBUS-ABORT-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    conformance.Needs{Options: []string{driver.DiagnosticText}},
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
@@ -243,7 +243,7 @@ func busAbortCases() []conformance.Case {
 			ID:       "eventbus/bus/abort/return-keeps-the-buffer",
 			Title:    "asking again behind a return",
 			Laws:     []string{"EVENTBUS-ABORT-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub := bus.Subscribe()

@@ -63,7 +63,7 @@ func TestBrokenBusIsSeen(t *testing.T) {
 	tiered.GoesRed(t, 1, []suitetest.Broken{
 		{Name: "v 2 in every frame", Only: []string{"eventbus/bus/id/every-frame-is-version-1"}, Config: cfg, Suite: Suite()},
 	}, nil)
-	for _, dialect := range driver.BothDialects {
+	for _, dialect := range []string{"seed", "later"} {
 		if got := suitetest.One(t, Suite(), cfg, "eventbus/bus/id/grows-by-one@"+dialect); got.Verdict != conformance.Pass {
 			t.Errorf("a wrong v breaks other laws: %s", suitetest.Told(got))
 		}

@@ -13,7 +13,7 @@ func busCloseCases() []conformance.Case {
 			ID:       "eventbus/bus/close/buffered-events-drain",
 			Title:    "three buffered events, then a close",
 			Laws:     []string{"EVENTBUS-CLOSE-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub, partly := bus.Subscribe(), bus.Subscribe()
@@ -29,7 +29,7 @@ func busCloseCases() []conformance.Case {
 			ID:       "eventbus/bus/close/forced-frames-drain",
 			Title:    "a close with a resync, a replay and a warning in the buffer",
 			Laws:     []string{"EVENTBUS-CLOSE-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{RingSize: 2})
 				bus.Burst(3)
@@ -43,7 +43,7 @@ func busCloseCases() []conformance.Case {
 			ID:       "eventbus/bus/close/pending-ask-ends",
 			Title:    "consumers that wait, then a close",
 			Laws:     []string{"EVENTBUS-CLOSE-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				one, two := bus.Subscribe(), bus.Subscribe(driver.ResumeAfter(0))
@@ -60,7 +60,7 @@ func busCloseCases() []conformance.Case {
 			ID:       "eventbus/bus/close/empty-subscription-ends",
 			Title:    "a subscriber that got nothing, closed before its first ask",
 			Laws:     []string{"EVENTBUS-CLOSE-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub := bus.Subscribe()
@@ -72,7 +72,7 @@ func busCloseCases() []conformance.Case {
 			ID:       "eventbus/bus/close/evicted-keep-their-end",
 			Title:    "a close behind an eviction",
 			Laws:     []string{"EVENTBUS-CLOSE-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				evicted, full := bus.Subscribe(driver.MaxQueued(1)), bus.Subscribe(driver.MaxQueued(2))
@@ -86,7 +86,7 @@ func busCloseCases() []conformance.Case {
 			ID:       "eventbus/bus/close/empties-the-set-and-is-idempotent",
 			Title:    "three closes of a bus with three subscribers and of one without any",
 			Laws:     []string{"EVENTBUS-CLOSE-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for subscribers := range 4 {
 					bus := b.New(driver.BusSettings{})
@@ -112,7 +112,7 @@ func busCloseCases() []conformance.Case {
 			ID:       "eventbus/bus/close/other-buses-stay-open",
 			Title:    "one of two buses is closed",
 			Laws:     []string{"EVENTBUS-CLOSE-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				closed, open := b.New(driver.BusSettings{}), b.New(driver.BusSettings{})
 				closed.Subscribe()
@@ -127,7 +127,7 @@ func busCloseCases() []conformance.Case {
 			ID:       "eventbus/bus/close/subscribe-afterwards-is-empty",
 			Title:    "subscribing to a closed bus whose limit had been reached, with every kind of cursor",
 			Laws:     []string{"EVENTBUS-CLOSE-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{MaxSubscribers: 1, RingSize: 2})
 				bus.Subscribe()
@@ -148,7 +148,7 @@ func busCloseCases() []conformance.Case {
 			ID:       "eventbus/bus/close/subscribe-afterwards-knows-no-limit",
 			Title:    "more subscriptions to a closed bus than its limit",
 			Laws:     []string{"EVENTBUS-CLOSE-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{MaxSubscribers: 2})
 				bus.Close()
@@ -167,7 +167,7 @@ func busCloseCases() []conformance.Case {
 			ID:       "eventbus/bus/close/detaches-listeners",
 			Title:    "abort listeners on the signals before and after a close",
 			Laws:     []string{"EVENTBUS-CLOSE-005"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    conformance.Needs{Options: []string{driver.Listeners}},
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
@@ -186,7 +186,7 @@ func busCloseCases() []conformance.Case {
 			ID:       "eventbus/bus/close/buffer-survives-a-later-abort",
 			Title:    "three buffered events, a close, an abort",
 			Laws:     []string{"EVENTBUS-CLOSE-005"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub := bus.Subscribe()

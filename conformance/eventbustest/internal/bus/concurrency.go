@@ -14,7 +14,7 @@ func busConcurrencyCases() []conformance.Case {
 			ID:       "eventbus/bus/concurrency/one-ask-takes-one-event",
 			Title:    "asks in a row, each with two events for it",
 			Laws:     []string{"EVENTBUS-CONCURRENCY-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub := bus.Subscribe()
@@ -31,7 +31,7 @@ func busConcurrencyCases() []conformance.Case {
 			ID:       "eventbus/bus/concurrency/resuming-at-every-point",
 			Title:    "a subscription with every cursor between any two publishes",
 			Laws:     []string{"EVENTBUS-CONCURRENCY-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				const events = 12
 				bus := b.New(driver.BusSettings{})
@@ -55,7 +55,7 @@ func busConcurrencyCases() []conformance.Case {
 			ID:       "eventbus/bus/concurrency/random-interleaving",
 			Title:    "publishes, resumes, drains and waits in random order on a small ring",
 			Laws:     []string{"EVENTBUS-CONCURRENCY-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for range 6 {
 					interleave(b, 5+b.Rand().IntN(20), 60)
@@ -66,7 +66,7 @@ func busConcurrencyCases() []conformance.Case {
 			ID:       "eventbus/bus/concurrency/resume-chain",
 			Title:    "a client that reconnects after every few events while others publish",
 			Laws:     []string{"EVENTBUS-CONCURRENCY-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus, rand := b.New(driver.BusSettings{}), b.Rand()
 				var seen []int64
@@ -90,7 +90,7 @@ func busConcurrencyCases() []conformance.Case {
 			ID:       "eventbus/bus/concurrency/stalled-subscriber-delays-nobody",
 			Title:    "one that never reads, one that does, 10000 events",
 			Laws:     []string{"EVENTBUS-CONCURRENCY-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				stalled, active := bus.Subscribe(), bus.Subscribe()
@@ -113,7 +113,7 @@ func busConcurrencyCases() []conformance.Case {
 			ID:       "eventbus/bus/concurrency/many-stalled",
 			Title:    "63 that never read, with caps of 1 to 63, and one that does",
 			Laws:     []string{"EVENTBUS-CONCURRENCY-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				var stalled []*driver.Sub
@@ -135,7 +135,7 @@ func busConcurrencyCases() []conformance.Case {
 			ID:       "eventbus/bus/concurrency/stalled-octets-are-bounded",
 			Title:    "one that never reads, small frame count and large events",
 			Laws:     []string{"EVENTBUS-CONCURRENCY-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				data := filling(b)
 				bus := twoDigits(b, driver.BusSettings{MaxQueuedBytes: 100_000})

@@ -19,7 +19,7 @@ func busEvictFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/evict/inside-publish",
 			Title:    "a full subscriber is gone when publish returns, for both caps",
 			Laws:     []string{"EVENTBUS-EVICT-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, limit := range []int{1, 2, 8, 256} {
 					bus := b.New(driver.BusSettings{})
@@ -41,7 +41,7 @@ func busEvictFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/evict/first-refusal-is-enough",
 			Title:    "no second chance although the consumer drains at once",
 			Laws:     []string{"EVENTBUS-EVICT-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub := bus.Subscribe(driver.MaxQueued(2))
@@ -57,7 +57,7 @@ func busEvictFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/evict/buffered-then-evicted-then-done",
 			Title:    "cap 2 and three events, asked beyond the end",
 			Laws:     []string{"EVENTBUS-EVICT-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub := bus.Subscribe(driver.MaxQueued(2))
@@ -72,7 +72,7 @@ func busEvictFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/evict/forced-frames-drain-too",
 			Title:    "an eviction behind a resync and a replay nobody took",
 			Laws:     []string{"EVENTBUS-EVICT-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{RingSize: 2})
 				bus.Burst(3)
@@ -86,7 +86,7 @@ func busEvictFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/evict/byte-eviction-drains-too",
 			Title:    "a byte eviction lets what was buffered come out, in parts",
 			Laws:     []string{"EVENTBUS-EVICT-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				data := filling(b)
 				bus := twoDigits(b, driver.BusSettings{MaxQueuedBytes: 1000})
@@ -102,7 +102,7 @@ func busEvictFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/evict/queue-overflow-measures",
 			Title:    "reason and measurements of the frame cap, caps 1 to 256",
 			Laws:     []string{"EVENTBUS-EVICT-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, limit := range []int{1, 2, 3, 4, 5, 7, 8, 16, 17, 100, 256} {
 					bus := b.New(driver.BusSettings{})
@@ -126,7 +126,7 @@ func busEvictFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/evict/queue-bytes-overflow-measures",
 			Title:    "reason and measurements of the byte cap",
 			Laws:     []string{"EVENTBUS-EVICT-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				data := filling(b)
 				for _, c := range []struct{ sizes []int }{{[]int{400, 300, 301}}, {[]int{1000, 100}}, {[]int{5000, 100}}, {[]int{100, 5000}}, {[]int{250, 250, 250, 250, 100}}} {
@@ -151,7 +151,7 @@ func busEvictFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/evict/measures-behind-a-drain",
 			Title:    "what was taken is not in the measurements",
 			Laws:     []string{"EVENTBUS-EVICT-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for round := range 6 {
 					s := playQueueStory(b, round%2 == 1)
@@ -163,7 +163,7 @@ func busEvictFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/evict/dropped-after-is-the-refused-event",
 			Title:    "droppedAfter on a new bus, behind earlier events, and behind drains",
 			Laws:     []string{"EVENTBUS-EVICT-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, c := range []struct{ before, taken int }{{0, 0}, {50, 0}, {0, 2}, {50, 1}} {
 					bus := b.New(driver.BusSettings{})
@@ -185,7 +185,7 @@ func busEvictFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/evict/dropped-after-of-a-byte-eviction",
 			Title:    "droppedAfter where the byte cap refuses",
 			Laws:     []string{"EVENTBUS-EVICT-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				data := filling(b)
 				bus := twoDigits(b, driver.BusSettings{MaxQueuedBytes: 1000})
@@ -200,7 +200,7 @@ func busEvictFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/evict/exact-frames",
 			Title:    "both client_evicted frames, member by member",
 			Laws:     []string{"EVENTBUS-EVICT-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				data := filling(b)
 				bus := twoDigits(b, driver.BusSettings{MaxQueuedBytes: 1000})
@@ -216,7 +216,7 @@ func busEvictFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/evict/originator-does-not-leak",
 			Title:    "the refused event has an originator and meta data",
 			Laws:     []string{"EVENTBUS-EVICT-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub := bus.Subscribe(driver.MaxQueued(1))

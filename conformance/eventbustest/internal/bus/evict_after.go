@@ -16,7 +16,7 @@ func busEvictAfterCases() []conformance.Case {
 			ID:       "eventbus/bus/evict/abort-comes-too-late",
 			Title:    "an abort behind an eviction takes nothing away",
 			Laws:     []string{"EVENTBUS-EVICT-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub := bus.Subscribe(driver.MaxQueued(2))
@@ -29,7 +29,7 @@ func busEvictAfterCases() []conformance.Case {
 			ID:       "eventbus/bus/evict/abort-in-the-middle-comes-too-late",
 			Title:    "an abort while an evicted subscriber drains",
 			Laws:     []string{"EVENTBUS-EVICT-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub := bus.Subscribe(driver.MaxQueued(4))
@@ -43,7 +43,7 @@ func busEvictAfterCases() []conformance.Case {
 			ID:       "eventbus/bus/evict/listener-is-detached",
 			Title:    "abort listeners on the signal before and after the eviction",
 			Laws:     []string{"EVENTBUS-EVICT-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    conformance.Needs{Options: []string{driver.Listeners}},
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
@@ -58,7 +58,7 @@ func busEvictAfterCases() []conformance.Case {
 			ID:       "eventbus/bus/evict/subscribe-again-at-once",
 			Title:    "one slot, an eviction, and a resume from the last drained id",
 			Laws:     []string{"EVENTBUS-EVICT-007"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{MaxSubscribers: 1})
 				first := bus.Subscribe(driver.MaxQueued(2))
@@ -79,7 +79,7 @@ func busEvictAfterCases() []conformance.Case {
 			ID:       "eventbus/bus/evict/others-are-unaffected",
 			Title:    "one of four subscribers is evicted",
 			Laws:     []string{"EVENTBUS-EVICT-007"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				before, full, after, waiting := bus.Subscribe(), bus.Subscribe(driver.MaxQueued(2)), bus.Subscribe(), bus.Subscribe()
@@ -97,7 +97,7 @@ func busEvictAfterCases() []conformance.Case {
 			ID:       "eventbus/bus/evict/two-in-one-publish",
 			Title:    "an event that two of three subscribers refuse",
 			Laws:     []string{"EVENTBUS-EVICT-007", "EVENTBUS-EVICT-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				one, ok, two := bus.Subscribe(driver.MaxQueued(1)), bus.Subscribe(driver.MaxQueued(2)), bus.Subscribe(driver.MaxQueued(1))
@@ -113,7 +113,7 @@ func busEvictAfterCases() []conformance.Case {
 			ID:       "eventbus/bus/evict/one-diagnostic",
 			Title:    "what the side channel says of three evictions",
 			Laws:     []string{"EVENTBUS-EVICT-008"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    conformance.Needs{Options: []string{driver.DiagnosticText}},
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
@@ -137,7 +137,7 @@ func busEvictAfterCases() []conformance.Case {
 			ID:       "eventbus/bus/evict/callback-may-take-the-diagnostic",
 			Title:    "callbacks that return true, return false and throw",
 			Laws:     []string{"EVENTBUS-EVICT-008"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    conformance.Needs{Options: []string{driver.DiagnosticText, driver.Callbacks}},
 			Run: driver.Run(func(b *driver.T) {
 				for _, c := range []struct {
@@ -164,7 +164,7 @@ func busEvictAfterCases() []conformance.Case {
 			ID:       "eventbus/bus/evict/callback-of-a-byte-eviction",
 			Title:    "a byte eviction with a callback, and a subscriber without one",
 			Laws:     []string{"EVENTBUS-EVICT-008"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    conformance.Needs{Options: []string{driver.DiagnosticText, driver.Callbacks}},
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{MaxQueuedBytes: 1})

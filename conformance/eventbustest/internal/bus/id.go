@@ -14,7 +14,7 @@ func busIDCases() []conformance.Case {
 			ID:       "eventbus/bus/id/grows-by-one",
 			Title:    "events of one bus are numbered from 1 without a hole",
 			Laws:     []string{"EVENTBUS-ID-001", "EVENTBUS-ID-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				one, other := b.New(driver.BusSettings{}), b.New(driver.BusSettings{})
 				sub := one.Subscribe()
@@ -33,7 +33,7 @@ func busIDCases() []conformance.Case {
 			ID:       "eventbus/bus/id/last-event-id-is-only-moved-by-publish",
 			Title:    "lastEventId stays when subscriptions come, drain and go",
 			Laws:     []string{"EVENTBUS-ID-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				still := func(what string) {
@@ -55,7 +55,7 @@ func busIDCases() []conformance.Case {
 			ID:       "eventbus/bus/id/every-frame-is-version-1",
 			Title:    "real and synthetic frames carry the integer v 1",
 			Laws:     []string{"EVENTBUS-ID-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, f := range everyKind(b).Frames {
 					b.Same("EVENTBUS-ID-003", "the schema version of "+f.Token()+" is the integer 1", "1", f.Get("v"))
@@ -66,7 +66,7 @@ func busIDCases() []conformance.Case {
 			ID:       "eventbus/bus/id/synthetic-frames-have-no-id",
 			Title:    "the four synthetic frames have no member id",
 			Laws:     []string{"EVENTBUS-ID-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, f := range everyKind(b).Frames {
 					if f.Synthetic() {
@@ -79,7 +79,7 @@ func busIDCases() []conformance.Case {
 			ID:       "eventbus/bus/id/synthetic-frames-take-no-id",
 			Title:    "a warning, an eviction and a resync of others leave no hole in the ids",
 			Laws:     []string{"EVENTBUS-ID-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{RingSize: 2})
 				healthy := bus.Subscribe()
@@ -94,7 +94,7 @@ func busIDCases() []conformance.Case {
 			ID:       "eventbus/bus/id/smuggled-id-and-version",
 			Title:    "an event that brings its own id and v",
 			Laws:     []string{"EVENTBUS-ID-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    conformance.Needs{Options: []string{driver.RawFields}},
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
@@ -107,7 +107,7 @@ func busIDCases() []conformance.Case {
 			ID:       "eventbus/bus/id/epoch-is-fresh-and-constant",
 			Title:    "each bus has an epoch token of its own, for life",
 			Laws:     []string{"EVENTBUS-ID-007"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    conformance.Needs{Options: []string{driver.EpochToken}},
 			Run: driver.Run(func(b *driver.T) {
 				one, other := b.New(driver.BusSettings{}), b.New(driver.BusSettings{})

@@ -14,7 +14,7 @@ func busIDSequenceCases() []conformance.Case {
 			ID:       "eventbus/bus/id/interleaved-buses",
 			Title:    "three buses that publish in turn, singly and in bursts",
 			Laws:     []string{"EVENTBUS-ID-001", "EVENTBUS-ID-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				buses := []*driver.Bus{b.New(driver.BusSettings{RingSize: 1}), b.New(driver.BusSettings{RingSize: 2}), b.New(driver.BusSettings{})}
 				next := []int64{1, 1, 1}
@@ -35,7 +35,7 @@ func busIDSequenceCases() []conformance.Case {
 			ID:       "eventbus/bus/id/twenty-thousand",
 			Title:    "20000 events in bursts, most of them long out of the ring",
 			Laws:     []string{"EVENTBUS-ID-001", "EVENTBUS-ID-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{RingSize: 3})
 				for n := 1; n <= 4; n++ {
@@ -50,7 +50,7 @@ func busIDSequenceCases() []conformance.Case {
 			ID:       "eventbus/bus/id/first-after-a-cursor",
 			Title:    "subscriptions with large cursors before the first event",
 			Laws:     []string{"EVENTBUS-ID-001", "EVENTBUS-ID-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				bus.Subscribe(driver.ResumeAfter(41)).Drain()
@@ -63,7 +63,7 @@ func busIDSequenceCases() []conformance.Case {
 			ID:       "eventbus/bus/id/resyncs-of-every-reason",
 			Title:    "each reason of a resync, and each replay_complete behind it",
 			Laws:     []string{"EVENTBUS-ID-003", "EVENTBUS-ID-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				var frames []*driver.Frame
 				take := func(got driver.Items) { frames = append(frames, got.Frames...) }
@@ -71,7 +71,7 @@ func busIDSequenceCases() []conformance.Case {
 				take(filled(b, driver.BusSettings{RingSize: 1}, 3).Subscribe(driver.ResumeAfter(9)).Drain())
 				take(b.New(driver.BusSettings{}).Subscribe(driver.ResumeAfter(9)).Drain())
 				take(filled(b, driver.BusSettings{}, 2).Subscribe(driver.ResumeAfter(2)).Drain())
-				if b.Version() == "later" {
+				if b.Version() != "seed" {
 					take(filled(b, driver.BusSettings{ReplayBudgetBytes: 1}, 3).Subscribe(driver.ResumeAfter(0)).Drain())
 					take(filled(b, driver.BusSettings{}, 3).Subscribe(driver.ResumeAfter(0), driver.WithEpoch("x")).Drain())
 				}
@@ -87,7 +87,7 @@ func busIDSequenceCases() []conformance.Case {
 			ID:       "eventbus/bus/id/evictions-by-octets-take-none",
 			Title:    "ids while two of three subscribers are warned and evicted by octets",
 			Laws:     []string{"EVENTBUS-ID-005", "EVENTBUS-ID-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{MaxQueuedBytes: 1})
 				healthy, one, other := bus.Subscribe(), bus.Subscribe(), bus.Subscribe(driver.ResumeAfter(0))

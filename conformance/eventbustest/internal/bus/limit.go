@@ -14,7 +14,7 @@ func busLimitCases() []conformance.Case {
 			ID:       "eventbus/bus/limit/default-is-64",
 			Title:    "64 subscriptions and a 65th",
 			Laws:     []string{"EVENTBUS-LIMIT-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				b = b.About(driver.DefaultLimit)
 				judgeLimit(b, b.New(driver.BusSettings{}), 64)
@@ -24,7 +24,7 @@ func busLimitCases() []conformance.Case {
 			ID:       "eventbus/bus/limit/in-every-size",
 			Title:    "limits from 1 to 256 and one subscription more",
 			Laws:     []string{"EVENTBUS-LIMIT-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, limit := range []int{1, 2, 3, 4, 5, 7, 8, 16, 17, 63, 65, 100, 256} {
 					judgeLimit(b, b.New(driver.BusSettings{MaxSubscribers: limit}), limit)
@@ -35,7 +35,7 @@ func busLimitCases() []conformance.Case {
 			ID:       "eventbus/bus/limit/of-each-bus",
 			Title:    "a full bus leaves another bus its own limit",
 			Laws:     []string{"EVENTBUS-LIMIT-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				one, two := b.New(driver.BusSettings{MaxSubscribers: 2}), b.New(driver.BusSettings{MaxSubscribers: 3})
 				judgeLimit(b, one, 2)
@@ -46,7 +46,7 @@ func busLimitCases() []conformance.Case {
 			ID:       "eventbus/bus/limit/counts-who-is-attached",
 			Title:    "ten subscriptions one after the other, limit 2",
 			Laws:     []string{"EVENTBUS-LIMIT-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{MaxSubscribers: 2})
 				bus.Subscribe()
@@ -63,7 +63,7 @@ func busLimitCases() []conformance.Case {
 			ID:       "eventbus/bus/limit/typed-error",
 			Title:    "name, message and limit of the refusal, for the default and for limits of 1 and 7",
 			Laws:     []string{"EVENTBUS-LIMIT-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, c := range []struct{ set, limit int }{{0, 64}, {1, 1}, {7, 7}} {
 					bus := b.New(driver.BusSettings{MaxSubscribers: c.set})
@@ -86,7 +86,7 @@ func busLimitCases() []conformance.Case {
 			ID:       "eventbus/bus/limit/refusal-changes-nothing",
 			Title:    "limit 1: refused with and without a cursor while the first goes on",
 			Laws:     []string{"EVENTBUS-LIMIT-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{MaxSubscribers: 1, RingSize: 4})
 				bus.Burst(2)
@@ -110,7 +110,7 @@ func busLimitCases() []conformance.Case {
 			ID:       "eventbus/bus/limit/refusal-leaves-a-waiting-consumer",
 			Title:    "limit 1: refused while the first waits",
 			Laws:     []string{"EVENTBUS-LIMIT-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{MaxSubscribers: 1})
 				first := bus.Subscribe()
@@ -125,7 +125,7 @@ func busLimitCases() []conformance.Case {
 			ID:       "eventbus/bus/limit/every-exit-frees-a-slot",
 			Title:    "limit 2: abort, return and eviction let the next one in, and no further one",
 			Laws:     []string{"EVENTBUS-LIMIT-003", "EVENTBUS-ABORT-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, how := range exits[:3] {
 					bus := b.New(driver.BusSettings{MaxSubscribers: 2})

@@ -20,7 +20,7 @@ func busPublishEventCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/returned-live-and-replayed-are-equal",
 			Title:    "one event with all members, as publish returned it, live, buffered and replayed",
 			Laws:     []string{"EVENTBUS-PUBLISH-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				waiting, buffering := bus.Subscribe(), bus.Subscribe()
@@ -46,7 +46,7 @@ func busPublishEventCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/returns-each-event-at-once",
 			Title:    "publish returns events while a subscriber is evicted by them",
 			Laws:     []string{"EVENTBUS-PUBLISH-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{RingSize: 1})
 				bus.Subscribe(driver.MaxQueued(1))
@@ -63,7 +63,7 @@ func busPublishEventCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/data-of-every-kind",
 			Title:    "data that is null, a number, text, a list, an object, empty, deep and odd",
 			Laws:     []string{"EVENTBUS-PUBLISH-001", "EVENTBUS-PUBLISH-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub := bus.Subscribe()
@@ -89,7 +89,7 @@ func busPublishEventCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/random-data",
 			Title:    "sixty random JSON values",
 			Laws:     []string{"EVENTBUS-PUBLISH-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub := bus.Subscribe()
@@ -111,7 +111,7 @@ func busPublishEventCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/large-data",
 			Title:    "an event of a mebibyte to a waiting consumer, and its replay",
 			Laws:     []string{"EVENTBUS-PUBLISH-001", "EVENTBUS-PUBLISH-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				waiting := bus.Subscribe()
@@ -130,7 +130,7 @@ func busPublishEventCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/absent-stays-absent",
 			Title:    "events without data and without originatorClientId",
 			Laws:     []string{"EVENTBUS-PUBLISH-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub := bus.Subscribe()
@@ -151,7 +151,7 @@ func busPublishEventCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/undefined-data-is-no-data",
 			Title:    "an event whose data is undefined",
 			Laws:     []string{"EVENTBUS-PUBLISH-005", "EVENTBUS-PUBLISH-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				ev := bus.PublishEv(driver.Event{Special: driver.Undefined})
@@ -165,7 +165,7 @@ func busPublishEventCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/originator-stays-on-the-envelope",
 			Title:    "originatorClientId beside data, data with members of the same name",
 			Laws:     []string{"EVENTBUS-PUBLISH-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub := bus.Subscribe()
@@ -191,7 +191,7 @@ func busPublishEventCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/types-mean-nothing",
 			Title:    "published events whose types are those of synthetic frames, long, or odd",
 			Laws:     []string{"EVENTBUS-PUBLISH-005", "EVENTBUS-PUBLISH-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub := bus.Subscribe()
@@ -217,7 +217,7 @@ func busPublishEventCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/on-a-closed-bus",
 			Title:    "three publishes after close",
 			Laws:     []string{"EVENTBUS-PUBLISH-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				waiting, buffering := bus.Subscribe(), bus.Subscribe()
@@ -238,7 +238,7 @@ func busPublishEventCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/on-a-bus-closed-unused",
 			Title:    "a bus that is closed before anything happened, a burst, and events that have no JSON",
 			Laws:     []string{"EVENTBUS-PUBLISH-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				bus.Close()

@@ -15,7 +15,7 @@ func busPublishFanCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/middle-one-is-full",
 			Title:    "three subscribers, the full one first, in the middle and last",
 			Laws:     []string{"EVENTBUS-PUBLISH-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for full := range 3 {
 					bus := b.New(driver.BusSettings{})
@@ -43,7 +43,7 @@ func busPublishFanCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/many-are-full",
 			Title:    "six subscribers of which each set is full in turn",
 			Laws:     []string{"EVENTBUS-PUBLISH-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				const all = 6
 				for set := range 1 << all {
@@ -66,7 +66,7 @@ func busPublishFanCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/full-by-octets",
 			Title:    "the middle one of three refuses an event for its octets",
 			Laws:     []string{"EVENTBUS-PUBLISH-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				s := sizeWith(b, `{"k":1}`)
 				bus := b.New(driver.BusSettings{MaxQueuedBytes: s})
@@ -84,7 +84,7 @@ func busPublishFanCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/waiting-and-lagging",
 			Title:    "a burst to consumers that wait, that lag, and that have left",
 			Laws:     []string{"EVENTBUS-PUBLISH-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				waiting, aborted, lagging, left, also := bus.Subscribe(), bus.Subscribe(), bus.Subscribe(), bus.Subscribe(), bus.Subscribe()
@@ -105,7 +105,7 @@ func busPublishFanCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/registered-at-that-moment",
 			Title:    "subscribers come and go between publishes",
 			Laws:     []string{"EVENTBUS-PUBLISH-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				one := bus.Subscribe()
@@ -128,7 +128,7 @@ func busPublishFanCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/to-64-subscribers",
 			Title:    "three events to as many subscribers as a bus takes",
 			Laws:     []string{"EVENTBUS-PUBLISH-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				var subs []*driver.Sub
@@ -148,7 +148,7 @@ func busPublishFanCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/evicted-get-no-more",
 			Title:    "events after an eviction, to the evicted one and to one that resumes",
 			Laws:     []string{"EVENTBUS-PUBLISH-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				slow := bus.Subscribe(driver.MaxQueued(1))

@@ -109,7 +109,7 @@ func busPublishRefuseCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/unencodable-burns-no-id",
 			Title:    "good, bad, good, for each payload without a JSON text",
 			Laws:     []string{"EVENTBUS-PUBLISH-008"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Run: driver.Run(func(b *driver.T) {
 				for _, special := range unencodable() {
 					bus := b.New(driver.BusSettings{})
@@ -132,7 +132,7 @@ func busPublishRefuseCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/unencodable-first",
 			Title:    "the very first event of a bus has no JSON text",
 			Laws:     []string{"EVENTBUS-PUBLISH-008"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				bus.PublishEv(driver.Event{Special: driver.Circular})
@@ -145,7 +145,7 @@ func busPublishRefuseCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/unencodable-touches-no-ring",
 			Title:    "refused events on full rings of 1, 2 and 3",
 			Laws:     []string{"EVENTBUS-PUBLISH-008"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Run: driver.Run(func(b *driver.T) {
 				for size := 1; size <= 3; size++ {
 					bus := filled(b, driver.BusSettings{RingSize: size}, size)
@@ -160,7 +160,7 @@ func busPublishRefuseCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/unencodable-touches-no-queue",
 			Title:    "refused events to queues that are almost and quite full",
 			Laws:     []string{"EVENTBUS-PUBLISH-008"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				almost, full := bus.Subscribe(driver.MaxQueued(4)), bus.Subscribe(driver.MaxQueued(2))
@@ -179,7 +179,7 @@ func busPublishRefuseCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/refusal-names-the-type",
 			Title:    "what is told of a refused event",
 			Laws:     []string{"EVENTBUS-PUBLISH-008"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    conformance.Needs{Options: []string{driver.DiagnosticText}},
 			Run: driver.Run(func(b *driver.T) {
 				for _, special := range unencodable() {

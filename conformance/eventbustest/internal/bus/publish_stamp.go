@@ -15,7 +15,7 @@ func busPublishStampCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/stamps-what-has-no-number",
 			Title:    "events with no _meta, an empty one, and time stamps that are no finite numbers",
 			Laws:     []string{"EVENTBUS-PUBLISH-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    clock,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
@@ -52,7 +52,7 @@ func busPublishStampCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/keeps-finite-stamps",
 			Title:    "time stamps that are finite numbers: zero, negative, fractional, small and large",
 			Laws:     []string{"EVENTBUS-PUBLISH-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				b = b.About(driver.KeptTimestamp)
 				bus := b.New(driver.BusSettings{})
@@ -72,7 +72,7 @@ func busPublishStampCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/keeps-other-meta",
 			Title:    "_meta with further members, with and without a time stamp of its own",
 			Laws:     []string{"EVENTBUS-PUBLISH-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    clock,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
@@ -104,7 +104,7 @@ func busPublishStampCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/stamps-once",
 			Title:    "the clock moves between publish, subscription, delivery and two replays",
 			Laws:     []string{"EVENTBUS-PUBLISH-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    clock,
 			Run: driver.Run(func(b *driver.T) {
 				b.Clock(driver.StartOfTime)
@@ -131,7 +131,7 @@ func busPublishStampCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/one-stamp-for-all-subscribers",
 			Title:    "a burst to three subscribers",
 			Laws:     []string{"EVENTBUS-PUBLISH-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				one, other, waiting := bus.Subscribe(), bus.Subscribe(), bus.Subscribe()

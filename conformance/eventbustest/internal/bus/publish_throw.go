@@ -17,7 +17,7 @@ func busPublishThrowCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/never-throws",
 			Title:    "good and bad payloads to subscribers in every state",
 			Laws:     []string{"EVENTBUS-PUBLISH-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				states := map[string]func(bus *driver.Bus){
 					"nobody there":      func(*driver.Bus) {},
@@ -47,7 +47,7 @@ func busPublishThrowCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/throws-at-no-octet-cap",
 			Title:    "payloads that have no size, to queues whose octets are used up",
 			Laws:     []string{"EVENTBUS-PUBLISH-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, special := range unencodable() {
 					bus := b.New(driver.BusSettings{MaxQueuedBytes: 1, RingSize: 1})
@@ -64,7 +64,7 @@ func busPublishThrowCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/throws-for-no-diagnostic",
 			Title:    "diagnostic callbacks that throw, at a warning and at an eviction",
 			Laws:     []string{"EVENTBUS-PUBLISH-003"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    conformance.Needs{Options: []string{driver.Callbacks}},
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
@@ -81,7 +81,7 @@ func busPublishThrowCases() []conformance.Case {
 			ID:       "eventbus/bus/publish/throws-in-no-random-run",
 			Title:    "two hundred random operations",
 			Laws:     []string{"EVENTBUS-PUBLISH-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				rand := b.Rand()
 				bus := b.New(driver.BusSettings{RingSize: 1 + rand.IntN(6), MaxQueuedBytes: 1 + rand.IntN(900)})

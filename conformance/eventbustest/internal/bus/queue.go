@@ -19,7 +19,7 @@ func busQueueFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/frame-cap-in-every-size",
 			Title:    "maxQueued events fit, for caps from 1 to 256, and the next one is refused",
 			Laws:     []string{"EVENTBUS-QUEUE-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, limit := range []int{1, 2, 3, 4, 5, 7, 8, 16, 17, 100, 256} {
 					bus := b.New(driver.BusSettings{})
@@ -39,7 +39,7 @@ func busQueueFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/frame-cap-holds-event-by-event",
 			Title:    "events that are published one by one meet the same cap as a burst",
 			Laws:     []string{"EVENTBUS-QUEUE-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub := bus.Subscribe(driver.MaxQueued(5))
@@ -56,7 +56,7 @@ func busQueueFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/cap-applies-to-each-subscriber",
 			Title:    "subscribers with caps 1 to 5 on one bus, six events",
 			Laws:     []string{"EVENTBUS-QUEUE-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				var subs []*driver.Sub
@@ -77,7 +77,7 @@ func busQueueFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/waiting-consumer-cap-1",
 			Title:    "three events in one tick, a consumer that waits, cap 1",
 			Laws:     []string{"EVENTBUS-QUEUE-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub := bus.Subscribe(driver.MaxQueued(1))
@@ -92,7 +92,7 @@ func busQueueFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/waiting-consumer-leaves-the-cap-whole",
 			Title:    "behind a direct delivery exactly maxQueued events fit, for caps 2 to 17",
 			Laws:     []string{"EVENTBUS-QUEUE-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, limit := range []int{2, 3, 4, 8, 16, 17} {
 					bus := b.New(driver.BusSettings{})
@@ -113,7 +113,7 @@ func busQueueFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/waiting-consumer-uses-no-octets",
 			Title:    "what is handed over takes none of the byte cap, however large",
 			Laws:     []string{"EVENTBUS-QUEUE-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				data := filling(b)
 				bus := twoDigits(b, driver.BusSettings{MaxQueuedBytes: 400})
@@ -130,7 +130,7 @@ func busQueueFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/waiting-consumer-is-never-warned",
 			Title:    "a consumer that always waits, cap 1 and a byte cap of 1",
 			Laws:     []string{"EVENTBUS-QUEUE-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{MaxQueuedBytes: 1})
 				sub := bus.Subscribe(driver.MaxQueued(1))
@@ -146,7 +146,7 @@ func busQueueFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/one-event-for-one-ask",
 			Title:    "a consumer that asked once and gets three events",
 			Laws:     []string{"EVENTBUS-QUEUE-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub := bus.Subscribe(driver.MaxQueued(2))

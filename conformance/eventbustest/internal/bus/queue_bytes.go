@@ -15,7 +15,7 @@ func busQueueByteCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/byte-cap-of-four-events",
 			Title:    "four equal events against a cap of their sum and of one octet less",
 			Laws:     []string{"EVENTBUS-QUEUE-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				s := b.New(driver.BusSettings{}).Publish(`{"k":0}`).Size()
 				bus := b.New(driver.BusSettings{MaxQueuedBytes: 4 * s})
@@ -38,7 +38,7 @@ func busQueueByteCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/byte-cap-in-every-size",
 			Title:    "byte caps of 2 to 17 events, exact and one octet less",
 			Laws:     []string{"EVENTBUS-QUEUE-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				s := twoDigits(b, driver.BusSettings{}).Publish(`{"k":0}`).Size()
 				for _, n := range []int{2, 3, 4, 5, 7, 8, 16, 17} {
@@ -59,7 +59,7 @@ func busQueueByteCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/byte-cap-with-unequal-events",
 			Title:    "a small and a large event in both orders, at the cap and one octet above",
 			Laws:     []string{"EVENTBUS-QUEUE-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				data := filling(b)
 				for _, sizes := range [][]int{{100, 900}, {900, 100}, {101, 899}} {
@@ -79,7 +79,7 @@ func busQueueByteCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/default-byte-cap-to-the-octet",
 			Title:    "2097152 octets in four events fit by default, 2097153 do not",
 			Laws:     []string{"EVENTBUS-QUEUE-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				const quarter = 524_288
 				data := filling(b)
@@ -101,7 +101,7 @@ func busQueueByteCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/oversized-on-an-empty-queue",
 			Title:    "an event above caps of 1, 10 and its size less one, then another",
 			Laws:     []string{"EVENTBUS-QUEUE-005", "EVENTBUS-WARN-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				s := b.New(driver.BusSettings{}).Publish(`{"k":0}`).Size()
 				for _, limit := range []int{1, 10, s - 1} {
@@ -125,7 +125,7 @@ func busQueueByteCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/oversized-behind-a-replay",
 			Title:    "an event above the cap with three replayed frames in front",
 			Laws:     []string{"EVENTBUS-QUEUE-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{MaxQueuedBytes: 10})
 				bus.Burst(3)
@@ -143,7 +143,7 @@ func busQueueByteCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/oversized-again-once-taken",
 			Title:    "events above the cap one after the other, each taken before the next",
 			Laws:     []string{"EVENTBUS-QUEUE-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{MaxQueuedBytes: 10})
 				sub := bus.Subscribe()
@@ -160,7 +160,7 @@ func busQueueByteCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/oversized-by-default",
 			Title:    "an event of 2097153 octets on a default bus, then a small one",
 			Laws:     []string{"EVENTBUS-QUEUE-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := twoDigits(b, driver.BusSettings{})
 				data := filling(b)
@@ -177,7 +177,7 @@ func busQueueByteCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/frame-cap-goes-first",
 			Title:    "an event that both caps refuse",
 			Laws:     []string{"EVENTBUS-QUEUE-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				s := b.New(driver.BusSettings{}).Publish(`{"k":0}`).Size()
 				for _, c := range []struct {
@@ -204,7 +204,7 @@ func busQueueByteCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/draining-gives-back-what-was-stored",
 			Title:    "large and small events, taken one by one, then filled up",
 			Laws:     []string{"EVENTBUS-QUEUE-007"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				data := filling(b)
 				sizes := []int{500, 100, 300, 150}
@@ -227,7 +227,7 @@ func busQueueByteCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/draining-all-makes-the-queue-empty",
 			Title:    "forty rounds of filling to both caps and taking everything",
 			Laws:     []string{"EVENTBUS-QUEUE-007"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				s := twoDigits(b, driver.BusSettings{}).Publish(`{"k":0}`).Size()
 				bus := twoDigits(b, driver.BusSettings{MaxQueuedBytes: 2 * s})
@@ -247,7 +247,7 @@ func busQueueByteCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/measures-equal-a-model",
 			Title:    "random fills and drains with mixed sizes until the eviction",
 			Laws:     []string{"EVENTBUS-QUEUE-007"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for round := range 8 {
 					s := playQueueStory(b, round%2 == 1)

@@ -14,7 +14,7 @@ func busQueueForcedCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/warning-taken-gives-no-room",
 			Title:    "fill to the warning, drain past it, refill to the cap",
 			Laws:     []string{"EVENTBUS-QUEUE-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub := bus.Subscribe(driver.MaxQueued(8))
@@ -33,7 +33,7 @@ func busQueueForcedCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/warning-in-front-takes-no-room",
 			Title:    "a warning that is still queued, in front and in the middle",
 			Laws:     []string{"EVENTBUS-QUEUE-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, taken := range []int{3, 6} {
 					bus := b.New(driver.BusSettings{})
@@ -52,7 +52,7 @@ func busQueueForcedCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/replay-in-front-takes-no-room",
 			Title:    "five replayed frames nobody took, then live ones up to cap 2",
 			Laws:     []string{"EVENTBUS-QUEUE-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				bus.Burst(5)
@@ -75,7 +75,7 @@ func busQueueForcedCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/replay-taken-gives-no-room",
 			Title:    "live frames behind a replay, of which the replay is taken",
 			Laws:     []string{"EVENTBUS-QUEUE-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				data := filling(b)
 				bus := twoDigits(b, driver.BusSettings{MaxQueuedBytes: 10_000})
@@ -93,7 +93,7 @@ func busQueueForcedCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/forced-frames-use-no-octets",
 			Title:    "replay and resync in front of a byte cap for two events",
 			Laws:     []string{"EVENTBUS-QUEUE-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				data := filling(b)
 				bus := twoDigits(b, driver.BusSettings{MaxQueuedBytes: 400, RingSize: 4})
@@ -111,7 +111,7 @@ func busQueueForcedCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/epoch-reset-and-replay-take-no-room",
 			Title:    "a resync of a foreign cursor and 300 replayed frames before a cap of 1",
 			Laws:     []string{"EVENTBUS-QUEUE-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				bus.Burst(300)
@@ -126,7 +126,7 @@ func busQueueForcedCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/budget-resync-takes-no-room",
 			Title:    "a resync behind a cut-off replay before a cap of 2",
 			Laws:     []string{"EVENTBUS-QUEUE-002"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{ReplayBudgetBytes: 1})
 				bus.Burst(3)

@@ -12,7 +12,7 @@ func busQueueOrderCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/first-in-first-out",
 			Title:    "all kinds of frames, taken one by one",
 			Laws:     []string{"EVENTBUS-QUEUE-010"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{RingSize: 2})
 				bus.Burst(5)
@@ -30,7 +30,7 @@ func busQueueOrderCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/order-survives-draining",
 			Title:    "taking some, publishing some, past a warning",
 			Laws:     []string{"EVENTBUS-QUEUE-010"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				bus.Burst(2)
@@ -48,7 +48,7 @@ func busQueueOrderCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/order-equals-a-list",
 			Title:    "random fills and drains, compared with a plain list",
 			Laws:     []string{"EVENTBUS-QUEUE-010"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for round := range 8 {
 					story := playQueueStory(b, round%2 == 0)
@@ -64,7 +64,7 @@ func busQueueOrderCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/aborted-takes-nothing",
 			Title:    "events, a warning's worth and more, behind an abort",
 			Laws:     []string{"EVENTBUS-QUEUE-011"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub := bus.Subscribe(driver.MaxQueued(4))
@@ -80,7 +80,7 @@ func busQueueOrderCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/evicted-takes-nothing",
 			Title:    "events behind an eviction, with the queue full and with room in it",
 			Laws:     []string{"EVENTBUS-QUEUE-011"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub := bus.Subscribe(driver.MaxQueued(2))
@@ -96,7 +96,7 @@ func busQueueOrderCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/closed-takes-nothing",
 			Title:    "events behind a close of the bus",
 			Laws:     []string{"EVENTBUS-QUEUE-011"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub := bus.Subscribe(driver.MaxQueued(3))

@@ -15,7 +15,7 @@ func busQueueSizeCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/size-is-octets-of-utf8",
 			Title:    "text of characters of 1 to 4 octets against a byte cap",
 			Laws:     []string{"EVENTBUS-QUEUE-008"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, text := range []string{"plain", "é", "ñandú", "€", "снег", "日本語", "😀", "a😀é€", "\u2028\u2029", "<&>\u00a0"} {
 					judgeSize(b.AboutIf(strings.ContainsAny(text, "\u2028<"), driver.Escapes), "EVENTBUS-QUEUE-008", driver.Event{Data: `{"s":` + jsonString(text) + `}`})
@@ -26,7 +26,7 @@ func busQueueSizeCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/size-of-escapes",
 			Title:    "text that JSON has to escape, and text that it need not",
 			Laws:     []string{"EVENTBUS-QUEUE-008"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				b = b.About(driver.Escapes)
 				for _, data := range []string{
@@ -40,7 +40,7 @@ func busQueueSizeCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/size-of-the-envelope",
 			Title:    "every member of the envelope is in the size",
 			Laws:     []string{"EVENTBUS-QUEUE-008"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, e := range []driver.Event{
 					{Data: `{}`},
@@ -65,7 +65,7 @@ func busQueueSizeCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/size-is-of-compact-json",
 			Title:    "data with white space between its tokens",
 			Laws:     []string{"EVENTBUS-QUEUE-008"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, data := range []string{`{ "a" : [ 1 , 2 ] , "b" : { } }`, "{\n\t\"a\":\r\n [ ]\n}", `{"keep":"  a  b  "}`} {
 					judgeSize(b, "EVENTBUS-QUEUE-008", driver.Event{Data: data})
@@ -76,7 +76,7 @@ func busQueueSizeCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/size-grows-with-the-id",
 			Title:    "an event is a digit larger from id 10 and id 100 on",
 			Laws:     []string{"EVENTBUS-QUEUE-008"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				s := b.New(driver.BusSettings{}).Publish(`{"k":0}`).Size()
 				bus := b.New(driver.BusSettings{})
@@ -90,10 +90,10 @@ func busQueueSizeCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/direct-delivery-is-not-sized",
 			Title:    "how often a payload is serialised when a waiting consumer takes it",
 			Laws:     []string{"EVENTBUS-QUEUE-009"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    conformance.Needs{Options: []string{driver.Counted}},
 			Run: driver.Run(func(b *driver.T) {
-				want := map[string]int{"seed": 0, "later": 1}[b.Version()]
+				want := map[string]int{"seed": 0, "later": 1, "bounded": 1}[b.Version()]
 				bus := b.New(driver.BusSettings{})
 				b.Sized()
 				bus.PublishEv(driver.Event{Special: driver.CountingData})
@@ -110,7 +110,7 @@ func busQueueSizeCases() []conformance.Case {
 			ID:       "eventbus/bus/queue/sized-once-for-all",
 			Title:    "how often a payload is serialised for two queues, open and full",
 			Laws:     []string{"EVENTBUS-QUEUE-009"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    conformance.Needs{Options: []string{driver.Counted}},
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
@@ -122,7 +122,7 @@ func busQueueSizeCases() []conformance.Case {
 				b.Check(buffered == 1 || b.Version() == "seed" && buffered == 2, "EVENTBUS-QUEUE-009", "two queues buffer the event: sized once for both, or in the seed for each",
 					"1, in the seed at most 2", fmt.Sprint(buffered))
 				bus.PublishEv(driver.Event{Special: driver.CountingData})
-				b.Equal("EVENTBUS-QUEUE-009", "both queues are full: the seed never asks for the size", map[string]int{"seed": 0, "later": 1}[b.Version()], b.Sized())
+				b.Equal("EVENTBUS-QUEUE-009", "both queues are full: the seed never asks for the size", map[string]int{"seed": 0, "later": 1, "bounded": 1}[b.Version()], b.Sized())
 			}),
 		},
 	}

@@ -22,7 +22,7 @@ func busReplayRangeCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/strictly-behind-the-cursor",
 			Title:    "ten events and cursors 0 to 10",
 			Laws:     []string{"EVENTBUS-REPLAY-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := filled(b, driver.BusSettings{}, 10)
 				for cursor := range 11 {
@@ -35,7 +35,7 @@ func busReplayRangeCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/of-rings-that-dropped-events",
 			Title:    "rings of 1, 2, 3 and 8 that dropped events, and every cursor up to the last id",
 			Laws:     []string{"EVENTBUS-REPLAY-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, size := range []int{1, 2, 3, 8} {
 					last := size + 4
@@ -51,7 +51,7 @@ func busReplayRangeCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/of-the-default-ring",
 			Title:    "8001 events and cursors at the ends and in the middle of the default ring",
 			Laws:     []string{"EVENTBUS-REPLAY-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := filled(b, driver.BusSettings{}, 8001)
 				for _, cursor := range []int{1, 2, 4000, 7999, 8000, 8001} {
@@ -64,7 +64,7 @@ func busReplayRangeCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/comes-before-live-events",
 			Title:    "events that are published before the replay is taken",
 			Laws:     []string{"EVENTBUS-REPLAY-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := filled(b, driver.BusSettings{}, 5)
 				sub := bus.Subscribe(driver.ResumeAfter(2))
@@ -78,7 +78,7 @@ func busReplayRangeCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/is-of-this-bus",
 			Title:    "two buses with events of their own",
 			Laws:     []string{"EVENTBUS-REPLAY-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				one, other := b.New(driver.BusSettings{}), b.New(driver.BusSettings{})
 				one.BurstOf(`"one"`, `"one"`)
@@ -95,7 +95,7 @@ func busReplayRangeCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/resumes-while-events-come",
 			Title:    "a consumer that leaves and resumes thirty times while a producer publishes",
 			Laws:     []string{"EVENTBUS-REPLAY-008"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				rand, bus := b.Rand(), b.New(driver.BusSettings{})
 				var all []int64
@@ -125,7 +125,7 @@ func busReplayRangeCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/joins-live-without-a-gap",
 			Title:    "every cursor of a ring that dropped events, with live events behind the replay",
 			Laws:     []string{"EVENTBUS-REPLAY-008"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, cursor := range []int{0, 1, 5, 6, 7, 8, 9, 10} {
 					bus := filled(b, driver.BusSettings{RingSize: 4}, 10)
@@ -142,7 +142,7 @@ func busReplayRangeCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/joins-live-after-a-reset",
 			Title:    "cursors from the future on a ring that dropped events, with live events behind",
 			Laws:     []string{"EVENTBUS-REPLAY-008"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, cursor := range []int64{11, 12, 13, 1000, farthest} {
 					bus := filled(b, driver.BusSettings{RingSize: 4}, 10)
@@ -156,7 +156,7 @@ func busReplayRangeCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/is-as-old-as-the-subscription",
 			Title:    "the ring turns over while a replay is waiting to be taken",
 			Laws:     []string{"EVENTBUS-REPLAY-008", "EVENTBUS-REPLAY-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := filled(b, driver.BusSettings{RingSize: 3}, 3)
 				sub := bus.Subscribe(driver.ResumeAfter(0), driver.MaxQueued(50))
@@ -171,7 +171,7 @@ func busReplayRangeCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/up-to-date-cursor",
 			Title:    "the cursor is the last id, on rings that do and do not reach it",
 			Laws:     []string{"EVENTBUS-REPLAY-009"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, size := range []int{1, 2, 9, 100} {
 					for _, last := range []int{1, 2, 9} {
@@ -190,7 +190,7 @@ func busReplayRangeCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/cursor-0-on-a-new-bus",
 			Title:    "cursor 0 before anything was published",
 			Laws:     []string{"EVENTBUS-REPLAY-009"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub := bus.Subscribe(driver.ResumeAfter(0))

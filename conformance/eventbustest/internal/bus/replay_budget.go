@@ -15,7 +15,7 @@ func busReplayBudgetCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/budget-at-its-limits",
 			Title:    "three events of size s under budgets of 1, s, 2s and 3s, and one below each",
 			Laws:     []string{"EVENTBUS-REPLAY-010"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Run: driver.Run(func(b *driver.T) {
 				s := sizeWith(b, `{"k":0}`)
 				for _, c := range []struct{ budget, replayed int }{
@@ -36,7 +36,7 @@ func busReplayBudgetCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/budget-skips-all-that-follow",
 			Title:    "events of mixed sizes, with small ones behind a large one",
 			Laws:     []string{"EVENTBUS-REPLAY-010"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Run: driver.Run(func(b *driver.T) {
 				data := fitting(b)
 				for _, c := range []struct {
@@ -66,7 +66,7 @@ func busReplayBudgetCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/budget-at-random",
 			Title:    "a hundred rings of random sizes, cursors and budgets against a plain sum",
 			Laws:     []string{"EVENTBUS-REPLAY-010"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Run: driver.Run(func(b *driver.T) {
 				rand, data := b.Rand(), fitting(b)
 				for range 100 {
@@ -102,7 +102,7 @@ func busReplayBudgetCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/budget-is-of-octets",
 			Title:    "events outside ASCII, whose octets are more than their characters",
 			Laws:     []string{"EVENTBUS-REPLAY-010"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Run: driver.Run(func(b *driver.T) {
 				text := `"` + strings.Repeat("ä€😀\u2028<", 20) + `"`
 				s := sizeWith(b, text)
@@ -118,7 +118,7 @@ func busReplayBudgetCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/budget-counts-what-is-replayed",
 			Title:    "five events, a budget for two, and cursors in the middle",
 			Laws:     []string{"EVENTBUS-REPLAY-010"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Run: driver.Run(func(b *driver.T) {
 				s := sizeWith(b, `{"k":0}`)
 				bus := filled(b, driver.BusSettings{ReplayBudgetBytes: 2 * s}, 5)
@@ -133,7 +133,7 @@ func busReplayBudgetCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/budget-is-of-the-replay-alone",
 			Title:    "a budget of 1 and live events",
 			Laws:     []string{"EVENTBUS-REPLAY-010"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{ReplayBudgetBytes: 1})
 				sub, plain := bus.Subscribe(driver.ResumeAfter(0)), bus.Subscribe()
@@ -147,12 +147,12 @@ func busReplayBudgetCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/budget-by-default",
 			Title:    "events of together 8388608 octets, and of one octet more, on a default bus",
 			Laws:     []string{"EVENTBUS-REPLAY-010"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Run: driver.Run(func(b *driver.T) {
 				const size = 1 << 20
 				data := fitting(b)
 				for more := range 2 {
-					bus := b.New(driver.BusSettings{})
+					bus := b.New(driver.BusSettings{}.WithRoomyRing())
 					bus.BurstEv(7, driver.Event{Data: data(size)})
 					bus.Publish(data(size + more))
 					sub := bus.Subscribe(driver.ResumeAfter(0))
@@ -173,7 +173,7 @@ func busReplayBudgetCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/budget-out-of-range",
 			Title:    "replayBudgetBytes 0, negative, fractional, of another type, and beyond 2^53-1",
 			Laws:     []string{"EVENTBUS-REPLAY-010"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Run: driver.Run(func(b *driver.T) {
 				refuses(b, "EVENTBUS-REPLAY-010", "replayBudgetBytes", "0", "-1", "-8388608", "0.5", "1.5", `"8388608"`, `""`, "true", "null", "[4]", "{}", "9007199254740992")
 				_, err := b.TryNew(driver.BusSettings{Raw: map[string]string{"replayBudgetBytes": "9007199254740991"}})
@@ -184,7 +184,7 @@ func busReplayBudgetCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/cut-off-order",
 			Title:    "a ring of 3 after five events, a budget for two, a live event behind",
 			Laws:     []string{"EVENTBUS-REPLAY-011"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Run: driver.Run(func(b *driver.T) {
 				s := sizeWith(b, `{"k":0}`)
 				for cursor, want := range map[int64]string{
@@ -205,7 +205,7 @@ func busReplayBudgetCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/cut-off-count",
 			Title:    "replay_complete after cut-offs behind one, two and three frames",
 			Laws:     []string{"EVENTBUS-REPLAY-011"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Run: driver.Run(func(b *driver.T) {
 				s := sizeWith(b, `{"k":0}`)
 				for fit := 1; fit <= 3; fit++ {
@@ -218,7 +218,7 @@ func busReplayBudgetCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/cut-off-after-a-wrong-epoch",
 			Title:    "another bus's epoch and a budget for one frame",
 			Laws:     []string{"EVENTBUS-REPLAY-011"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Run: driver.Run(func(b *driver.T) {
 				bus := filled(b, driver.BusSettings{ReplayBudgetBytes: 1}, 3)
 				sub := bus.Subscribe(driver.ResumeAfter(2), driver.WithEpoch("of-another-bus"))
@@ -230,7 +230,7 @@ func busReplayBudgetCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/resumes-behind-a-cut",
 			Title:    "a client that resumes at the last id it got, until a cut replay is whole",
 			Laws:     []string{"EVENTBUS-REPLAY-010", "EVENTBUS-REPLAY-008"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Run: driver.Run(func(b *driver.T) {
 				s := sizeWith(b, `{"k":0}`)
 				bus := filled(b, driver.BusSettings{ReplayBudgetBytes: 2 * s}, 9)

@@ -15,7 +15,7 @@ func busReplayCompleteCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/complete-in-every-cursor-case",
 			Title:    "cursors absent, 0, mid-ring, last, evicted and beyond the end, with a live event behind",
 			Laws:     []string{"EVENTBUS-REPLAY-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for cursor, replayed := range map[int64]int{-1: 0, 0: 4, 1: 4, 5: 4, 6: 4, 7: 3, 8: 2, 9: 1, 10: 0, 11: 4, 12: 4, farthest: 4} {
 					bus := filled(b, driver.BusSettings{RingSize: 4}, 10)
@@ -41,7 +41,7 @@ func busReplayCompleteCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/complete-when-nothing-was-replayed",
 			Title:    "cursors on a bus that holds nothing: 0, 1 and the largest",
 			Laws:     []string{"EVENTBUS-REPLAY-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, cursor := range []int64{0, 1, farthest} {
 					bus := b.New(driver.BusSettings{})
@@ -59,7 +59,7 @@ func busReplayCompleteCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/complete-in-order-of-subscriptions",
 			Title:    "many subscriptions to one bus, with and without cursors",
 			Laws:     []string{"EVENTBUS-REPLAY-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := filled(b, driver.BusSettings{}, 3)
 				var subs []*driver.Sub
@@ -81,7 +81,7 @@ func busReplayCompleteCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/complete-shape",
 			Title:    "the whole replay_complete frame after clean replays and after resyncs",
 			Laws:     []string{"EVENTBUS-REPLAY-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, c := range []struct {
 					ring, published int
@@ -99,7 +99,7 @@ func busReplayCompleteCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/complete-counts-frames",
 			Title:    "replayedCount where ids were seeded, and after a reset",
 			Laws:     []string{"EVENTBUS-REPLAY-003"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    conformance.Needs{Options: []string{driver.Seeding}},
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
@@ -115,7 +115,7 @@ func busReplayCompleteCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/complete-tells-its-own-moment",
 			Title:    "events that come before the replay_complete is taken",
 			Laws:     []string{"EVENTBUS-REPLAY-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := filled(b, driver.BusSettings{}, 4)
 				sub := bus.Subscribe(driver.ResumeAfter(1))
@@ -127,7 +127,7 @@ func busReplayCompleteCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/complete-of-a-large-replay",
 			Title:    "the default ring is replayed",
 			Laws:     []string{"EVENTBUS-REPLAY-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				completes(b, "EVENTBUS-REPLAY-003", "8001 events, of which 8000 are kept", filled(b, driver.BusSettings{}, 8001).Subscribe(driver.ResumeAfter(0)).Drain(), 8000, 8001)
 			}),
@@ -136,7 +136,7 @@ func busReplayCompleteCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/complete-of-nothing",
 			Title:    "data of replay_complete when nothing was replayed",
 			Laws:     []string{"EVENTBUS-REPLAY-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				empty := func(got driver.Items, how string) {
 					f := b.The("EVENTBUS-REPLAY-004", "one replay_complete, "+how, got, "replay_complete")
@@ -152,7 +152,7 @@ func busReplayCompleteCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/complete-of-an-empty-ring",
 			Title:    "data of replay_complete behind seeded history",
 			Laws:     []string{"EVENTBUS-REPLAY-004", "EVENTBUS-REPLAY-002"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    conformance.Needs{Options: []string{driver.Seeding}},
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
@@ -167,7 +167,7 @@ func busReplayCompleteCases() []conformance.Case {
 			ID:       "eventbus/bus/replay/complete-alias",
 			Title:    "the deprecated member lastEventId of replay_complete",
 			Laws:     []string{"EVENTBUS-REPLAY-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := filled(b, driver.BusSettings{RingSize: 3}, 5)
 				for _, cursor := range []int64{0, 2, 3, 4, 6, farthest} {

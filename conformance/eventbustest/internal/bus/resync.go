@@ -24,7 +24,7 @@ func busResyncGapCases() []conformance.Case {
 			ID:       "eventbus/bus/resync/gap-of-the-law",
 			Title:    "a ring of 3 after five events and cursors 0 to 5",
 			Laws:     []string{"EVENTBUS-RESYNC-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := filled(b, driver.BusSettings{RingSize: 3}, 5)
 				for cursor := range 6 {
@@ -40,7 +40,7 @@ func busResyncGapCases() []conformance.Case {
 			ID:       "eventbus/bus/resync/gap-in-every-ring",
 			Title:    "rings of 1, 2, 3, 8 and 100: cursors one, two and more below the earliest id",
 			Laws:     []string{"EVENTBUS-RESYNC-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, size := range []int{1, 2, 3, 8, 100} {
 					for _, published := range []int{size, size + 1, size + 2, 3*size + 2} {
@@ -65,7 +65,7 @@ func busResyncGapCases() []conformance.Case {
 			ID:       "eventbus/bus/resync/gap-in-the-default-ring",
 			Title:    "8002 events on a default bus and cursors around the earliest id",
 			Laws:     []string{"EVENTBUS-RESYNC-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := filled(b, driver.BusSettings{}, 8002)
 				for cursor, want := range []string{"ring_evicted ready", "ring_evicted ready", "3 ready", "4 ready"} {
@@ -77,7 +77,7 @@ func busResyncGapCases() []conformance.Case {
 			ID:       "eventbus/bus/resync/gap-opens-while-away",
 			Title:    "a client resumes with the same cursor as the ring moves on",
 			Laws:     []string{"EVENTBUS-RESYNC-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := filled(b, driver.BusSettings{RingSize: 3}, 3)
 				for last := 3; last <= 8; last++ {
@@ -94,7 +94,7 @@ func busResyncGapCases() []conformance.Case {
 			ID:       "eventbus/bus/resync/gap-frame",
 			Title:    "the whole ring_evicted frame",
 			Laws:     []string{"EVENTBUS-RESYNC-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, c := range []struct {
 					ring, published int
@@ -109,7 +109,7 @@ func busResyncGapCases() []conformance.Case {
 			ID:       "eventbus/bus/resync/gap-frame-does-not-age",
 			Title:    "the ring moves on before a ring_evicted is taken",
 			Laws:     []string{"EVENTBUS-RESYNC-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := filled(b, driver.BusSettings{RingSize: 3}, 5)
 				sub := bus.Subscribe(driver.ResumeAfter(1))
@@ -121,7 +121,7 @@ func busResyncGapCases() []conformance.Case {
 			ID:       "eventbus/bus/resync/comes-first",
 			Title:    "the first items after a gap and after a reset, with live events behind",
 			Laws:     []string{"EVENTBUS-RESYNC-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for cursor, want := range map[int64]string{
 					0: "ring_evicted 3..5 replay_complete 6 7 parked", 1: "ring_evicted 3..5 replay_complete 6 7 parked", 2: "3..5 replay_complete 6 7 parked",
@@ -138,7 +138,7 @@ func busResyncGapCases() []conformance.Case {
 			ID:       "eventbus/bus/resync/is-not-terminal",
 			Title:    "events after a gap and after a reset, one by one and in a burst",
 			Laws:     []string{"EVENTBUS-RESYNC-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for cursor, reason := range map[int64]string{1: "ring_evicted", 6: "epoch_reset", farthest: "epoch_reset"} {
 					bus := filled(b, driver.BusSettings{RingSize: 3}, 5)
@@ -156,7 +156,7 @@ func busResyncGapCases() []conformance.Case {
 			ID:       "eventbus/bus/resync/is-private",
 			Title:    "subscribers that were up to date while another resyncs",
 			Laws:     []string{"EVENTBUS-RESYNC-004", "EVENTBUS-RESYNC-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := filled(b, driver.BusSettings{RingSize: 2}, 4)
 				waiting, fresh := bus.Subscribe(), bus.Subscribe(driver.ResumeAfter(4))
@@ -179,7 +179,7 @@ func busResyncResetCases() []conformance.Case {
 			ID:       "eventbus/bus/resync/reset-from-the-next-id-on",
 			Title:    "0, 1, 3 and 9 events and cursors at the last id, the next, and far beyond",
 			Laws:     []string{"EVENTBUS-RESYNC-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, last := range []int64{0, 1, 3, 9} {
 					bus := filled(b, driver.BusSettings{}, int(last))
@@ -200,7 +200,7 @@ func busResyncResetCases() []conformance.Case {
 			ID:       "eventbus/bus/resync/reset-excludes-the-ring-test",
 			Title:    "cursors from the future on rings of 1, 2 and 3 that dropped events",
 			Laws:     []string{"EVENTBUS-RESYNC-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for size := 1; size <= 3; size++ {
 					bus := filled(b, driver.BusSettings{RingSize: size}, 7)
@@ -218,7 +218,7 @@ func busResyncResetCases() []conformance.Case {
 			ID:       "eventbus/bus/resync/reset-ends-when-ids-catch-up",
 			Title:    "the same cursor before, when and after the bus reaches it",
 			Laws:     []string{"EVENTBUS-RESYNC-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				for last := 0; last <= 6; last++ {
@@ -235,7 +235,7 @@ func busResyncResetCases() []conformance.Case {
 			ID:       "eventbus/bus/resync/reset-frame",
 			Title:    "the whole epoch_reset frame on new buses and on rings",
 			Laws:     []string{"EVENTBUS-RESYNC-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, c := range []struct {
 					ring, published  int
@@ -252,7 +252,7 @@ func busResyncResetCases() []conformance.Case {
 			ID:       "eventbus/bus/resync/reset-replays-everything",
 			Title:    "cursors from the future, near and far, and what is replayed",
 			Laws:     []string{"EVENTBUS-RESYNC-007"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, cursor := range []int64{4, 5, 50, farthest} {
 					got := filled(b, driver.BusSettings{}, 3).Subscribe(driver.ResumeAfter(cursor)).Drain()

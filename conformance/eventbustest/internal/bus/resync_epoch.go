@@ -22,7 +22,7 @@ func busResyncEpochCases() []conformance.Case {
 			ID:       "eventbus/bus/resync/wrong-epoch",
 			Title:    "three events, every cursor, and a token that is not the bus's",
 			Laws:     []string{"EVENTBUS-RESYNC-008"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Run: driver.Run(func(b *driver.T) {
 				bus := filled(b, driver.BusSettings{}, 3)
 				for _, cursor := range []int64{0, 1, 2, 3, 4, farthest} {
@@ -36,7 +36,7 @@ func busResyncEpochCases() []conformance.Case {
 			ID:       "eventbus/bus/resync/right-epoch",
 			Title:    "three events, every cursor up to the last id, and the bus's own token",
 			Laws:     []string{"EVENTBUS-RESYNC-008"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    tokens,
 			Run: driver.Run(func(b *driver.T) {
 				bus := filled(b, driver.BusSettings{}, 3)
@@ -51,7 +51,7 @@ func busResyncEpochCases() []conformance.Case {
 			ID:       "eventbus/bus/resync/almost-the-epoch",
 			Title:    "tokens that differ from the bus's in case, length, or one character",
 			Laws:     []string{"EVENTBUS-RESYNC-008"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    tokens,
 			Run: driver.Run(func(b *driver.T) {
 				bus := filled(b, driver.BusSettings{}, 3)
@@ -75,7 +75,7 @@ func busResyncEpochCases() []conformance.Case {
 			ID:       "eventbus/bus/resync/empty-epoch",
 			Title:    "a token that is the empty string",
 			Laws:     []string{"EVENTBUS-RESYNC-008"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Run: driver.Run(func(b *driver.T) {
 				got := filled(b, driver.BusSettings{}, 3).Subscribe(driver.ResumeAfter(2), driver.WithEpoch("")).Next(1)
 				b.Exactly("EVENTBUS-RESYNC-008", "empty text differs from the token", got.Only(), mismatchFrame(2, 1))
@@ -85,7 +85,7 @@ func busResyncEpochCases() []conformance.Case {
 			ID:       "eventbus/bus/resync/wrong-epoch-on-a-ring-with-a-gap",
 			Title:    "a wrong token on rings that dropped events, and on a new bus",
 			Laws:     []string{"EVENTBUS-RESYNC-008"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Run: driver.Run(func(b *driver.T) {
 				bus := filled(b, driver.BusSettings{RingSize: 3}, 5)
 				for _, cursor := range []int64{0, 1, 4, 5, 6} {
@@ -102,7 +102,7 @@ func busResyncEpochCases() []conformance.Case {
 			ID:       "eventbus/bus/resync/epoch-does-not-lift-the-numeric-rule",
 			Title:    "cursors from the future with the right token, a wrong one and none",
 			Laws:     []string{"EVENTBUS-RESYNC-009"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    tokens,
 			Run: driver.Run(func(b *driver.T) {
 				bus := filled(b, driver.BusSettings{}, 3)
@@ -126,7 +126,7 @@ func busResyncEpochCases() []conformance.Case {
 			ID:       "eventbus/bus/resync/epoch-without-a-cursor",
 			Title:    "right and wrong tokens without a cursor, on new, full and overflowed rings",
 			Laws:     []string{"EVENTBUS-RESYNC-010"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    tokens,
 			Run: driver.Run(func(b *driver.T) {
 				for _, published := range []int{0, 2, 5} {
@@ -144,7 +144,7 @@ func busResyncEpochCases() []conformance.Case {
 			ID:       "eventbus/bus/resync/flows-on-after-a-wrong-epoch",
 			Title:    "live events behind the reset of a wrong token",
 			Laws:     []string{"EVENTBUS-RESYNC-004", "EVENTBUS-RESYNC-003"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Run: driver.Run(func(b *driver.T) {
 				bus := filled(b, driver.BusSettings{RingSize: 3}, 5)
 				sub := bus.Subscribe(driver.ResumeAfter(0), driver.WithEpoch("x"))

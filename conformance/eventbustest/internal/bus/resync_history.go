@@ -15,7 +15,7 @@ func busResyncHistoryCases() []conformance.Case {
 			ID:       "eventbus/bus/resync/budget-frame",
 			Title:    "the whole replay_budget_exceeded frame, for cuts behind one and two frames",
 			Laws:     []string{"EVENTBUS-RESYNC-011"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Run: driver.Run(func(b *driver.T) {
 				s := sizeWith(b, `{"k":0}`)
 				for _, c := range []struct {
@@ -40,7 +40,7 @@ func busResyncHistoryCases() []conformance.Case {
 			ID:       "eventbus/bus/resync/budget-frame-after-a-wrong-epoch",
 			Title:    "the detail of a wrong token is not that of the cut behind it",
 			Laws:     []string{"EVENTBUS-RESYNC-011"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Run: driver.Run(func(b *driver.T) {
 				got := filled(b, driver.BusSettings{ReplayBudgetBytes: 1}, 3).Subscribe(driver.ResumeAfter(2), driver.WithEpoch("x")).Drain()
 				if cuts := got.Of("state_resync_required"); b.Equal("EVENTBUS-RESYNC-011", "a reset and a cut", "[epoch_reset replay_budget_exceeded]", reasons(got)) {
@@ -52,7 +52,7 @@ func busResyncHistoryCases() []conformance.Case {
 			ID:       "eventbus/bus/resync/history-behind-the-cursor",
 			Title:    "four seeded events and cursors below, at and above the last id",
 			Laws:     []string{"EVENTBUS-RESYNC-012"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    seeding,
 			Run: driver.Run(func(b *driver.T) {
 				for _, published := range []int{0, 2} {
@@ -73,7 +73,7 @@ func busResyncHistoryCases() []conformance.Case {
 			ID:       "eventbus/bus/resync/history-and-a-live-event",
 			Title:    "four seeded events, a live one, and cursors around them",
 			Laws:     []string{"EVENTBUS-RESYNC-012"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    seeding,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
@@ -91,7 +91,7 @@ func busResyncHistoryCases() []conformance.Case {
 			ID:       "eventbus/bus/resync/history-leads-and-flows-on",
 			Title:    "live events behind seeded_replay_not_in_ring",
 			Laws:     []string{"EVENTBUS-RESYNC-003", "EVENTBUS-RESYNC-004"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    seeding,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
@@ -107,7 +107,7 @@ func busResyncHistoryCases() []conformance.Case {
 			ID:       "eventbus/bus/resync/reset-on-an-empty-ring",
 			Title:    "cursors from the future and wrong tokens behind seeded history",
 			Laws:     []string{"EVENTBUS-RESYNC-006", "EVENTBUS-RESYNC-008"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    seeding,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})

@@ -19,7 +19,7 @@ func busRingSizeCases() []conformance.Case {
 			ID:       "eventbus/bus/ring/keeps-the-newest",
 			Title:    "rings of 1, 2, 3, 4, 7 and 16 after every number of events up to twice their size",
 			Laws:     []string{"EVENTBUS-RING-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, size := range []int{1, 2, 3, 4, 7, 16} {
 					bus := b.New(driver.BusSettings{RingSize: size})
@@ -37,7 +37,7 @@ func busRingSizeCases() []conformance.Case {
 			ID:       "eventbus/bus/ring/default-is-full-at-8000",
 			Title:    "a ring of the default size holds all of 8000 events",
 			Laws:     []string{"EVENTBUS-RING-001", "EVENTBUS-RING-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				b = b.About(driver.DefaultRing)
 				got := filled(b, driver.BusSettings{}, 8000).Subscribe(driver.ResumeAfter(0)).Drain()
@@ -49,7 +49,7 @@ func busRingSizeCases() []conformance.Case {
 			ID:       "eventbus/bus/ring/default-drops-at-8001",
 			Title:    "a ring of the default size after 8001 events",
 			Laws:     []string{"EVENTBUS-RING-001", "EVENTBUS-RING-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				b = b.About(driver.DefaultRing)
 				got := filled(b, driver.BusSettings{}, 8001).Subscribe(driver.ResumeAfter(0)).Drain()
@@ -61,7 +61,7 @@ func busRingSizeCases() []conformance.Case {
 			ID:       "eventbus/bus/ring/of-8001",
 			Title:    "a ring of 8001, one more than the default, at its limit and one past it",
 			Laws:     []string{"EVENTBUS-RING-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := filled(b, driver.BusSettings{RingSize: 8001}, 8001)
 				b.Equal("EVENTBUS-RING-001", "the size that was asked for is kept", numbers(1, 8001), bus.Subscribe(driver.ResumeAfter(0)).Drain().IDs())
@@ -73,7 +73,7 @@ func busRingSizeCases() []conformance.Case {
 			ID:       "eventbus/bus/ring/of-a-million",
 			Title:    "a ring of 1000000 keeps 10000 events",
 			Laws:     []string{"EVENTBUS-RING-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := filled(b, driver.BusSettings{RingSize: 1_000_000}, 10_000)
 				b.Equal("EVENTBUS-RING-001", "nothing is dropped before the ring is full", numbers(1, 10_000), bus.Subscribe(driver.ResumeAfter(0)).Drain().IDs())
@@ -83,7 +83,7 @@ func busRingSizeCases() []conformance.Case {
 			ID:       "eventbus/bus/ring/drops-only-beyond-its-size",
 			Title:    "a ring of 3 after three events, and after the fourth",
 			Laws:     []string{"EVENTBUS-RING-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{RingSize: 3})
 				bus.PublishN(3)
@@ -98,7 +98,7 @@ func busRingSizeCases() []conformance.Case {
 			ID:       "eventbus/bus/ring/drops-one-for-each-event",
 			Title:    "the oldest event moves by one with every publish, for rings of 1, 2, 3 and 8",
 			Laws:     []string{"EVENTBUS-RING-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, size := range []int{1, 2, 3, 8} {
 					bus := filled(b, driver.BusSettings{RingSize: size}, size)
@@ -118,7 +118,7 @@ func busRingSizeCases() []conformance.Case {
 			ID:       "eventbus/bus/ring/burst-beyond-its-size",
 			Title:    "one tick brings ten times what the ring holds",
 			Laws:     []string{"EVENTBUS-RING-001", "EVENTBUS-RING-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := filled(b, driver.BusSettings{RingSize: 8}, 80)
 				b.Equal("EVENTBUS-RING-001", "a burst is trimmed as single events are", numbers(73, 80), bus.Subscribe(driver.ResumeAfter(0)).Drain().IDs())
@@ -130,7 +130,7 @@ func busRingSizeCases() []conformance.Case {
 			ID:       "eventbus/bus/ring/of-each-bus-is-its-own",
 			Title:    "two buses of one process with rings of 2 and 5",
 			Laws:     []string{"EVENTBUS-RING-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				small, large := b.New(driver.BusSettings{RingSize: 2}), b.New(driver.BusSettings{RingSize: 5})
 				for range 4 {
@@ -145,7 +145,7 @@ func busRingSizeCases() []conformance.Case {
 			ID:       "eventbus/bus/ring/of-size-0",
 			Title:    "a bus that is built with a ring of 0",
 			Laws:     []string{"EVENTBUS-RING-007"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus, err := b.TryNew(driver.BusSettings{Raw: map[string]string{"ringSize": "0"}})
 				if err != nil {
@@ -161,7 +161,7 @@ func busRingSizeCases() []conformance.Case {
 			ID:       "eventbus/bus/ring/queue-of-size-0",
 			Title:    "a subscription with maxQueued 0",
 			Laws:     []string{"EVENTBUS-RING-007"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub, thrown := bus.TrySubscribe(driver.MaxQueued(0))

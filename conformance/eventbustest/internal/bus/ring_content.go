@@ -14,7 +14,7 @@ func busRingContentCases() []conformance.Case {
 			ID:       "eventbus/bus/ring/needs-no-subscriber",
 			Title:    "what is kept does not depend on who was there",
 			Laws:     []string{"EVENTBUS-RING-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				alone, watched, left := b.New(driver.BusSettings{RingSize: 3}), b.New(driver.BusSettings{RingSize: 3}), b.New(driver.BusSettings{RingSize: 3})
 				sub, gone := watched.Subscribe(), left.Subscribe()
@@ -32,7 +32,7 @@ func busRingContentCases() []conformance.Case {
 			ID:       "eventbus/bus/ring/delivery-takes-nothing-out",
 			Title:    "events that were delivered and replayed are still in the ring",
 			Laws:     []string{"EVENTBUS-RING-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{RingSize: 4})
 				live := bus.Subscribe()
@@ -47,7 +47,7 @@ func busRingContentCases() []conformance.Case {
 			ID:       "eventbus/bus/ring/synthetic-frames-stay-out",
 			Title:    "a replay after another subscription got frames of all four kinds",
 			Laws:     []string{"EVENTBUS-RING-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{RingSize: 20})
 				other := bus.Subscribe(driver.ResumeAfter(99), driver.MaxQueued(2))
@@ -61,7 +61,7 @@ func busRingContentCases() []conformance.Case {
 			ID:       "eventbus/bus/ring/frames-of-those-attached",
 			Title:    "a resume while others have synthetic frames that they did not take yet",
 			Laws:     []string{"EVENTBUS-RING-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				bus.Subscribe(driver.MaxQueued(4))
@@ -74,7 +74,7 @@ func busRingContentCases() []conformance.Case {
 			ID:       "eventbus/bus/ring/synthetic-frames-take-no-room",
 			Title:    "warnings, evictions and replays of many subscriptions on a ring of 6",
 			Laws:     []string{"EVENTBUS-RING-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{RingSize: 6})
 				for range 3 {
@@ -95,7 +95,7 @@ func busRingContentCases() []conformance.Case {
 			ID:       "eventbus/bus/ring/keeps-what-evicted-by-frames",
 			Title:    "an event that was one too many for a subscriber, for caps 1 to 5",
 			Laws:     []string{"EVENTBUS-RING-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for limit := 1; limit <= 5; limit++ {
 					bus := b.New(driver.BusSettings{})
@@ -112,7 +112,7 @@ func busRingContentCases() []conformance.Case {
 			ID:       "eventbus/bus/ring/keeps-what-evicted-by-octets",
 			Title:    "an event that was too large for a subscriber's backlog",
 			Laws:     []string{"EVENTBUS-RING-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				s := sizeWith(b, `{"k":1}`)
 				bus := b.New(driver.BusSettings{MaxQueuedBytes: 2 * s})
@@ -132,7 +132,7 @@ func busRingContentCases() []conformance.Case {
 			ID:       "eventbus/bus/ring/keeps-what-evicted-everybody",
 			Title:    "an event that evicts all subscribers, on a ring of 1",
 			Laws:     []string{"EVENTBUS-RING-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{RingSize: 1})
 				for range 4 {

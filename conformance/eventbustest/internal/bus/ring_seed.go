@@ -15,7 +15,7 @@ func busRingSeedCases() []conformance.Case {
 			ID:       "eventbus/bus/ring/seeding-takes-ids-and-empties",
 			Title:    "two events, two seeded ones, and a replay from 0",
 			Laws:     []string{"EVENTBUS-RING-006"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    seeding,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
@@ -32,7 +32,7 @@ func busRingSeedCases() []conformance.Case {
 			ID:       "eventbus/bus/ring/seeded-events-are-finished",
 			Title:    "seeded events come back with id, version, data and time stamp",
 			Laws:     []string{"EVENTBUS-RING-006"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    conformance.Needs{Options: []string{driver.Seeding, driver.Clock}},
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
@@ -51,7 +51,7 @@ func busRingSeedCases() []conformance.Case {
 			ID:       "eventbus/bus/ring/seeding-delivers-nothing",
 			Title:    "subscribers that wait, lag and are full while history is seeded",
 			Laws:     []string{"EVENTBUS-RING-006"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    seeding,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
@@ -73,7 +73,7 @@ func busRingSeedCases() []conformance.Case {
 			ID:       "eventbus/bus/ring/fills-again-after-seeding",
 			Title:    "a ring of 3 is seeded when it is full, and then used on",
 			Laws:     []string{"EVENTBUS-RING-006", "EVENTBUS-RING-001"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    seeding,
 			Run: driver.Run(func(b *driver.T) {
 				bus := filled(b, driver.BusSettings{RingSize: 3}, 5)
@@ -91,7 +91,7 @@ func busRingSeedCases() []conformance.Case {
 			ID:       "eventbus/bus/ring/seeding-nothing",
 			Title:    "an empty list is seeded",
 			Laws:     []string{"EVENTBUS-RING-006"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    seeding,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
@@ -105,7 +105,7 @@ func busRingSeedCases() []conformance.Case {
 			ID:       "eventbus/bus/ring/seeding-a-closed-bus",
 			Title:    "history is seeded after close",
 			Laws:     []string{"EVENTBUS-RING-006"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    seeding,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})

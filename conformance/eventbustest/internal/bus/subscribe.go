@@ -19,7 +19,7 @@ func busSubscribeStartCases() []conformance.Case {
 			ID:       "eventbus/bus/subscribe/registers-at-once",
 			Title:    "publishes right after subscribe, before the first ask",
 			Laws:     []string{"EVENTBUS-SUBSCRIBE-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				for n := 1; n <= 5; n++ {
@@ -34,7 +34,7 @@ func busSubscribeStartCases() []conformance.Case {
 			ID:       "eventbus/bus/subscribe/registers-with-a-cursor-at-once",
 			Title:    "a subscription with a cursor, a burst, and then the first ask",
 			Laws:     []string{"EVENTBUS-SUBSCRIBE-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := filled(b, driver.BusSettings{RingSize: 2}, 2)
 				sub := bus.Subscribe(driver.ResumeAfter(1))
@@ -47,7 +47,7 @@ func busSubscribeStartCases() []conformance.Case {
 			ID:       "eventbus/bus/subscribe/live-only-without-a-cursor",
 			Title:    "five events, a subscription without a cursor, a sixth event",
 			Laws:     []string{"EVENTBUS-SUBSCRIBE-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				bus.PublishN(5)
@@ -61,7 +61,7 @@ func busSubscribeStartCases() []conformance.Case {
 			ID:       "eventbus/bus/subscribe/live-only-on-any-ring",
 			Title:    "subscriptions without a cursor on an empty bus, a full ring and one that has dropped events",
 			Laws:     []string{"EVENTBUS-SUBSCRIBE-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, published := range []int{0, 1, 2, 3, 9} {
 					bus := b.New(driver.BusSettings{RingSize: 2})
@@ -76,7 +76,7 @@ func busSubscribeStartCases() []conformance.Case {
 			ID:       "eventbus/bus/subscribe/live-only-behind-history",
 			Title:    "a subscription without a cursor on a bus whose history was seeded",
 			Laws:     []string{"EVENTBUS-SUBSCRIBE-002"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    conformance.Needs{Options: []string{driver.Seeding}},
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
@@ -91,7 +91,7 @@ func busSubscribeStartCases() []conformance.Case {
 			ID:       "eventbus/bus/subscribe/cursor-0-is-a-cursor",
 			Title:    "subscriptions with cursor 0 and with none, on a bus of three events",
 			Laws:     []string{"EVENTBUS-SUBSCRIBE-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := filled(b, driver.BusSettings{}, 3)
 				b.Sees("EVENTBUS-SUBSCRIBE-003", "0 asks for everything", bus.Subscribe(driver.ResumeAfter(0)).Drain(), "1..3 replay_complete parked")
@@ -102,7 +102,7 @@ func busSubscribeStartCases() []conformance.Case {
 			ID:       "eventbus/bus/subscribe/cursor-0-on-an-empty-bus",
 			Title:    "subscriptions with cursor 0 and with none, on a new bus",
 			Laws:     []string{"EVENTBUS-SUBSCRIBE-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				with, without := bus.Subscribe(driver.ResumeAfter(0)), bus.Subscribe()
@@ -115,7 +115,7 @@ func busSubscribeStartCases() []conformance.Case {
 			ID:       "eventbus/bus/subscribe/draining-one-leaves-the-other",
 			Title:    "two subscribers of which one is drained",
 			Laws:     []string{"EVENTBUS-SUBSCRIBE-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				one, other := bus.Subscribe(), bus.Subscribe()
@@ -131,7 +131,7 @@ func busSubscribeStartCases() []conformance.Case {
 			ID:       "eventbus/bus/subscribe/stalling-one-does-not-delay-the-other",
 			Title:    "a consumer that takes each event beside one that never asks",
 			Laws:     []string{"EVENTBUS-SUBSCRIBE-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				first, prompt, last := bus.Subscribe(), bus.Subscribe(), bus.Subscribe(driver.ResumeAfter(0))
@@ -148,7 +148,7 @@ func busSubscribeStartCases() []conformance.Case {
 			ID:       "eventbus/bus/subscribe/losing-one-takes-nothing-from-the-other",
 			Title:    "one subscriber aborts, one returns, one is evicted; a fourth has lagged all along",
 			Laws:     []string{"EVENTBUS-SUBSCRIBE-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := filled(b, driver.BusSettings{}, 2)
 				aborts, returns, full, stays := bus.Subscribe(), bus.Subscribe(), bus.Subscribe(driver.MaxQueued(2)), bus.Subscribe(driver.ResumeAfter(1))
@@ -165,7 +165,7 @@ func busSubscribeStartCases() []conformance.Case {
 			ID:       "eventbus/bus/subscribe/same-cursor-twice",
 			Title:    "two subscriptions with the same cursor, taken in turn",
 			Laws:     []string{"EVENTBUS-SUBSCRIBE-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := filled(b, driver.BusSettings{}, 4)
 				one, other := bus.Subscribe(driver.ResumeAfter(2)), bus.Subscribe(driver.ResumeAfter(2))

@@ -17,7 +17,7 @@ func busSubscribeCapCases() []conformance.Case {
 			ID:       "eventbus/bus/subscribe/default-cap-is-256",
 			Title:    "256 events to a subscriber that never drains, and one more",
 			Laws:     []string{"EVENTBUS-SUBSCRIBE-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub, filled := bus.Subscribe(), bus.Subscribe()
@@ -27,7 +27,7 @@ func busSubscribeCapCases() []conformance.Case {
 				bus.Burst(1)
 				b.Equal("EVENTBUS-SUBSCRIBE-004", "event 257 evicts", 1, bus.Subscribers())
 				got := sub.Drain()
-				b.Equal("EVENTBUS-SUBSCRIBE-004", "what fitted is delivered", numbers(1, 256), got.IDs())
+				b.SeesIDs("EVENTBUS-SUBSCRIBE-004", "what fitted is delivered", got, numbers(1, 256))
 				b.Numbers("EVENTBUS-SUBSCRIBE-004", "the cap is 256", b.The("EVENTBUS-SUBSCRIBE-004", "one eviction", got, "client_evicted"), "maxQueued", 256, "queueSize", 256, "droppedAfter", 257)
 			}),
 		},
@@ -35,7 +35,7 @@ func busSubscribeCapCases() []conformance.Case {
 			ID:       "eventbus/bus/subscribe/default-cap-with-a-cursor",
 			Title:    "the same behind a replay of 300 events",
 			Laws:     []string{"EVENTBUS-SUBSCRIBE-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := filled(b, driver.BusSettings{}, 300)
 				sub := bus.Subscribe(driver.ResumeAfter(0))
@@ -51,20 +51,20 @@ func busSubscribeCapCases() []conformance.Case {
 			ID:       "eventbus/bus/subscribe/own-cap-beside-the-default",
 			Title:    "a subscription with maxQueued 300 beside one without",
 			Laws:     []string{"EVENTBUS-SUBSCRIBE-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				large, plain := bus.Subscribe(driver.MaxQueued(300)), bus.Subscribe()
 				bus.Burst(257)
 				b.Numbers("EVENTBUS-SUBSCRIBE-004", "the default is that of who asked for nothing", b.The("EVENTBUS-SUBSCRIBE-004", "evicted", plain.Drain(), "client_evicted"), "maxQueued", 256)
-				b.Equal("EVENTBUS-SUBSCRIBE-004", "the other is still there", numbers(1, 257), large.Drain().IDs())
+				b.SeesIDs("EVENTBUS-SUBSCRIBE-004", "the other is still there", large.Drain(), numbers(1, 257))
 			}),
 		},
 		{
 			ID:       "eventbus/bus/subscribe/default-octets",
 			Title:    "two events of together 2097152 octets, and of one octet more, on a default bus",
 			Laws:     []string{"EVENTBUS-SUBSCRIBE-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				const half = 1 << 20
 				data := fitting(b)
@@ -86,7 +86,7 @@ func busSubscribeCapCases() []conformance.Case {
 			ID:       "eventbus/bus/subscribe/octets-of-the-bus-apply-to-all",
 			Title:    "a bus of four events' octets and three subscribers, one of them resuming",
 			Laws:     []string{"EVENTBUS-SUBSCRIBE-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				s := sizeWith(b, `{"k":0}`)
 				bus := b.New(driver.BusSettings{MaxQueuedBytes: 4 * s})
@@ -105,7 +105,7 @@ func busSubscribeCapCases() []conformance.Case {
 			ID:       "eventbus/bus/subscribe/octets-out-of-range",
 			Title:    "maxQueuedBytes 0, negative, fractional, of another type, and beyond 2^53-1",
 			Laws:     []string{"EVENTBUS-SUBSCRIBE-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				refuses(b, "EVENTBUS-SUBSCRIBE-005", "maxQueuedBytes", "0", "-1", "-2097152", "0.5", "1.5", `"2097152"`, `""`, "true", "null", "[4]", "{}", "9007199254740992", "-9007199254740991")
 			}),
@@ -114,7 +114,7 @@ func busSubscribeCapCases() []conformance.Case {
 			ID:       "eventbus/bus/subscribe/octets-at-the-ends-of-the-range",
 			Title:    "maxQueuedBytes 1 and 2^53-1",
 			Laws:     []string{"EVENTBUS-SUBSCRIBE-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, value := range []string{"1", "9007199254740991"} {
 					bus, err := b.TryNew(driver.BusSettings{Raw: map[string]string{"maxQueuedBytes": value}})
@@ -159,8 +159,11 @@ func fitting(b *driver.T) func(octets int) string {
 }
 
 // sizeWith returns the size of an event of type plain with that data and an id of one digit.
-func sizeWith(b *driver.T, data string) int {
-	probe := b.New(driver.BusSettings{}).Publish(data)
+func sizeWith(b *driver.T, data string) int { return sizeOfEvent(b, driver.Event{Data: data}) }
+
+// sizeOfEvent returns the size of an event with an id of one digit.
+func sizeOfEvent(b *driver.T, e driver.Event) int {
+	probe := b.New(driver.BusSettings{}).PublishEv(e)
 	b.Check(probe != nil, "", "an event is published", "an event", "none")
 	return probe.Size()
 }

@@ -11,7 +11,7 @@ import (
 func busSubscribeCountCases() []conformance.Case {
 	build := func(name, title string, run func(c *counted)) conformance.Case {
 		return conformance.Case{
-			ID: "eventbus/bus/subscribe/count-" + name, Title: title, Laws: []string{"EVENTBUS-SUBSCRIBE-007"}, Versions: driver.BothDialects,
+			ID: "eventbus/bus/subscribe/count-" + name, Title: title, Laws: []string{"EVENTBUS-SUBSCRIBE-007"}, Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				c := &counted{b: b, bus: b.New(driver.BusSettings{})}
 				// Two that stay show a count that falls twice.
@@ -97,7 +97,7 @@ func busSubscribeCountCases() []conformance.Case {
 			ID:       "eventbus/bus/subscribe/count-refused-is-not-counted",
 			Title:    "subscriptions beyond the limit",
 			Laws:     []string{"EVENTBUS-SUBSCRIBE-007"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				c := &counted{b: b, bus: b.New(driver.BusSettings{MaxSubscribers: 2})}
 				c.sub = c.bus.Subscribe()
@@ -119,7 +119,7 @@ func busSubscribeCountCases() []conformance.Case {
 			ID:       "eventbus/bus/subscribe/count-at-random",
 			Title:    "a hundred random arrivals and departures against a plain count",
 			Laws:     []string{"EVENTBUS-SUBSCRIBE-007"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				rand, c := b.Rand(), &counted{b: b, bus: b.New(driver.BusSettings{})}
 				var subs []*driver.Sub

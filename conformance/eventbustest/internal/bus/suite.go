@@ -30,7 +30,5 @@ func Suite() *conformance.Suite {
 // Probe greets the adapter of a bus and finds out what target and adapter do without.
 func Probe(_ context.Context, t *conformance.T) conformance.Capabilities {
 	b := driver.NewT(t)
-	return conformance.Capabilities{
-		Versions: b.Hello.Versions, Software: b.Hello.Software, Absent: b.Hello.Options,
-	}
+	return driver.Original.Named(conformance.Capabilities{Versions: b.Hello.Versions, Software: b.Hello.Software, Absent: b.Hello.Options})
 }

@@ -24,7 +24,7 @@ func busWarnLineCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/first-warning-in-every-size",
 			Title:    "caps from 1 to 256 warn at 0.75 of the cap, rounded up",
 			Laws:     []string{"EVENTBUS-WARN-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, c := range firstWarnings {
 					bus := b.New(driver.BusSettings{})
@@ -39,7 +39,7 @@ func busWarnLineCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/silent-below-the-line",
 			Title:    "one frame less than the first warning of each cap",
 			Laws:     []string{"EVENTBUS-WARN-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, c := range firstWarnings {
 					bus := b.New(driver.BusSettings{})
@@ -53,7 +53,7 @@ func busWarnLineCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/default-cap",
 			Title:    "the default cap warns at 192, not at 191",
 			Laws:     []string{"EVENTBUS-WARN-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				below, at := bus.Subscribe(), bus.Subscribe()
@@ -68,7 +68,7 @@ func busWarnLineCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/count-is-of-what-is-buffered-now",
 			Title:    "frames that were taken do not count towards the line",
 			Laws:     []string{"EVENTBUS-WARN-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub := bus.Subscribe(driver.MaxQueued(8))
@@ -86,7 +86,7 @@ func busWarnLineCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/bytes-of-four-events",
 			Title:    "a byte cap of four events warns at the third",
 			Laws:     []string{"EVENTBUS-WARN-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				s := b.New(driver.BusSettings{}).Publish(`{"k":0}`).Size()
 				bus := b.New(driver.BusSettings{MaxQueuedBytes: 4 * s})
@@ -99,7 +99,7 @@ func busWarnLineCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/bytes-line-to-the-octet",
 			Title:    "byte caps around multiples of an event's size",
 			Laws:     []string{"EVENTBUS-WARN-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				s := twoDigits(b, driver.BusSettings{}).Publish(`{"k":0}`).Size()
 				for _, limit := range []int{s, 2 * s, 3 * s, 4*s - 1, 4 * s, 4*s + 1, 5 * s, 7 * s, 8*s - 1, 8 * s, 8*s + 1, 16 * s, 17 * s} {
@@ -122,7 +122,7 @@ func busWarnLineCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/default-bytes-line",
 			Title:    "1572864 octets warn by default, 1572863 do not",
 			Laws:     []string{"EVENTBUS-WARN-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				data := filling(b)
 				for _, c := range []struct {
@@ -140,7 +140,7 @@ func busWarnLineCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/either-dimension-alone",
 			Title:    "frames without octets, and octets without frames",
 			Laws:     []string{"EVENTBUS-WARN-001", "EVENTBUS-WARN-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				data := filling(b)
 				bus := twoDigits(b, driver.BusSettings{MaxQueuedBytes: 4000})

@@ -15,7 +15,7 @@ func busWarnEpisodeCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/one-warning-for-a-fill",
 			Title:    "filling up to the cap warns once",
 			Laws:     []string{"EVENTBUS-WARN-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, limit := range []int{4, 8, 16, 100, 256} {
 					bus := b.New(driver.BusSettings{})
@@ -29,7 +29,7 @@ func busWarnEpisodeCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/second-dimension-is-silent",
 			Title:    "frames reach their line, then octets, and the other way round",
 			Laws:     []string{"EVENTBUS-WARN-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				data := filling(b)
 				for _, c := range []struct {
@@ -53,7 +53,7 @@ func busWarnEpisodeCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/hovering-at-the-line",
 			Title:    "a queue that goes below its line and back without coming down",
 			Laws:     []string{"EVENTBUS-WARN-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub := bus.Subscribe(driver.MaxQueued(8))
@@ -71,7 +71,7 @@ func busWarnEpisodeCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/re-arms-at-the-reset-line",
 			Title:    "cap 8, drained to 1, 2, 3 and 4, refilled",
 			Laws:     []string{"EVENTBUS-WARN-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for left := 4; left >= 1; left-- {
 					b.AboutIf(left == 2 || left == 3, driver.RearmMoment).Equal("EVENTBUS-WARN-005", fmt.Sprintf("drained to %d of 8, the next publish makes %d", left, left+1),
@@ -83,7 +83,7 @@ func busWarnEpisodeCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/re-arms-in-every-size",
 			Title:    "caps 3 to 256, drained to just where the next publish re-arms, and one above",
 			Laws:     []string{"EVENTBUS-WARN-004", "EVENTBUS-WARN-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, c := range firstWarnings {
 					// The largest count that is at most 0.375 of the cap.
@@ -103,7 +103,7 @@ func busWarnEpisodeCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/draining-all-re-arms-with-the-next-publish",
 			Title:    "four episodes, each drained completely",
 			Laws:     []string{"EVENTBUS-WARN-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub := bus.Subscribe(driver.MaxQueued(4))
@@ -117,7 +117,7 @@ func busWarnEpisodeCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/octets-keep-it-armed-off",
 			Title:    "few frames and too many octets, 3000 of 8000 and one octet above",
 			Laws:     []string{"EVENTBUS-WARN-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				data := filling(b)
 				for _, c := range lastForPorts(b, []struct{ held, push, want int }{{2000, 1000, 1}, {2000, 1001, 0}, {3001, 200, 0}}) {
@@ -134,7 +134,7 @@ func busWarnEpisodeCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/frames-keep-it-armed-off",
 			Title:    "few octets and too many frames, 3 of 8 and one above",
 			Laws:     []string{"EVENTBUS-WARN-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				data := filling(b)
 				for _, c := range lastForPorts(b, []struct{ small, want int }{{2, 1}, {3, 0}, {4, 0}}) {
@@ -151,7 +151,7 @@ func busWarnEpisodeCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/octets-re-arm-to-the-octet",
 			Title:    "a second warning for octets, with the reset line at 3000 of 8000",
 			Laws:     []string{"EVENTBUS-WARN-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				data := filling(b)
 				for _, c := range lastForPorts(b, []struct{ push, want int }{{3000, 1}, {3001, 0}, {2999, 1}}) {
@@ -168,7 +168,7 @@ func busWarnEpisodeCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/caps-1-and-2-re-arm-by-direct-delivery",
 			Title:    "a full queue of 1 and 2, drained, refilled with and without a waiting consumer between",
 			Laws:     []string{"EVENTBUS-WARN-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for limit := 1; limit <= 2; limit++ {
 					bus := b.New(driver.BusSettings{})
@@ -186,7 +186,7 @@ func busWarnEpisodeCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/warnings-equal-a-model",
 			Title:    "random fills and drains with mixed sizes: where the warnings are",
 			Laws:     []string{"EVENTBUS-WARN-001", "EVENTBUS-WARN-003", "EVENTBUS-WARN-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for round := range 8 {
 					var want, seen string

@@ -15,7 +15,7 @@ func busWarnFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/right-behind-its-trigger",
 			Title:    "cap 8 and seven events",
 			Laws:     []string{"EVENTBUS-WARN-007"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub := bus.Subscribe(driver.MaxQueued(8))
@@ -27,7 +27,7 @@ func busWarnFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/behind-everything-that-was-queued",
 			Title:    "a warning behind a resync, a replay and live events",
 			Laws:     []string{"EVENTBUS-WARN-007"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{RingSize: 3})
 				bus.Burst(5)
@@ -40,7 +40,7 @@ func busWarnFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/behind-the-trigger-of-a-drained-queue",
 			Title:    "the second warning of a subscription, behind a partial drain",
 			Laws:     []string{"EVENTBUS-WARN-007"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub := bus.Subscribe(driver.MaxQueued(8))
@@ -56,7 +56,7 @@ func busWarnFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/base-fields",
 			Title:    "cap 8 on a new bus and on one that published before",
 			Laws:     []string{"EVENTBUS-WARN-008"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, before := range []int{0, 20, 1000} {
 					bus := b.New(driver.BusSettings{})
@@ -73,7 +73,7 @@ func busWarnFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/base-fields-of-a-byte-warning",
 			Title:    "two frames of a cap of 16 that reach the byte line",
 			Laws:     []string{"EVENTBUS-WARN-008"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				data := filling(b)
 				bus := twoDigits(b, driver.BusSettings{MaxQueuedBytes: 1000})
@@ -87,7 +87,7 @@ func busWarnFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/byte-fields-and-threshold",
 			Title:    "warnings for frames, for octets and for both at once",
 			Laws:     []string{"EVENTBUS-WARN-009"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Run: driver.Run(func(b *driver.T) {
 				data := filling(b)
 				for _, c := range []struct {
@@ -118,7 +118,7 @@ func busWarnFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/threshold-is-of-this-push",
 			Title:    "a second warning names the dimension of its own episode",
 			Laws:     []string{"EVENTBUS-WARN-009"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Run: driver.Run(func(b *driver.T) {
 				data := filling(b)
 				bus := twoDigits(b, driver.BusSettings{MaxQueuedBytes: 8000})
@@ -136,7 +136,7 @@ func busWarnFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/private",
 			Title:    "one lags, one drains, one waits, one has a larger cap",
 			Laws:     []string{"EVENTBUS-WARN-010"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				lagging, draining, waiting, large := bus.Subscribe(driver.MaxQueued(4)), bus.Subscribe(driver.MaxQueued(4)), bus.Subscribe(driver.MaxQueued(4)), bus.Subscribe()
@@ -158,7 +158,7 @@ func busWarnFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/not-terminal",
 			Title:    "a warned subscriber catches up and goes on",
 			Laws:     []string{"EVENTBUS-WARN-010"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				bus := b.New(driver.BusSettings{})
 				sub := bus.Subscribe(driver.MaxQueued(4))
@@ -175,7 +175,7 @@ func busWarnFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/none-for-the-event-that-evicts",
 			Title:    "no warning between the last live frame and the eviction",
 			Laws:     []string{"EVENTBUS-WARN-011"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, c := range firstWarnings {
 					bus := b.New(driver.BusSettings{})
@@ -190,7 +190,7 @@ func busWarnFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/none-for-the-event-that-evicts-when-armed",
 			Title:    "an armed subscription, below its line, and an event far too large",
 			Laws:     []string{"EVENTBUS-WARN-011"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				data := filling(b)
 				bus := twoDigits(b, driver.BusSettings{MaxQueuedBytes: 1000})
@@ -205,7 +205,7 @@ func busWarnFrameCases() []conformance.Case {
 			ID:       "eventbus/bus/warn/byte-eviction-without-a-warning",
 			Title:    "700 and 400 octets against a byte cap of 1000",
 			Laws:     []string{"EVENTBUS-WARN-012"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				data := filling(b)
 				for _, sizes := range [][]int{{700, 400}, {749, 252}, {300, 300, 149, 500}} {

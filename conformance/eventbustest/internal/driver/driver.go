@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/assay/assay/conformance/adapter"
@@ -17,8 +18,17 @@ type BusSettings struct {
 	MaxSubscribers    int
 	MaxQueuedBytes    int // octets of live frames, for each subscriber
 	ReplayBudgetBytes int // octets, dialect later
+	// The bounds of the ring are passed on only in the dialect bounded, so that a case of all dialects may set them.
+	MaxRingBytes, OversizedBytes, MaxOversizedBytes int
+	OversizedRetentionMs                            int
 	// Raw are options as JSON, over those above: for values that no bus accepts.
 	Raw map[string]string
+}
+
+// WithRoomyRing returns o with the widest bounds on the ring's bytes, for a case whose large events are not about the ring.
+func (o BusSettings) WithRoomyRing() BusSettings {
+	o.MaxRingBytes, o.OversizedBytes = eventbusmodel.LargestRingBytes, eventbusmodel.LargestRingBytes
+	return o
 }
 
 // A Bus is one bus of the target, reached through the adapter.
@@ -62,9 +72,14 @@ func (b *T) create(o BusSettings) (*Bus, error) {
 	if b.Version() != "" {
 		request["dialect"] = b.Version()
 	}
-	for name, v := range map[string]int{
+	numbers := map[string]int{
 		"ringSize": o.RingSize, "maxSubscribers": o.MaxSubscribers, "maxQueuedBytes": o.MaxQueuedBytes, "replayBudgetBytes": o.ReplayBudgetBytes,
-	} {
+	}
+	if slices.Contains(SinceBounded, b.Version()) {
+		numbers["maxRingBytes"], numbers["oversizedFrameThresholdBytes"] = o.MaxRingBytes, o.OversizedBytes
+		numbers["maxOversizedRingBytes"], numbers["oversizedFrameRetentionMs"] = o.MaxOversizedBytes, o.OversizedRetentionMs
+	}
+	for name, v := range numbers {
 		if v != 0 {
 			request[name] = v
 		}
@@ -141,10 +156,8 @@ func (d *Bus) TryPublish(e Event) (*Frame, *adapter.TargetError) {
 // PublishIfSupported is PublishEv for an event that the adapter may be unable to make.
 func (d *Bus) PublishIfSupported(e Event) (f *Frame, supported bool) {
 	var r publishReply
-	err := d.b.TryAsk("publish", PublishRequest{Bus: d.Name, Event: e.JSON(), Special: e.Special}, &r)
-	thrown, _ := errors.AsType[*adapter.TargetError](err)
-	d.b.notThrown(lawPublish, "publish", thrown)
-	return d.published(r), err == nil || thrown != nil
+	supported = d.b.askIfSupported(lawPublish, "publish", PublishRequest{Bus: d.Name, Event: e.JSON(), Special: e.Special}, &r)
+	return d.published(r), supported
 }
 
 func (d *Bus) published(r publishReply) *Frame {

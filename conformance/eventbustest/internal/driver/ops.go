@@ -12,6 +12,11 @@ type NewRequest struct {
 	MaxSubscribers    json.RawMessage `json:"maxSubscribers,omitempty"`
 	MaxQueuedBytes    json.RawMessage `json:"maxQueuedBytes,omitempty"`
 	ReplayBudgetBytes json.RawMessage `json:"replayBudgetBytes,omitempty"`
+
+	MaxRingBytes         json.RawMessage `json:"maxRingBytes,omitempty"`
+	OversizedBytes       json.RawMessage `json:"oversizedFrameThresholdBytes,omitempty"`
+	MaxOversizedBytes    json.RawMessage `json:"maxOversizedRingBytes,omitempty"`
+	OversizedRetentionMs json.RawMessage `json:"oversizedFrameRetentionMs,omitempty"`
 }
 
 type ClockRequest struct {
@@ -26,6 +31,21 @@ type SubscribeRequest struct {
 	Epoch       *string         `json:"epoch,omitempty"`
 	Aborted     bool            `json:"aborted,omitempty"`
 	Diagnose    string          `json:"diagnose,omitempty"`
+	ClientID    string          `json:"clientId,omitempty"`
+}
+
+type ReplayableRequest struct {
+	Bus         string `json:"bus"`
+	LastEventID int64  `json:"lastEventId"`
+}
+
+type ReplayableReply struct {
+	Replayable bool `json:"replayable"`
+}
+
+type CloseClientRequest struct {
+	Bus      string `json:"bus"`
+	ClientID string `json:"clientId"`
 }
 
 type PublishRequest struct {

@@ -9,15 +9,19 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapter"
-	"github.com/assay/assay/conformance/eventbustest/internal/symptom"
+	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
 // The dialects that cases run under.
 var (
-	BothDialects = []string{"seed", "later"}
+	AllDialects  = []string{"seed", "later", "bounded"}
 	SeedOnly     = []string{"seed"}
-	LaterOnly    = []string{"later"}
+	SinceLater   = []string{"later", "bounded"}
+	SinceBounded = []string{"bounded"}
 )
+
+// Original names the newest release from which laws were taken.
+var Original = suitedef.Original{Package: "@qwen-code/qwen-code", Release: "0.35.1"}
 
 // StartOfTime is the virtual wall clock of every case until it sets its own: thirteen digits, as today's
 // milliseconds have, so that sizes do not change while it advances.
@@ -66,28 +70,10 @@ func (b *T) Sized() int {
 	return r.Count
 }
 
-// Sees breaks law unless the items are those that want tells in the notation of Items.String, as in
-// "ring_evicted 3..5 replay_complete parked".
-func (b *T) Sees(law, reason string, got Items, want string) bool {
-	seen := strings.Join(Tokens(got.String()), " ")
-	if seen != strings.Join(Tokens(want), " ") {
-		b = b.showing(Tokens(want), Tokens(seen))
-	}
-	return b.Check(seen == strings.Join(Tokens(want), " "), law, reason, want, got.String())
-}
-
-// showing returns a T whose findings are named after a warning or an eviction, if that is where two streams differ. Most cases that
-// fill a queue expect these frames on the way, whatever their own law is about.
-func (b *T) showing(want, seen []string) *T {
-	unwarned := func(tokens []string) []string {
-		return slices.DeleteFunc(slices.Clone(tokens), func(token string) bool { return token == "slow_client_warning" })
-	}
+// As returns a T whose findings have a symptom other than that of their law.
+func (b *T) As(s conformance.Symptom) *T {
 	named := *b
-	if slices.Equal(unwarned(want), unwarned(seen)) {
-		named.symptom = symptom.ByLaw()["EVENTBUS-WARN-001"]
-	} else if evicted := slices.Contains(seen, "client_evicted"); evicted != slices.Contains(want, "client_evicted") && (evicted || !slices.Contains(seen, StateDone)) {
-		named.symptom = symptom.ByLaw()["EVENTBUS-QUEUE-001"]
-	}
+	named.symptom = s
 	return &named
 }
 
@@ -143,7 +129,7 @@ func (b *T) Numbers(law, reason string, f *Frame, pairs ...any) bool {
 func (b *T) The(law, reason string, got Items, kind string) *Frame {
 	found := got.Of(kind)
 	if len(found) == 0 {
-		b = b.showing([]string{kind, got.State}, []string{got.State})
+		b = b.showing(law, []string{kind, got.State}, []string{got.State})
 	}
 	if !b.Check(len(found) == 1, law, reason, "one "+kind, fmt.Sprintf("%d: %s", len(found), got)) {
 		b.Stop()

@@ -40,7 +40,7 @@ func busParserFrameCases() []conformance.Case {
 			ID:       "eventbus/parser/frame/octet-by-octet",
 			Title:    "a body as LF and as CRLF, whole and in pieces of one octet",
 			Laws:     []string{"EVENTBUS-SSE-010"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, eol := range []string{"\n", "\r\n"} {
 					body := capture(eol)
@@ -59,7 +59,7 @@ func busParserFrameCases() []conformance.Case {
 			ID:       "eventbus/parser/frame/split-anywhere",
 			Title:    "a short body cut in two at every octet",
 			Laws:     []string{"EVENTBUS-SSE-010"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				want := []string{`{"id":1,"v":1,"type":"é😀"}`, `{"id":2,"v":1,"type":"b"}`}
 				for _, eol := range []string{"\n", "\r\n"} {
@@ -76,7 +76,7 @@ func busParserFrameCases() []conformance.Case {
 			ID:       "eventbus/parser/frame/mixed-separators",
 			Title:    "frames that end in LF LF and in CRLF CRLF in turn",
 			Laws:     []string{"EVENTBUS-SSE-010"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				var want []string
 				var body strings.Builder
@@ -96,7 +96,7 @@ func busParserFrameCases() []conformance.Case {
 			ID:       "eventbus/parser/frame/random-pieces",
 			Title:    "a body in random pieces",
 			Laws:     []string{"EVENTBUS-SSE-010"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for range 20 {
 					rest := capture([]string{"\n", "\r\n"}[b.Rand().IntN(2)])
@@ -113,7 +113,7 @@ func busParserFrameCases() []conformance.Case {
 			ID:       "eventbus/parser/frame/blocks-without-data",
 			Title:    "comments, retry, id, event and unknown lines alone",
 			Laws:     []string{"EVENTBUS-SSE-011"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, block := range []string{": heartbeat", ":", "retry: 3000", "id: 7", "event: note", "nonsense", "nonsense: x", "id: 7\nevent: note\nretry: 1", "", "\n\n"} {
 					body := "data: " + smallEnvelope(1) + "\n\n" + block + "\n\n" + "data: " + smallEnvelope(2) + "\n\n"
@@ -125,7 +125,7 @@ func busParserFrameCases() []conformance.Case {
 			ID:       "eventbus/parser/frame/lines-beside-data",
 			Title:    "a block that mixes other lines with a data line",
 			Laws:     []string{"EVENTBUS-SSE-011"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, block := range []string{
 					": x\nretry: 5\ndata: %s", "data: %s\n: x\nretry: 5", "retry: soon\ndata: %s", "id: 9\ndata: %s", "data: %s\nid: 9", "event: client_evicted\ndata: %s",
@@ -140,7 +140,7 @@ func busParserFrameCases() []conformance.Case {
 			ID:       "eventbus/parser/frame/id-line-is-not-the-id",
 			Title:    "an id line for an event without an id",
 			Laws:     []string{"EVENTBUS-SSE-011"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				want := []string{`{"v":1,"type":"replay_complete","data":{"replayedCount":0}}`, smallEnvelope(3)}
 				yields(b, "EVENTBUS-SSE-011", "the JSON is authoritative: what has no id stays without", want, "id: 9\nevent: note\ndata: "+want[0]+"\n\n"+"id: 9\ndata: "+want[1]+"\n\n")
@@ -150,7 +150,7 @@ func busParserFrameCases() []conformance.Case {
 			ID:       "eventbus/parser/frame/data-lines-join-with-lf",
 			Title:    "JSON over several data lines, cut between tokens and inside one",
 			Laws:     []string{"EVENTBUS-SSE-012"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				want := []string{smallEnvelope(1)}
 				for _, body := range []string{
@@ -173,7 +173,7 @@ func busParserFrameCases() []conformance.Case {
 			ID:       "eventbus/parser/frame/space-behind-the-colon",
 			Title:    "no space, one and several behind the colon of a data line",
 			Laws:     []string{"EVENTBUS-SSE-012"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				var want []string
 				var body strings.Builder

@@ -16,7 +16,7 @@ func busParserEnvelopeCases() []conformance.Case {
 			ID:       "eventbus/parser/envelope/bad-frames-are-skipped",
 			Title:    "each bad frame between two good ones",
 			Laws:     []string{"EVENTBUS-SSE-013"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, bad := range badEnvelopes {
 					body := "data: " + smallEnvelope(1) + "\n\ndata: " + bad + "\n\ndata: " + smallEnvelope(2) + "\n\n"
@@ -28,7 +28,7 @@ func busParserEnvelopeCases() []conformance.Case {
 			ID:       "eventbus/parser/envelope/bad-frames-in-a-row",
 			Title:    "all bad frames in one body, with a good one behind each",
 			Laws:     []string{"EVENTBUS-SSE-013"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				var want []string
 				var body strings.Builder
@@ -43,7 +43,7 @@ func busParserEnvelopeCases() []conformance.Case {
 			ID:       "eventbus/parser/envelope/good-frames-are-not-dropped",
 			Title:    "frames at the edge of what is allowed",
 			Laws:     []string{"EVENTBUS-SSE-013"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, good := range []string{
 					`{"id":1,"v":1,"type":"t"}`, `{"id":9007199254740991,"v":1,"type":"t"}`, `{"v":1,"type":"t"}`, `{"v":1,"type":""}`, `{"v":1,"type":"t","data":null}`,
@@ -58,7 +58,7 @@ func busParserEnvelopeCases() []conformance.Case {
 			ID:       "eventbus/parser/end/deviations-are-recorded",
 			Title:    "a last block without a blank line, lone CR, LF CRLF",
 			Laws:     []string{"EVENTBUS-SSE-014", "EVENTBUS-SSE-010"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				first := "data: " + smallEnvelope(1) + "\n\n"
 				for _, c := range []struct{ what, body string }{
@@ -81,7 +81,7 @@ func busParserEnvelopeCases() []conformance.Case {
 			ID:       "eventbus/parser/limit/unframed-input",
 			Title:    "16777216 units without a separator, and one more",
 			Laws:     []string{"EVENTBUS-SSE-015"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				kilo := strings.Repeat("x", 4096)
 				_, failed := b.ParseLong("", kilo, 4096, "")
@@ -96,7 +96,7 @@ func busParserEnvelopeCases() []conformance.Case {
 			ID:       "eventbus/parser/limit/unframed-data-line",
 			Title:    "a data line that does not end, at 16777216 units and one more",
 			Laws:     []string{"EVENTBUS-SSE-015"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				// 4095 times 4096, and the rest of the last 4096.
 				kilo, start := strings.Repeat(" ", 4096), "data: {"
@@ -110,7 +110,7 @@ func busParserEnvelopeCases() []conformance.Case {
 			ID:       "eventbus/parser/limit/bounds-what-is-unread-only",
 			Title:    "20 MiB of complete frames, read by read",
 			Laws:     []string{"EVENTBUS-SSE-015"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				block := []byte(": " + strings.Repeat("x", 1020) + "\n\n")
 				events, failed := b.ParseChunks(append(slices.Repeat([]driver.ParseChunk{{Octets: block, Times: 1024}}, 20), driver.ParseChunk{Octets: []byte("data: " + smallEnvelope(1) + "\n\n"), Times: 1}))
@@ -122,7 +122,7 @@ func busParserEnvelopeCases() []conformance.Case {
 			ID:       "eventbus/parser/limit/test-comes-before-frames",
 			Title:    "one read of more than 16777216 units that holds complete frames only",
 			Laws:     []string{"EVENTBUS-SSE-015"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				_, failed := b.ParseChunks([]driver.ParseChunk{{Octets: []byte(": " + strings.Repeat("x", 1020) + "\n\n"), Times: 16_385}})
 				if failed == "" {

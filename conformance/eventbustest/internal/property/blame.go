@@ -49,6 +49,10 @@ func blame(sub subTrace, expected, got driver.Items) (law, reason string) {
 	const ends = "a subscription ends as the model's does"
 	const evictsEarly = "a subscriber within its caps is not evicted"
 	switch {
+	case slices.ContainsFunc(seen.live, func(id int64) bool { return slices.Contains(sub.retained, id) }):
+		return "PUBLISH-009", "a retained event is not delivered"
+	case len(seen.evictions) > 0 && slices.Contains(sub.fallbacks, seen.evictions[0].DataInt("droppedAfter")):
+		return "QUEUE-012", "an app whose text fallback fits evicts nobody"
 	case len(want.evictions) == 0 && slices.ContainsFunc(seen.evictions, isOverflow):
 		return capLaw(seen), evictsEarly
 	case sub.endLaw != "" && droppedOrKept(sub, want, got):
@@ -56,6 +60,8 @@ func blame(sub subTrace, expected, got driver.Items) (law, reason string) {
 	case len(want.evictions) > 0 && evictsSooner(seen, want) && sameMeasurements(want.evictions[0], seen.evictions[0]) && len(got.Frames) <= 2:
 		// All but an event that a waiting consumer already had is gone.
 		return "EVICT-002", ends
+	case exceededBound(sub, seen) != "":
+		return exceededBound(sub, seen), "an event beyond a bound of the ring is not replayed"
 	case !slices.Equal(want.replayed, seen.replayed):
 		return replayLaw(resync), "a cursor replays exactly the retained events behind it"
 	case evictsSooner(want, seen):
@@ -78,6 +84,16 @@ func blame(sub subTrace, expected, got driver.Items) (law, reason string) {
 		return cmp.Or(sub.endLaw, "PUBLISH-006"), ends
 	}
 	return "QUEUE-010", "frames leave in the order in which they were queued"
+}
+
+// exceededBound returns the law of the bound on bytes or age for which the model has dropped an event that the target replays.
+func exceededBound(sub subTrace, seen stream) (law string) {
+	for _, drop := range slices.Backward(sub.missed) {
+		if gap, bounded := gaps[drop.Bound]; bounded && slices.Contains(seen.replayed, drop.ID) {
+			return gap.law
+		}
+	}
+	return ""
 }
 
 // droppedOrKept reports whether a subscription that has ended yields what it should have dropped, or nothing of what it should have kept.

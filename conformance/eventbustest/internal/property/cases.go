@@ -15,39 +15,51 @@ const longestBusRun = 40
 // Cases are runs of one bus that are generated from the run's seed, compared with the model step by step, and made as
 // small as they can be when the two part.
 func Cases() []conformance.Case {
-	build := func(name, title string, history bool) conformance.Case {
+	build := func(name, title string, dialects []string, f features) conformance.Case {
 		return conformance.Case{
-			ID: "eventbus/bus/property/" + name, Title: title, Laws: Laws(), Versions: driver.BothDialects, Explores: true,
-			Run: driver.Run(func(b *driver.T) { campaign(b, history).Judge(b.T) }),
+			ID: "eventbus/bus/property/" + name, Title: title, Laws: laws(f.bounds), Versions: dialects, Explores: true,
+			Run: driver.Run(func(b *driver.T) { campaign(b, f).Judge(b.T) }),
 		}
 	}
 	return []conformance.Case{
-		build("resumes", "generated publishes, resumes, slow readers and departures, in lockstep with the model", false),
-		build("history", "the same with seeded history, replay budgets, wrong epoch tokens, unserialisable events and the end of the bus", true),
+		build("resumes", "generated publishes, resumes, slow readers and departures, in lockstep with the model",
+			driver.AllDialects, features{}),
+		build("history", "the same with seeded history, replay budgets, wrong epoch tokens, unserialisable events and the end of the bus",
+			driver.AllDialects, features{history: true}),
+		build("bounds", "the same with bounds on the ring's bytes and age, retained events, canReplayFrom, closed clients and MCP apps",
+			driver.SinceBounded, features{history: true, bounds: true}),
 	}
 }
 
 // Steps are what a replay file keeps of a sequence.
 type Steps struct {
-	RingSize          int    `json:"ringSize"`
-	MaxSubscribers    int    `json:"maxSubscribers,omitempty"`
-	MaxQueuedBytes    int    `json:"maxQueuedBytes,omitempty"`
-	ReplayBudgetBytes int    `json:"replayBudgetBytes,omitempty"`
-	Moves             []Move `json:"moves"`
+	RingSize             int    `json:"ringSize"`
+	MaxSubscribers       int    `json:"maxSubscribers,omitempty"`
+	MaxQueuedBytes       int    `json:"maxQueuedBytes,omitempty"`
+	ReplayBudgetBytes    int    `json:"replayBudgetBytes,omitempty"`
+	MaxRingBytes         int    `json:"maxRingBytes,omitempty"`
+	OversizedBytes       int    `json:"oversizedFrameThresholdBytes,omitempty"`
+	MaxOversizedBytes    int    `json:"maxOversizedRingBytes,omitempty"`
+	OversizedRetentionMs int    `json:"oversizedFrameRetentionMs,omitempty"`
+	Moves                []Move `json:"moves"`
 }
 
-func campaign(b *driver.T, history bool) generate.Campaign[busScene, Move] {
+func campaign(b *driver.T, f features) generate.Campaign[busScene, Move] {
 	_, seedless := b.Hello.Options[driver.Seeding]
-	later := b.Version() == "later"
-	f := features{history: history, seeds: history && later && !seedless, later: later, port: b.Port()}
+	_, clockless := b.Hello.Options[driver.Clock]
+	f.later, f.port = b.Version() != "seed", b.Port()
+	f.seeds, f.waits = f.history && f.later && !seedless, f.bounds && !clockless
 	return generate.Campaign[busScene, Move]{
 		Runs: 100, Shortest: 6, Longest: longestBusRun, Shrinks: 200, Share: 0.4,
 		Transitions: f.transitions(),
 		Begin:       f.drawScene,
-		Open:        func(s busScene) generate.Play[Move] { return newLockstep(b, s.settings) },
+		Open:        func(s busScene) generate.Play[Move] { return newLockstep(b, s.settings, f.waits) },
 		Save: func(s generate.Sequence[busScene, Move]) any {
 			bus := s.Begin.settings
-			return Steps{bus.RingSize, bus.MaxSubscribers, bus.MaxQueuedBytes, bus.ReplayBudgetBytes, s.Moves}
+			return Steps{
+				bus.RingSize, bus.MaxSubscribers, bus.MaxQueuedBytes, bus.ReplayBudgetBytes,
+				bus.MaxRingBytes, bus.OversizedBytes, bus.MaxOversizedBytes, bus.OversizedRetentionMs, s.Moves,
+			}
 		},
 		Load: func(raw json.RawMessage) (s generate.Sequence[busScene, Move], err error) {
 			var steps Steps
@@ -60,6 +72,8 @@ func campaign(b *driver.T, history bool) generate.Campaign[busScene, Move] {
 			s.Moves = steps.Moves
 			s.Begin = busScene{features: f, left: len(steps.Moves), settings: driver.BusSettings{
 				RingSize: steps.RingSize, MaxSubscribers: steps.MaxSubscribers, MaxQueuedBytes: steps.MaxQueuedBytes, ReplayBudgetBytes: steps.ReplayBudgetBytes,
+				MaxRingBytes: steps.MaxRingBytes, OversizedBytes: steps.OversizedBytes, MaxOversizedBytes: steps.MaxOversizedBytes,
+				OversizedRetentionMs: steps.OversizedRetentionMs,
 			}}
 			return s, nil
 		},

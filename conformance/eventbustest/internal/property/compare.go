@@ -33,6 +33,9 @@ func compareItems(b *driver.T, sub subTrace, want Items, seen driver.Items) *con
 	}
 	for i, w := range want.Frames {
 		if found := compareFrame(b, w, seen.Frames[i]); found != nil {
+			if slices.Contains(sub.fallbacks, w.ID) {
+				return broken("QUEUE-012", "an app beyond the byte cap is queued as its text fallback", found.Expected, found.Seen)
+			}
 			return found
 		}
 	}

@@ -24,6 +24,7 @@ type lockstep struct {
 	thrown   *conformance.Break
 	// sizesKnown says that the target builds events as the model does, so that they need not be measured one by one.
 	sizesKnown bool
+	now        int64 // the target's clock, in ms
 
 	oracle   *Oracle
 	readings []eventbusmodel.BusReading // that the target may still follow, the oracle's first
@@ -37,12 +38,16 @@ type observation func(*Oracle) *conformance.Break
 var throwLaws = map[string]string{
 	"publish": "PUBLISH-003", "subscribe": "LIMIT-001", "next": "PUBLISH-006", "seed": "RING-006", "state": "ID-002",
 	"abort": "ABORT-004", "return": "ABORT-004", "close": "ABORT-004",
+	"retain": "PUBLISH-009", "replayable": "REPLAY-012", "close-client": "ABORT-007", "clock": "RING-010",
 }
 
-func newLockstep(b *driver.T, settings driver.BusSettings) *lockstep {
-	l := &lockstep{settings: settings, readings: b.Readings()}
+func newLockstep(b *driver.T, settings driver.BusSettings, waits bool) *lockstep {
+	l := &lockstep{settings: settings, readings: b.Readings(), now: driver.StartOfTime}
 	l.oracle = NewOracle(b, settings, l.readings[0])
 	l.b = b.Catching(l.threw)
+	if waits {
+		l.b.Clock(l.now) // an earlier sequence has advanced it
+	}
 	l.bus = l.b.New(settings)
 	return l
 }
@@ -87,6 +92,16 @@ func (l *lockstep) play(m Move) *conformance.Break {
 		if found := l.seed(m.Count); found != nil {
 			return found
 		}
+	case moveRetain:
+		if found := l.retain(m); found != nil {
+			return found
+		}
+	case moveWait:
+		l.wait(m)
+	case moveCanReplay:
+		return l.canReplay(m)
+	case moveCloseClient:
+		return l.closeClient(m)
 	case MoveClose:
 		l.bus.Close()
 		l.do(eventbusmodel.BusAction{Op: eventbusmodel.OpClose})
@@ -153,13 +168,18 @@ func (l *lockstep) publishOne(event driver.Event, in eventbusmodel.Input) *confo
 	if !supported {
 		return nil
 	}
+	return l.stored(eventbusmodel.OpPublish, in, got)
+}
+
+// stored compares what publish or retain has returned.
+func (l *lockstep) stored(op eventbusmodel.BusOp, in eventbusmodel.Input, got *driver.Frame) *conformance.Break {
 	if got != nil && !in.Unserialisable {
 		// A bus counts the bytes of its own envelope, which may have another timestamp than the model's.
-		l.sizesKnown = got.Size() == sizeOf(in, got.ID()) && string(got.Timestamp()) == strconv.FormatInt(driver.StartOfTime, 10)
+		l.sizesKnown = got.Size() == sizeOf(in, got.ID()) && string(got.Timestamp()) == strconv.FormatInt(l.now, 10)
 		in.Size = int64(got.Size())
 	}
 	return l.observe(func(o *Oracle) *conformance.Break {
-		want := o.Do(eventbusmodel.BusAction{Op: eventbusmodel.OpPublish, Input: in}).Event
+		want := o.Do(eventbusmodel.BusAction{Op: op, Input: in}).Event
 		switch {
 		case want == nil && got == nil:
 			return nil

@@ -19,6 +19,11 @@ const (
 	MoveSeed      = "seed"      // seeded history
 	MoveClose     = "close"     // the end of the bus
 	MoveEnd       = "end"       // everything is drained
+
+	moveRetain      = "retain"      // stores an event without delivering it
+	moveWait        = "wait"        // the clock advances
+	moveCanReplay   = "canReplay"   // asks whether a resume would be complete
+	moveCloseClient = "closeClient" // ends the subscriptions of a client
 )
 
 // busSlots is how many subscriptions there are at a time.
@@ -40,6 +45,10 @@ type Move struct {
 	Size           int  `json:"size,omitempty"` // that the data pads an event to, in bytes; 0: a small event
 	Rich           bool `json:"rich,omitempty"` // with an originator, _meta and text beyond ASCII
 	Unserialisable bool `json:"unserialisable,omitempty"`
+	App            bool `json:"app,omitempty"` // an MCP app, whose HTML is the padding
+
+	Client string `json:"client,omitempty"` // that owns a subscription, or is closed
+	Millis int    `json:"ms,omitempty"`     // that pass
 }
 
 // Values of Move.MaxQueued.
@@ -57,16 +66,22 @@ func (m Move) String() string {
 		return ""
 	}
 	switch m.Op {
-	case MovePublish, MoveSeed:
+	case MovePublish, MoveSeed, moveRetain:
 		return fmt.Sprintf("%s %d", m.Op, m.Count) + ifSet("size", m.Size) + with(m.Rich, "with originator, _meta and non-ASCII text") +
-			with(m.Unserialisable, "unserialisable")
+			with(m.Unserialisable, "unserialisable") + with(m.App, "an MCP app")
+	case moveWait:
+		return fmt.Sprintf("%d ms pass", m.Millis)
+	case moveCanReplay:
+		return fmt.Sprintf("canReplayFrom the last id %+d", -m.Back)
+	case moveCloseClient:
+		return "the subscriptions of client " + m.Client + " are closed"
 	case MoveTake:
 		return fmt.Sprintf("s%d reads up to %d", m.Sub, m.Count)
 	case MoveAbort, moveReturn:
 		return fmt.Sprintf("s%d %ss", m.Sub, m.Op)
 	case MoveSubscribe:
 		return fmt.Sprintf("s%d subscribes", m.Sub) + with(!m.Live, fmt.Sprintf("cursor at the last id %+d", -m.Back)) + ifSet("maxQueued", m.MaxQueued) +
-			with(m.Wrong, "wrong epoch") + with(m.Aborted, "already aborted")
+			with(m.Wrong, "wrong epoch") + with(m.Aborted, "already aborted") + with(m.Client != "", "as client "+m.Client)
 	case MoveEnd:
 		return "every subscriber reads all"
 	}
@@ -84,6 +99,8 @@ func (m Move) Simpler() (out []Move) {
 		func(m *Move) { m.Wrong, m.Rich = false, false },
 		func(m *Move) { m.Aborted, m.Unserialisable = false, false },
 		func(m *Move) { m.Size = 0 },
+		func(m *Move) { m.App = false },
+		func(m *Move) { m.Client = "" },
 	} {
 		simpler := m
 		if simplify(&simpler); simpler != m {
@@ -112,6 +129,10 @@ func (m Move) event(id int64) (driver.Event, eventbusmodel.Input) {
 		event.Originator, event.Meta = in.Originator, "{"+in.Meta+"}"
 	}
 	data := func(padding int) string { return `{"p":"` + text + strings.Repeat("a", padding) + `"}` }
+	if m.App {
+		event.Type, in.Type = driver.App("").Type, driver.App("").Type
+		data = func(padding int) string { return driver.App(text + strings.Repeat("a", padding)).Data }
+	}
 	in.Data = data(0)
 	in.Data = data(max(0, m.Size-sizeOf(in, id)))
 	event.Data = in.Data
@@ -139,6 +160,10 @@ func (m Move) subscription(last int64) (options []driver.SubOption, a eventbusmo
 	if m.Wrong {
 		a.Epoch = eventbusmodel.EpochWrong
 		options = append(options, driver.WithEpoch("of-another-bus"))
+	}
+	if m.Client != "" {
+		a.Client = m.Client
+		options = append(options, driver.OfClient(m.Client))
 	}
 	if m.Aborted {
 		options = append(options, driver.Aborted())

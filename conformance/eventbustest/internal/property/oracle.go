@@ -2,6 +2,7 @@ package property
 
 import (
 	"fmt"
+	"time"
 
 	"github.com/assay/assay/conformance/eventbustest/internal/driver"
 	"github.com/assay/assay/model/eventbusmodel"
@@ -14,17 +15,18 @@ type Oracle struct {
 	// handed holds the answer to a pending read, until the next reading operation reports it.
 	handed [busSlots]*eventbusmodel.BusHanded
 	trace  trace
+	waited time.Duration
 }
 
 // NewOracle returns the model of a new bus with these settings.
 func NewOracle(b *driver.T, s driver.BusSettings, reading eventbusmodel.BusReading) *Oracle {
 	cfg := eventbusmodel.BusConfig{
 		RingSize: s.RingSize, MaxSubscribers: s.MaxSubscribers, MaxQueuedBytes: int64(s.MaxQueuedBytes), ReplayBudgetBytes: int64(s.ReplayBudgetBytes),
-		Slots: busSlots, Reading: reading,
+		MaxRingBytes: int64(s.MaxRingBytes), OversizedBytes: int64(s.OversizedBytes), MaxOversizedBytes: int64(s.MaxOversizedBytes),
+		OversizedRetention: time.Duration(s.OversizedRetentionMs) * time.Millisecond,
+		Slots:              busSlots, Reading: reading,
 	}
-	if b.Version() == "later" {
-		cfg.Dialect = eventbusmodel.Later
-	}
+	cfg.Dialect, _ = eventbusmodel.ParseDialect(b.Version()) // a case runs only in the dialects that the model has
 	machine, err := eventbusmodel.NewBus(cfg)
 	if err != nil {
 		b.Inconclusive("the settings of the bus are invalid: %v", err)
@@ -34,7 +36,8 @@ func NewOracle(b *driver.T, s driver.BusSettings, reading eventbusmodel.BusReadi
 
 // Do takes an action, which must be possible.
 func (o *Oracle) Do(a eventbusmodel.BusAction) eventbusmodel.BusOutput {
-	a.Now = driver.StartOfTime
+	o.waited += a.Wait
+	a.Now = float64(driver.StartOfTime + o.waited.Milliseconds())
 	after, out, ok := o.machine.Do(o.State, a)
 	if !ok {
 		panic(fmt.Sprintf("%s is impossible in the model: %s", a, o.State))

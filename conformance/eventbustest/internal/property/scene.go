@@ -9,7 +9,7 @@ import (
 )
 
 // features say what the sequences of one generator may do on one target.
-type features struct{ history, seeds, later, port bool }
+type features struct{ history, seeds, later, port, bounds, waits bool }
 
 // A busScene is the state after a sequence of moves, as far as the generator can know it without playing them. It is a value.
 type busScene struct {
@@ -40,13 +40,18 @@ func (f features) drawScene(r *rand.Rand, moves int) busScene {
 	if f.history && f.later {
 		s.settings.ReplayBudgetBytes = unit * oneOf(r, 0, 0, 1, 2, 4)
 	}
+	if f.bounds {
+		s.settings = drawBounds(r, s.settings)
+	}
 	return s
 }
 
 // String tells the settings of the bus.
 func (s busScene) String() string {
 	return fmt.Sprintf("ringSize %d", s.settings.RingSize) + ifSet("maxSubscribers", s.settings.MaxSubscribers) +
-		ifSet("maxQueuedBytes", s.settings.MaxQueuedBytes) + ifSet("replayBudgetBytes", s.settings.ReplayBudgetBytes)
+		ifSet("maxQueuedBytes", s.settings.MaxQueuedBytes) + ifSet("replayBudgetBytes", s.settings.ReplayBudgetBytes) +
+		ifSet("maxRingBytes", s.settings.MaxRingBytes) + ifSet("oversizedFrameThresholdBytes", s.settings.OversizedBytes) +
+		ifSet("maxOversizedRingBytes", s.settings.MaxOversizedBytes) + ifSet("oversizedFrameRetentionMs", s.settings.OversizedRetentionMs)
 }
 
 func ifSet(name string, n int) string {
@@ -58,7 +63,7 @@ func ifSet(name string, n int) string {
 
 // Allows reports whether m makes sense.
 func (s busScene) Allows(m Move) bool {
-	if s.ended || m.Sub < 0 || m.Sub >= busSlots {
+	if s.ended || m.Sub < 0 || m.Sub >= busSlots || (m.App || m.Client != "") && !s.bounds {
 		return false
 	}
 	switch open := s.subs[m.Sub].open; m.Op {
@@ -66,6 +71,14 @@ func (s busScene) Allows(m Move) bool {
 		return true
 	case MovePublish:
 		return m.Count >= 1 && m.Count <= roomyQueue && m.Size >= 0 && m.Size <= 100*unit && (!m.Unserialisable || s.history)
+	case moveRetain:
+		return s.bounds && m.Count == 1 && m.Size >= 0 && m.Size <= 100*unit
+	case moveWait:
+		return s.waits && m.Millis > 0 && m.Millis <= longestWait
+	case moveCanReplay:
+		return s.bounds
+	case moveCloseClient:
+		return m.Client != ""
 	case MoveSeed:
 		return s.seeds && m.Count >= 1 && m.Count <= 4
 	case MoveClose:
@@ -113,7 +126,11 @@ func (s busScene) Draw(r *rand.Rand) Move {
 		return Move{Op: MoveEnd}
 	}
 	for {
-		if m := s.drawMove(r); s.Allows(m) {
+		m := s.drawMove(r)
+		if s.bounds {
+			m = s.varyForBounds(r, m)
+		}
+		if s.Allows(m) {
 			return m
 		}
 	}

@@ -38,6 +38,14 @@ const (
 	wrongEpoch      = "resume with another epoch"
 	budgetCut       = "replay cut by its budget"
 	seededGap       = "resume into seeded history"
+	bytesGap        = "resume behind the ring's byte bound"
+	shareGap        = "resume behind the share of oversized events"
+	expiredGap      = "resume behind an expired event"
+	retainedPast    = "event retained past a subscriber"
+	replayable      = "canReplayFrom is true"
+	notReplayable   = "canReplayFrom is false"
+	fallbackQueued  = "text fallback queued"
+	clientClosed    = "client closed"
 )
 
 const lawPrefix = "EVENTBUS-"
@@ -84,12 +92,24 @@ func (f features) transitions() (all []generate.Transition) {
 	add(f.history && f.later, wrongEpoch, "RESYNC-008")
 	add(f.history && f.later, budgetCut, "REPLAY-010 RESYNC-011")
 	add(f.seeds, seededGap, "RING-006 RESYNC-012")
+	add(f.bounds, bytesGap, "RING-008")
+	add(f.bounds, shareGap, "RING-009")
+	add(f.waits, expiredGap, "RING-010")
+	add(f.bounds, retainedPast, "PUBLISH-009")
+	add(f.bounds, replayable, "REPLAY-012")
+	add(f.bounds, notReplayable, "REPLAY-012")
+	add(f.bounds, fallbackQueued, "QUEUE-012")
+	add(f.bounds, clientClosed, "ABORT-007")
 	return all
 }
 
-// Laws returns every law that a generated sequence can test.
-func Laws() (laws []string) {
-	for _, f := range []features{{history: true}, {history: true, later: true, seeds: true}} {
+// laws returns every law that the sequences of a generator can test.
+func laws(bounds bool) (laws []string) {
+	generators := []features{{history: true, later: true, seeds: true, bounds: bounds, waits: bounds}}
+	if !bounds {
+		generators = append(generators, features{history: true})
+	}
+	for _, f := range generators {
 		for _, t := range f.transitions() {
 			laws = append(laws, t.Laws...)
 		}
@@ -104,13 +124,24 @@ type trace struct {
 	cfg     eventbusmodel.BusConfig
 	reached []string
 	subs    [busSlots]subTrace
+	dropped []eventbusmodel.BusDrop // since the ring was last emptied by seeding
+	// expiryUnnoticed says that an event has expired, and that no call has made the target look at its clock since (EVENTBUS-REPLAY-012).
+	expiryUnnoticed bool
+}
+
+// gaps names, for each bound on bytes or age, the transition of a resume behind it and the law of the bound.
+var gaps = map[eventbusmodel.RingBound]struct{ transition, law string }{
+	eventbusmodel.BoundBytes: {bytesGap, "RING-008"}, eventbusmodel.BoundShare: {shareGap, "RING-009"}, eventbusmodel.BoundAge: {expiredGap, "RING-010"},
 }
 
 type subTrace struct {
-	unread      []string // transitions
-	warningLaws []string // for each warning so far, the law that demands it
-	joinedAt    int64    // the last id when it subscribed: later events are live
-	endLaw      string   // the law that says what it yields, now that it was aborted or its bus closed
+	unread      []string                // transitions
+	warningLaws []string                // for each warning so far, the law that demands it
+	joinedAt    int64                   // the last id when it subscribed: later events are live
+	endLaw      string                  // the law that says what it yields, now that it was aborted or its bus closed
+	missed      []eventbusmodel.BusDrop // the events that had left the ring when it subscribed
+	retained    []int64                 // the events that were retained while it was attached
+	fallbacks   []int64                 // the events that were queued for it as their text fallback
 }
 
 func (t *trace) reach(happened bool, name string) {
@@ -127,6 +158,7 @@ func (s *subTrace) expect(happened bool, name string) {
 
 func (t *trace) step(before eventbusmodel.BusState, a eventbusmodel.BusAction, after eventbusmodel.BusState, out eventbusmodel.BusOutput) {
 	sub, was := &t.subs[a.Sub], before.Sub(a.Sub)
+	t.stepBounds(before, a, out)
 	switch a.Op {
 	case eventbusmodel.OpPublish:
 		t.reach(!out.Refused, published)
@@ -139,7 +171,11 @@ func (t *trace) step(before eventbusmodel.BusState, a eventbusmodel.BusAction, a
 		}
 	case eventbusmodel.OpSubscribe:
 		t.reach(out.Limit != 0, limitReached)
-		*sub = subTrace{joinedAt: before.LastEventID()}
+		*sub = subTrace{joinedAt: before.LastEventID(), missed: t.dropped}
+		if n := len(t.dropped); a.Cursor && n > 0 && a.After < t.dropped[n-1].ID {
+			gap, bounded := gaps[t.dropped[n-1].Bound]
+			sub.expect(bounded, gap.transition)
+		}
 		if before.Closed() {
 			sub.unread, sub.endLaw = []string{subscribeClosed}, "CLOSE-003"
 		} else if a.Aborted {
@@ -152,6 +188,12 @@ func (t *trace) step(before eventbusmodel.BusState, a eventbusmodel.BusAction, a
 		} else if was.Evicted && was.Buffered > 0 {
 			sub.unread, sub.endLaw = append(sub.unread, abortedEvicted), "EVICT-006"
 		}
+	case eventbusmodel.OpCloseClient:
+		for slot := range t.subs {
+			if before.Sub(slot).Attached && !after.Sub(slot).Attached {
+				t.subs[slot].unread, t.subs[slot].endLaw = []string{clientClosed}, "ABORT-007"
+			}
+		}
 	case eventbusmodel.OpReturn:
 		t.reach(was.Attached, returned)
 	case eventbusmodel.OpClose:
@@ -159,6 +201,28 @@ func (t *trace) step(before eventbusmodel.BusState, a eventbusmodel.BusAction, a
 			if sub := &t.subs[slot]; before.Sub(slot).Attached {
 				sub.unread, sub.endLaw = append(sub.unread, closed), "CLOSE-001"
 			}
+		}
+	}
+}
+
+// stepBounds follows what the dialect bounded adds.
+func (t *trace) stepBounds(before eventbusmodel.BusState, a eventbusmodel.BusAction, out eventbusmodel.BusOutput) {
+	t.dropped = append(t.dropped, out.Dropped...)
+	switch {
+	case a.Op == eventbusmodel.OpWait:
+		t.expiryUnnoticed = t.expiryUnnoticed || len(out.Dropped) > 0
+	case a.Op == eventbusmodel.OpCanReplay:
+		t.reach(out.Replayable, replayable)
+		t.reach(!out.Replayable, notReplayable)
+	case len(out.Events) > 0:
+		t.dropped, t.expiryUnnoticed = nil, false
+	case out.Event != nil, a.Op == eventbusmodel.OpSubscribe && a.Cursor && !a.Aborted && out.Limit == 0:
+		t.expiryUnnoticed = false
+	}
+	for slot := range t.subs {
+		if sub := &t.subs[slot]; a.Op == eventbusmodel.OpRetain && out.Event != nil && before.Sub(slot).Attached {
+			sub.retained = append(sub.retained, out.Event.ID)
+			sub.expect(true, retainedPast)
 		}
 	}
 }
@@ -171,6 +235,10 @@ func (t *trace) delivered(sub *subTrace, was, is eventbusmodel.SubView, event *e
 	}
 	manyFrames, manyBytes := 4*is.Live >= 3*is.MaxQueued, 4*is.Bytes >= 3*t.cfg.MaxQueuedBytes
 	sub.expect(true, queued)
+	if is.Bytes-was.Bytes < event.Size {
+		sub.fallbacks = append(sub.fallbacks, event.ID)
+		sub.expect(true, fallbackQueued)
+	}
 	sub.expect(event.Unserialisable, unsizedQueued)
 	sub.expect(event.Size > t.cfg.MaxQueuedBytes, oversized)
 	sub.expect(was.Warned && (manyFrames || manyBytes), warningHeld)

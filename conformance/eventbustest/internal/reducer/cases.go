@@ -29,7 +29,7 @@ func busReducerResyncCases() []conformance.Case {
 			ID:       "eventbus/reducer/resync/sets-awaiting",
 			Title:    "a resync on a fresh view and on one with a pending permission",
 			Laws:     []string{"EVENTBUS-REDUCER-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, before := range [][]string{{}, {pendingEvent}} {
 					views := b.Reduce(append(before, resyncEvent)...)
@@ -45,7 +45,7 @@ func busReducerResyncCases() []conformance.Case {
 			ID:       "eventbus/reducer/resync/counts-each",
 			Title:    "three resyncs with three reasons",
 			Laws:     []string{"EVENTBUS-REDUCER-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				events := []string{
 					resyncEvent,
@@ -65,7 +65,7 @@ func busReducerResyncCases() []conformance.Case {
 			ID:       "eventbus/reducer/resync/deltas-are-skipped",
 			Title:    "a valid frame of every type that does not pass a view that awaits",
 			Laws:     []string{"EVENTBUS-REDUCER-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				var events, kinds []string
 				for _, s := range reducerSamples {
@@ -93,7 +93,7 @@ func busReducerResyncCases() []conformance.Case {
 			ID:       "eventbus/reducer/resync/warning-is-skipped",
 			Title:    "a warning in front of and behind a resync",
 			Laws:     []string{"EVENTBUS-REDUCER-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				warning := `{"v":1,"type":"slow_client_warning","data":{"queueSize":12,"maxQueued":16,"lastEventId":12}}`
 				views := b.Reduce(warning, resyncEvent, warning)
@@ -105,7 +105,7 @@ func busReducerResyncCases() []conformance.Case {
 			ID:       "eventbus/reducer/resync/passing-types-are-applied",
 			Title:    "a valid frame of every type that passes a view that awaits",
 			Laws:     []string{"EVENTBUS-REDUCER-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, s := range reducerSamples {
 					if !passes(b, s.kind) {
@@ -128,7 +128,7 @@ func busReducerResyncCases() []conformance.Case {
 			ID:       "eventbus/reducer/resync/cursor-goes-on",
 			Title:    "ids 5, 3 and 9 in a view that awaits, and in one that does not",
 			Laws:     []string{"EVENTBUS-REDUCER-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, before := range []string{resyncEvent, unknownEvent} {
 					for name, event := range map[string]string{
@@ -150,7 +150,7 @@ func busReducerResyncCases() []conformance.Case {
 			ID:       "eventbus/reducer/resync/nothing-clears-it",
 			Title:    "every known type, unknown and malformed ones behind a resync",
 			Laws:     []string{"EVENTBUS-REDUCER-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				events := []string{resyncEvent}
 				for _, s := range reducerSamples {
@@ -177,7 +177,7 @@ func passes(b *driver.T, kind string) bool {
 	case "state_resync_required", "session_died", "session_closed", "client_evicted", "stream_error", "session_snapshot":
 		return true
 	case "history_truncated", "session_recording_degraded":
-		return b.Version() == "later"
+		return b.Version() != "seed"
 	}
 	return false
 }

@@ -22,7 +22,7 @@ func busReducerEndCases() []conformance.Case {
 			ID:       "eventbus/reducer/terminal/ends-the-view",
 			Title:    "each terminal frame on a view with a pending permission",
 			Laws:     []string{"EVENTBUS-REDUCER-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, s := range terminals {
 					views := b.Reduce(pendingEvent, s.event())
@@ -35,7 +35,7 @@ func busReducerEndCases() []conformance.Case {
 			ID:       "eventbus/reducer/terminal/ends-a-view-that-awaits",
 			Title:    "each terminal frame while a resync is awaited",
 			Laws:     []string{"EVENTBUS-REDUCER-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, s := range terminals {
 					views := b.Reduce(pendingEvent, resyncEvent, s.event())
@@ -47,7 +47,7 @@ func busReducerEndCases() []conformance.Case {
 			ID:       "eventbus/reducer/terminal/nothing-revives",
 			Title:    "frames behind a terminal one",
 			Laws:     []string{"EVENTBUS-REDUCER-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, s := range terminals {
 					events := []string{s.event(), completeEvent, resyncEvent, `{"id":9,"v":1,"type":"session_update","data":{"sessionId":"s"}}`, unknownEvent}
@@ -61,7 +61,7 @@ func busReducerEndCases() []conformance.Case {
 			ID:       "eventbus/reducer/terminal/all-pairs",
 			Title:    "each terminal frame behind each",
 			Laws:     []string{"EVENTBUS-REDUCER-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for i, first := range terminals {
 					for j, second := range terminals {
@@ -79,7 +79,7 @@ func busReducerEndCases() []conformance.Case {
 			ID:       "eventbus/reducer/terminal/session-outranks-stream",
 			Title:    "rows of terminal frames, with and without a resync between",
 			Laws:     []string{"EVENTBUS-REDUCER-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				evicted, failed, died, closed := terminals[0].event(), terminals[1].event(), terminals[2].event(), terminals[3].event()
 				for _, c := range []struct {
@@ -101,7 +101,7 @@ func busReducerEndCases() []conformance.Case {
 			ID:       "eventbus/reducer/terminal/same-kind-keeps-the-first",
 			Title:    "two frames of one terminal type with different data",
 			Laws:     []string{"EVENTBUS-REDUCER-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for first, second := range map[string]string{
 					`{"v":1,"type":"client_evicted","data":{"reason":"queue_overflow"}}`:               `{"v":1,"type":"client_evicted","data":{"reason":"queue_bytes_overflow"}}`,

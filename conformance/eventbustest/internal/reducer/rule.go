@@ -15,7 +15,7 @@ func busReducerRuleCases() []conformance.Case {
 			ID:       "eventbus/reducer/warning/only-counts",
 			Title:    "two warnings, the second with the fields of later buses",
 			Laws:     []string{"EVENTBUS-REDUCER-007"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				first := `{"queueSize":6,"maxQueued":8,"lastEventId":6}`
 				second := `{"queueSize":7,"maxQueued":8,"lastEventId":19,"queuedBytes":900,"maxQueuedBytes":1000,"threshold":"frames_and_bytes"}`
@@ -33,7 +33,7 @@ func busReducerRuleCases() []conformance.Case {
 			ID:       "eventbus/reducer/type/unknown-changes-only-the-cursor",
 			Title:    "types that nobody has heard of, with all kinds of data",
 			Laws:     []string{"EVENTBUS-REDUCER-008"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				var events []string
 				for _, kind := range []string{"totally_unknown", "", "Client_Evicted", "client_evicted ", "constructor", "__proto__"} {
@@ -53,7 +53,7 @@ func busReducerRuleCases() []conformance.Case {
 			ID:       "eventbus/reducer/type/malformed-is-counted",
 			Title:    "known types with data that is missing, no object or empty",
 			Laws:     []string{"EVENTBUS-REDUCER-008"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				for _, kind := range []string{
 					"client_evicted", "slow_client_warning", "state_resync_required", "stream_error", "session_died", "session_closed",
@@ -77,7 +77,7 @@ func busReducerRuleCases() []conformance.Case {
 			ID:       "eventbus/reducer/payload/state-resync-required",
 			Title:    "state_resync_required with each member mutated",
 			Laws:     []string{"EVENTBUS-REDUCER-009"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				judgePayloads(b, "state_resync_required", "awaitingResync",
 					[]string{
@@ -102,7 +102,7 @@ func busReducerRuleCases() []conformance.Case {
 			ID:       "eventbus/reducer/payload/client-evicted",
 			Title:    "client_evicted with each member mutated",
 			Laws:     []string{"EVENTBUS-REDUCER-009"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				good := []string{
 					`{"reason":"queue_overflow"}`, `{"reason":"never heard of"}`,
@@ -123,7 +123,7 @@ func busReducerRuleCases() []conformance.Case {
 			ID:       "eventbus/reducer/payload/slow-client-warning",
 			Title:    "slow_client_warning with each member mutated",
 			Laws:     []string{"EVENTBUS-REDUCER-009"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				good := []string{
 					`{"queueSize":6,"maxQueued":8,"lastEventId":6}`, `{"queueSize":0,"maxQueued":0.5,"lastEventId":0}`, `{"queueSize":6,"maxQueued":8,"lastEventId":6,"extra":null}`,
@@ -145,7 +145,7 @@ func busReducerRuleCases() []conformance.Case {
 			ID:       "eventbus/reducer/type/replay-complete-is-not-modelled",
 			Title:    "what a view makes of replay_complete",
 			Laws:     []string{"EVENTBUS-REDUCER-010"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Run: driver.Run(func(b *driver.T) {
 				views := b.Reduce(pendingEvent, completeEvent, completeEvent)
 				b.Chose("EVENTBUS-REDUCER-010", "a target may count it or know it", "unrecognizedKnownEventCount "+string(views[3].Get("unrecognizedKnownEventCount"))+" after two")

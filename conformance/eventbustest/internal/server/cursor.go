@@ -24,7 +24,7 @@ func serverCursorCases() []conformance.Case {
 			ID:       "eventbus/server/cursor/header-twice",
 			Title:    "two headers are one invalid value",
 			Laws:     []string{"EVENTBUS-HTTP-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -36,7 +36,7 @@ func serverCursorCases() []conformance.Case {
 			ID:       "eventbus/server/cursor/empty",
 			Title:    "an empty header is as good as none",
 			Laws:     []string{"EVENTBUS-HTTP-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -50,7 +50,7 @@ func serverCursorCases() []conformance.Case {
 			ID:       "eventbus/server/cursor/invalid-stays-a-stream",
 			Title:    "an invalid cursor is answered with a live stream and not with a refusal",
 			Laws:     []string{"EVENTBUS-HTTP-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -72,7 +72,7 @@ func cursorCase(name, title, law string, valid bool, values ...string) conforman
 		ID:       "eventbus/server/cursor/" + name,
 		Title:    title,
 		Laws:     []string{law},
-		Versions: driver.BothDialects,
+		Versions: driver.AllDialects,
 		Needs:    wire.Needs(wire.WebPublish),
 		Run: wire.Run(func(w *wire.T) {
 			x := w.Open()

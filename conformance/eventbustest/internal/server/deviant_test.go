@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/eventbustest/internal/driver"
 	"github.com/assay/assay/conformance/internal/tiered"
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/suitetest"
@@ -180,7 +179,7 @@ func testServersThatBreakALaw(t *testing.T) {
 		}
 		defer stop()
 		profile := Profile()
-		profile.Versions = driver.LaterOnly
+		profile.Versions = []string{"later"}
 		profile.Deadlines.Case = conformance.Duration(testtier.Bulk(conformance.DefaultTiming().Case))
 		all = append(all, suitetest.Broken{Name: d.law + " " + d.name, Law: d.law, Suite: Suite(), Config: conformance.Config{
 			Target: suitetest.Target(t, "http://"+address), Profile: profile, Parallel: 4,

@@ -15,7 +15,7 @@ func serverEndCases() []conformance.Case {
 			ID:       "eventbus/server/end/session-closed",
 			Title:    "a session that is shut sends session_closed with the next id",
 			Laws:     []string{"EVENTBUS-SSE-009"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    needs,
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -28,7 +28,7 @@ func serverEndCases() []conformance.Case {
 			ID:       "eventbus/server/end/every-stream",
 			Title:    "every stream of a session that is shut ends the same way",
 			Laws:     []string{"EVENTBUS-SSE-009"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    needs,
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -48,7 +48,7 @@ func serverEndCases() []conformance.Case {
 			ID:       "eventbus/server/end/clean",
 			Title:    "the response of a stream whose session is shut ends normally",
 			Laws:     []string{"EVENTBUS-SSE-009", "EVENTBUS-CLOSE-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    needs,
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -63,7 +63,7 @@ func serverEndCases() []conformance.Case {
 			ID:       "eventbus/server/end/queued-events-first",
 			Title:    "events published just before the end arrive before it",
 			Laws:     []string{"EVENTBUS-CLOSE-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    needs,
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -85,7 +85,7 @@ func serverEndCases() []conformance.Case {
 			ID:       "eventbus/server/end/no-synthetic-frame",
 			Title:    "the end of a session is told by no frame without an id",
 			Laws:     []string{"EVENTBUS-CLOSE-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    needs,
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -101,7 +101,7 @@ func serverEndCases() []conformance.Case {
 			ID:       "eventbus/server/end/of-one-session-only",
 			Title:    "another session goes on",
 			Laws:     []string{"EVENTBUS-SSE-009"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    needs,
 			Run: wire.Run(func(w *wire.T) {
 				x, y := w.Open(), w.Open()
@@ -116,7 +116,7 @@ func serverEndCases() []conformance.Case {
 			ID:       "eventbus/server/end/no-stream-afterwards",
 			Title:    "a session that was shut has no streams to open",
 			Laws:     []string{"EVENTBUS-HTTP-009"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    needs,
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -131,7 +131,7 @@ func serverEndCases() []conformance.Case {
 			ID:       "eventbus/server/end/in-the-middle-of-a-burst",
 			Title:    "a session is shut while events stream: the stream ends normally and the server goes on",
 			Laws:     []string{"EVENTBUS-CLOSE-004", "EVENTBUS-SSE-009"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebSessions, wire.WebPublish, wire.WebShut, wire.WebBurst),
 			Alone:    true,
 			Run: wire.Run(func(w *wire.T) {

@@ -18,7 +18,7 @@ func serverEpochCases() []conformance.Case {
 			ID:       "eventbus/server/epoch/advertised",
 			Title:    "every stream of a session names the same epoch",
 			Laws:     []string{"EVENTBUS-HTTP-007", "EVENTBUS-ID-007"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -33,7 +33,7 @@ func serverEpochCases() []conformance.Case {
 			ID:       "eventbus/server/epoch/of-two-sessions",
 			Title:    "two sessions have different epochs",
 			Laws:     []string{"EVENTBUS-ID-007"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    wire.Needs(wire.WebSessions),
 			Run: wire.Run(func(w *wire.T) {
 				x, y := w.Open(), w.Open()
@@ -45,7 +45,7 @@ func serverEpochCases() []conformance.Case {
 			ID:       "eventbus/server/epoch/right-one",
 			Title:    "the right epoch with a cursor is a plain resumption",
 			Laws:     []string{"EVENTBUS-RESYNC-008"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    wire.Needs(wire.WebPublish, wire.WebKeepsFew),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -58,7 +58,7 @@ func serverEpochCases() []conformance.Case {
 			ID:       "eventbus/server/epoch/wrong-one",
 			Title:    "another epoch resets, whatever the cursor, and replays all that is kept",
 			Laws:     []string{"EVENTBUS-RESYNC-008"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    wire.Needs(wire.WebSessions, wire.WebPublish, wire.WebKeepsFew),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -74,7 +74,7 @@ func serverEpochCases() []conformance.Case {
 			ID:       "eventbus/server/epoch/case-sensitive",
 			Title:    "the right epoch in capitals is another one",
 			Laws:     []string{"EVENTBUS-RESYNC-008"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -94,7 +94,7 @@ func serverEpochCases() []conformance.Case {
 			ID:       "eventbus/server/epoch/part-of-it",
 			Title:    "a part of the right epoch, or more than it, is another one",
 			Laws:     []string{"EVENTBUS-RESYNC-008"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -110,7 +110,7 @@ func serverEpochCases() []conformance.Case {
 			ID:       "eventbus/server/epoch/malformed",
 			Title:    "a header that is no epoch is ignored",
 			Laws:     []string{"EVENTBUS-HTTP-007"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    wire.Needs(wire.WebPublish, wire.WebKeepsFew),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -125,7 +125,7 @@ func serverEpochCases() []conformance.Case {
 			ID:       "eventbus/server/epoch/longest",
 			Title:    "64 characters are an epoch, and not that of this session",
 			Laws:     []string{"EVENTBUS-HTTP-007"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -138,7 +138,7 @@ func serverEpochCases() []conformance.Case {
 			ID:       "eventbus/server/epoch/without-a-cursor",
 			Title:    "an epoch without a cursor, or with an invalid one, has no effect",
 			Laws:     []string{"EVENTBUS-RESYNC-010"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -157,7 +157,7 @@ func serverEpochCases() []conformance.Case {
 			ID:       "eventbus/server/epoch/beyond-the-end",
 			Title:    "a cursor beyond the end resets under every epoch, with detail only under a wrong one",
 			Laws:     []string{"EVENTBUS-RESYNC-009"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()

@@ -20,7 +20,7 @@ func serverFrameCases() []conformance.Case {
 			ID:       "eventbus/server/frame/retry-first",
 			Title:    "the body of a live stream begins with the retry block",
 			Laws:     []string{"EVENTBUS-SSE-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(),
 			Run: wire.Run(func(w *wire.T) {
 				retryFirst(w.Open().Live("a"), "EVENTBUS-SSE-003")
@@ -30,7 +30,7 @@ func serverFrameCases() []conformance.Case {
 			ID:       "eventbus/server/frame/retry-before-the-replay",
 			Title:    "the body of a resumed stream begins with the retry block",
 			Laws:     []string{"EVENTBUS-SSE-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -43,7 +43,7 @@ func serverFrameCases() []conformance.Case {
 			ID:       "eventbus/server/frame/retry-once",
 			Title:    "no second retry block follows",
 			Laws:     []string{"EVENTBUS-SSE-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -63,7 +63,7 @@ func serverFrameCases() []conformance.Case {
 			ID:       "eventbus/server/frame/layout-of-live-events",
 			Title:    "lines of a live frame, their order and ends",
 			Laws:     []string{"EVENTBUS-SSE-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -75,7 +75,7 @@ func serverFrameCases() []conformance.Case {
 			ID:       "eventbus/server/frame/layout-of-replayed-events",
 			Title:    "lines of a replayed frame, their order and ends",
 			Laws:     []string{"EVENTBUS-SSE-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -87,7 +87,7 @@ func serverFrameCases() []conformance.Case {
 			ID:       "eventbus/server/frame/layout-of-synthetic-events",
 			Title:    "a frame without an id has no id line, and its envelope no id",
 			Laws:     []string{"EVENTBUS-SSE-001", "EVENTBUS-ID-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -105,7 +105,7 @@ func serverFrameCases() []conformance.Case {
 			ID:       "eventbus/server/frame/envelope-agrees-with-the-lines",
 			Title:    "id and type of the envelope equal the id and event lines",
 			Laws:     []string{"EVENTBUS-SSE-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -123,7 +123,7 @@ func serverFrameCases() []conformance.Case {
 			ID:       "eventbus/server/frame/characters-beyond-ascii",
 			Title:    "an event whose text has characters of two, three and four octets",
 			Laws:     []string{"EVENTBUS-SSE-001", "EVENTBUS-SSE-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -146,7 +146,7 @@ func serverFrameCases() []conformance.Case {
 			ID:       "eventbus/server/frame/schema-version",
 			Title:    "every frame, real or synthetic, has v equal to 1",
 			Laws:     []string{"EVENTBUS-ID-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -164,7 +164,7 @@ func serverFrameCases() []conformance.Case {
 			ID:       "eventbus/server/frame/ids-grow-by-one",
 			Title:    "ids of the events of a session are whole numbers that grow by one",
 			Laws:     []string{"EVENTBUS-ID-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -180,7 +180,7 @@ func serverFrameCases() []conformance.Case {
 			ID:       "eventbus/server/frame/first-id-of-a-session",
 			Title:    "each session counts its events from 1",
 			Laws:     []string{"EVENTBUS-ID-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebSessions, wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				for _, name := range []string{"one", "other"} {

@@ -16,7 +16,7 @@ func serverHeaderCases() []conformance.Case {
 			ID:       "eventbus/server/header/opens-a-stream",
 			Title:    "a stream is answered with status 200, a content type and no caching",
 			Laws:     []string{"EVENTBUS-HTTP-009"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    wire.Needs(),
 			Run: wire.Run(func(w *wire.T) {
 				st := w.Open().Stream("a", wire.StreamRequest{})
@@ -30,7 +30,7 @@ func serverHeaderCases() []conformance.Case {
 			ID:       "eventbus/server/header/not-encoded",
 			Title:    "a client that accepts gzip gets the octets of the stream all the same",
 			Laws:     []string{"EVENTBUS-SSE-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(),
 			Run: wire.Run(func(w *wire.T) {
 				st := w.Open().OpenedUnder("EVENTBUS-SSE-003", "a", wire.StreamRequest{Fields: []wire.Field{{Name: "Accept-Encoding", Value: "gzip, deflate, br"}}})
@@ -44,7 +44,7 @@ func serverHeaderCases() []conformance.Case {
 			ID:       "eventbus/server/header/unknown-session",
 			Title:    "the stream of a session that does not exist",
 			Laws:     []string{"EVENTBUS-HTTP-009"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    wire.Needs(wire.WebSessions),
 			Run: wire.Run(func(w *wire.T) {
 				unknownSession(w, wire.StreamRequest{})
@@ -54,7 +54,7 @@ func serverHeaderCases() []conformance.Case {
 			ID:       "eventbus/server/header/unknown-session-with-a-cursor",
 			Title:    "the stream of a session that does not exist, resumed",
 			Laws:     []string{"EVENTBUS-HTTP-009"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    wire.Needs(wire.WebSessions),
 			Run: wire.Run(func(w *wire.T) {
 				unknownSession(w, wire.StreamRequest{After: "5"})
@@ -64,7 +64,7 @@ func serverHeaderCases() []conformance.Case {
 			ID:       "eventbus/server/header/query-before-session",
 			Title:    "a bad maxQueued for a session that does not exist",
 			Laws:     []string{"EVENTBUS-HTTP-009", "EVENTBUS-HTTP-004"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    wire.Needs(wire.WebSessions),
 			Run: wire.Run(func(w *wire.T) {
 				st := nowhere(w).Stream("a", wire.StreamRequest{Query: "maxQueued=1"})
@@ -76,7 +76,7 @@ func serverHeaderCases() []conformance.Case {
 			ID:       "eventbus/server/header/capability-tags",
 			Title:    "the capabilities name the features of the event streams",
 			Laws:     []string{"EVENTBUS-HTTP-010"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebCapabilities),
 			Run: wire.Run(func(w *wire.T) {
 				doc := capabilities(w, "capabilities")

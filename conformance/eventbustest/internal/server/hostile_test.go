@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/eventbustest/internal/driver"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/suitetest/peer"
 	"github.com/assay/assay/spec/testtier"
@@ -86,7 +85,7 @@ func answerSession(c *net.TCPConn) {
 // hostileProfile spells requests as the reference's profile does, with short deadlines.
 func hostileProfile() conformance.Profile {
 	p := Profile()
-	p.Versions = driver.LaterOnly
+	p.Versions = []string{"later"}
 	const short = conformance.Duration(300 * time.Millisecond)
 	p.Deadlines = conformance.ProfileDeadlines{Reply: short, Close: short, Case: conformance.Duration(2 * time.Second)}
 	return p

@@ -22,7 +22,7 @@ func serverIdleCases() []conformance.Case {
 			ID:       "eventbus/server/idle/heartbeat",
 			Title:    "an idle stream gets a comment after 15 s, or is given up as the server says",
 			Laws:     []string{"EVENTBUS-SSE-007", "EVENTBUS-SSE-008"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    wire.Needs(),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -53,7 +53,7 @@ func serverIdleCases() []conformance.Case {
 			ID:       "eventbus/server/idle/writer-timeout",
 			Title:    "a stream that is idle for longer than the reference was told to wait is given up",
 			Laws:     []string{"EVENTBUS-SSE-008"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    conformance.Needs{Options: []string{wire.WebSessions, wire.WebPublish}, Transports: []string{"http"}, Reference: true},
 			Run: wire.Run(func(w *wire.T) {
 				x := w.OpenAt(idlePlace)

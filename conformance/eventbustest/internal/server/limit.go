@@ -17,7 +17,7 @@ func serverLimitCases() []conformance.Case {
 			ID:       "eventbus/server/limit/as-many-as-promised",
 			Title:    "the promised number of streams is served, each with every event",
 			Laws:     []string{"EVENTBUS-LIMIT-001", "EVENTBUS-PUBLISH-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    needs,
 			Run: wire.Run(func(w *wire.T) {
 				x, streams := crowdedUnder(w, "EVENTBUS-LIMIT-001")
@@ -34,7 +34,7 @@ func serverLimitCases() []conformance.Case {
 			ID:       "eventbus/server/limit/status-429",
 			Title:    "one stream too many is answered with 429 and says when to come back",
 			Laws:     []string{"EVENTBUS-LIMIT-005"},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    needs,
 			Run: wire.Run(func(w *wire.T) {
 				const law = "EVENTBUS-LIMIT-005"
@@ -78,7 +78,7 @@ func serverLimitCases() []conformance.Case {
 			ID:       "eventbus/server/limit/refusal-changes-nothing",
 			Title:    "a refused stream leaves the others as they are",
 			Laws:     []string{"EVENTBUS-LIMIT-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    needs,
 			Run: wire.Run(func(w *wire.T) {
 				x, streams := crowded(w)
@@ -97,7 +97,7 @@ func serverLimitCases() []conformance.Case {
 			ID:       "eventbus/server/limit/slot-of-a-closed-stream",
 			Title:    "when one stream is closed another one finds room",
 			Laws:     []string{"EVENTBUS-LIMIT-003", "EVENTBUS-ABORT-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    needs,
 			Run: wire.Run(func(w *wire.T) {
 				x, streams := crowded(w)
@@ -110,7 +110,7 @@ func serverLimitCases() []conformance.Case {
 			ID:       "eventbus/server/limit/slots-of-lost-connections",
 			Title:    "streams whose connections were reset give their slots back, with nothing published",
 			Laws:     []string{"EVENTBUS-ABORT-002", "EVENTBUS-SUBSCRIBE-007"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    needs,
 			Run: wire.Run(func(w *wire.T) {
 				x, streams := crowded(w)
@@ -126,7 +126,7 @@ func serverLimitCases() []conformance.Case {
 			ID:       "eventbus/server/limit/of-each-session",
 			Title:    "a full session leaves room in another",
 			Laws:     []string{"EVENTBUS-LIMIT-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    needs,
 			Run: wire.Run(func(w *wire.T) {
 				crowded(w)
@@ -172,7 +172,7 @@ func crowdedUnder(w *wire.T, law string) (*wire.Session, []*wire.Stream) {
 // refused breaks law unless a stream was refused as the dialect says: with a status, or with stream_error and an end.
 func refused(w *wire.T, x *wire.Session, st *wire.Stream, law string) {
 	defer st.Close()
-	if w.Version() == "later" || !st.Streams() {
+	if w.Version() != "seed" || !st.Streams() {
 		st.Answers(st.Resp.Status == 429, law, "a stream over the limit is refused", "429")
 		return
 	}
@@ -185,7 +185,7 @@ func room(w *wire.T, x *wire.Session, n int, law string) {
 	deadline := time.Now().Add(w.Timing().Close)
 	for opened := 0; opened < n; {
 		st := x.Stream("room", wire.StreamRequest{})
-		if st.Streams() && (w.Version() == "later" || st.Await(wire.OfKind("stream_error"), w.Timing().Quiet/10) == nil) {
+		if st.Streams() && (w.Version() != "seed" || st.Await(wire.OfKind("stream_error"), w.Timing().Quiet/10) == nil) {
 			opened++
 			continue
 		}

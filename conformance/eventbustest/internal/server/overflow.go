@@ -137,7 +137,7 @@ func laggard(id, title string, versions, laws []string, run func(w *wire.T)) con
 
 func serverEvictCases() []conformance.Case {
 	return []conformance.Case{
-		laggard("eventbus/server/evict/last-frame", "a reader that is overrun gets client_evicted as its last frame", driver.BothDialects, []string{"EVENTBUS-SSE-005"}, func(w *wire.T) {
+		laggard("eventbus/server/evict/last-frame", "a reader that is overrun gets client_evicted as its last frame", driver.AllDialects, []string{"EVENTBUS-SSE-005"}, func(w *wire.T) {
 			o := overrun(w)
 			if o.evicted == nil {
 				w.Stopped(conformance.Break{
@@ -148,7 +148,7 @@ func serverEvictCases() []conformance.Case {
 			last := o.reader.Events[len(o.reader.Events)-1]
 			w.Check(last == o.evicted, "EVENTBUS-SSE-005", "client_evicted is the last frame", "nothing behind it", last.String())
 		}),
-		laggard("eventbus/server/evict/clean-end", "the response of a reader that is overrun ends normally", driver.BothDialects, []string{"EVENTBUS-SSE-005"}, func(w *wire.T) {
+		laggard("eventbus/server/evict/clean-end", "the response of a reader that is overrun ends normally", driver.AllDialects, []string{"EVENTBUS-SSE-005"}, func(w *wire.T) {
 			o := overrun(w)
 			end := o.reader.Resp.End
 			w.Step()
@@ -159,14 +159,14 @@ func serverEvictCases() []conformance.Case {
 				})
 			}
 		}),
-		laggard("eventbus/server/evict/queued-frames-first", "an evicted reader gets what was queued before, in order and without gap", driver.BothDialects, []string{"EVENTBUS-SSE-005", "EVENTBUS-EVICT-002"}, func(w *wire.T) {
+		laggard("eventbus/server/evict/queued-frames-first", "an evicted reader gets what was queued before, in order and without gap", driver.AllDialects, []string{"EVENTBUS-SSE-005", "EVENTBUS-EVICT-002"}, func(w *wire.T) {
 			o := overrun(w)
 			o.mustEvict()
 			all := o.reader.Numbered()
 			w.Check(wire.IDGaps(all) == "", "EVENTBUS-EVICT-002", "the frames before client_evicted are those that were queued", "ids with step 1", wire.IDRange(all)+" "+wire.IDGaps(all))
 			w.Check(len(all) >= smallQueue, "EVENTBUS-SSE-005", "the frames that were queued are delivered", fmt.Sprintf("at least %d", smallQueue), wire.IDRange(all))
 		}),
-		laggard("eventbus/server/evict/members", "what client_evicted says", driver.BothDialects, []string{"EVENTBUS-EVICT-003", "EVENTBUS-EVICT-005"}, func(w *wire.T) {
+		laggard("eventbus/server/evict/members", "what client_evicted says", driver.AllDialects, []string{"EVENTBUS-EVICT-003", "EVENTBUS-EVICT-005"}, func(w *wire.T) {
 			e := overrun(w).mustEvict()
 			w.Check(e.Text("reason") == "queue_overflow", "EVENTBUS-EVICT-003", "a full queue evicts for its frames", "queue_overflow", e.String())
 			equals(w, "EVENTBUS-EVICT-003", "maxQueued is the cap of this reader", e, "maxQueued", smallQueue)
@@ -175,7 +175,7 @@ func serverEvictCases() []conformance.Case {
 			bytes, ok := e.Number("queuedBytes")
 			w.Check(ok && bytes > 0, "EVENTBUS-EVICT-003", "queuedBytes is the size of what was queued", "a number over 0", e.String())
 		}),
-		laggard("eventbus/server/evict/bytes", "a reader with room for many more frames is evicted at the byte cap", driver.BothDialects, []string{"EVENTBUS-EVICT-003", "EVENTBUS-EVICT-005", "EVENTBUS-EVICT-004", "EVENTBUS-SUBSCRIBE-005"}, func(w *wire.T) {
+		laggard("eventbus/server/evict/bytes", "a reader with room for many more frames is evicted at the byte cap", driver.AllDialects, []string{"EVENTBUS-EVICT-003", "EVENTBUS-EVICT-005", "EVENTBUS-EVICT-004", "EVENTBUS-SUBSCRIBE-005"}, func(w *wire.T) {
 			o := overrunBy(w, largeQueue)
 			e := o.mustEvict()
 			w.Check(e.Text("reason") == "queue_bytes_overflow", "EVENTBUS-EVICT-003", "a queue that is full by its octets evicts for them", "queue_bytes_overflow", e.String())
@@ -187,20 +187,20 @@ func serverEvictCases() []conformance.Case {
 			w.Check(queued <= 2<<20 && queued+event > 2<<20, "EVENTBUS-EVICT-003", "the refused event would have gone over the cap, and what was queued had not", "queuedBytes + eventBytes over 2097152", e.String())
 			equals(w, "EVENTBUS-EVICT-004", "droppedAfter is the id of the refused event", e, "droppedAfter", o.reader.Last()+1)
 		}),
-		laggard("eventbus/server/evict/no-id", "client_evicted has no id", driver.BothDialects, []string{"EVENTBUS-EVICT-005", "EVENTBUS-ID-004"}, func(w *wire.T) {
+		laggard("eventbus/server/evict/no-id", "client_evicted has no id", driver.AllDialects, []string{"EVENTBUS-EVICT-005", "EVENTBUS-ID-004"}, func(w *wire.T) {
 			e := overrun(w).mustEvict()
 			_, has := e.Envelope["id"]
 			w.Check(!has && len(e.IDLines) == 0, "EVENTBUS-ID-004", "client_evicted has no id", "no id line and no member id", e.Lines[0])
 			w.Check(wire.MemberNames(e.Envelope) == "_meta data type v", "EVENTBUS-EVICT-005", "the envelope holds v, type and data, and _meta on the wire", "_meta data type v", wire.MemberNames(e.Envelope))
 		}),
-		laggard("eventbus/server/evict/dropped-after", "droppedAfter is the id of the first event that the reader did not get", driver.BothDialects, []string{"EVENTBUS-EVICT-004"}, func(w *wire.T) {
+		laggard("eventbus/server/evict/dropped-after", "droppedAfter is the id of the first event that the reader did not get", driver.AllDialects, []string{"EVENTBUS-EVICT-004"}, func(w *wire.T) {
 			o := overrun(w)
 			equals(w, "EVENTBUS-EVICT-004", "droppedAfter is the id of the refused event", o.mustEvict(), "droppedAfter", o.reader.Last()+1)
 		}),
-		laggard("eventbus/server/evict/byte-cap", "the byte cap is that of the server, whatever the query says", driver.BothDialects, []string{"EVENTBUS-HTTP-005", "EVENTBUS-SUBSCRIBE-005"}, func(w *wire.T) {
+		laggard("eventbus/server/evict/byte-cap", "the byte cap is that of the server, whatever the query says", driver.AllDialects, []string{"EVENTBUS-HTTP-005", "EVENTBUS-SUBSCRIBE-005"}, func(w *wire.T) {
 			equals(w, "EVENTBUS-HTTP-005", "maxQueuedBytes is 2 MiB", overrun(w).mustEvict(), "maxQueuedBytes", 2<<20)
 		}),
-		laggard("eventbus/server/evict/comes-back", "an evicted reader that resumes gets the refused event first", driver.BothDialects, []string{"EVENTBUS-EVICT-007", "EVENTBUS-RING-004"}, func(w *wire.T) {
+		laggard("eventbus/server/evict/comes-back", "an evicted reader that resumes gets the refused event first", driver.AllDialects, []string{"EVENTBUS-EVICT-007", "EVENTBUS-RING-004"}, func(w *wire.T) {
 			o := overrun(w)
 			last := o.reader.Last()
 			if last == 0 {
@@ -208,6 +208,7 @@ func serverEvictCases() []conformance.Case {
 			}
 			r := resume(o.x, "again", last, wire.StreamRequest{Query: fmt.Sprintf("maxQueued=%d", largeQueue)})
 			if e := r.resync(); e != nil && e.Text("reason") == "ring_evicted" {
+				o.mustEvict() // a reader that has lost its backlog with that frame is further behind than the case has meant
 				w.Inconclusive("the burst was longer than what the target keeps")
 			}
 			w.Check(r.first() == last+1 && wire.IDGaps(r.frames) == "", "EVENTBUS-RING-004", "an event that was refused for one reader is kept", fmt.Sprintf("ids from %d, step 1", last+1), r.String())
@@ -215,7 +216,7 @@ func serverEvictCases() []conformance.Case {
 				r.goesOn(o.x, "EVENTBUS-EVICT-007")
 			}
 		}),
-		laggard("eventbus/server/evict/others-stay", "a reader beside the evicted one gets every event", driver.BothDialects, []string{"EVENTBUS-EVICT-007", "EVENTBUS-ID-005"}, func(w *wire.T) {
+		laggard("eventbus/server/evict/others-stay", "a reader beside the evicted one gets every event", driver.AllDialects, []string{"EVENTBUS-EVICT-007", "EVENTBUS-ID-005"}, func(w *wire.T) {
 			o := newOverflow(w)
 			o.between = w.HTTP().Subscribers == 0 || w.HTTP().Subscribers > 4 // closed streams may still hold two slots
 			o.overrun(smallQueue)

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance"
@@ -54,6 +55,7 @@ func Probe(_ context.Context, t *conformance.T) conformance.Capabilities {
 	}
 	caps.Versions = probeDialects(w, st)
 	caps.Software = probeSoftware(w)
+	caps = driver.Original.Named(caps)
 	if p.Publish.Given() {
 		word := x.Publish()
 		if e := st.Await(wire.Containing(word), t.Timing().Reply); e == nil {
@@ -63,7 +65,7 @@ func Probe(_ context.Context, t *conformance.T) conformance.Capabilities {
 		}
 	} else if !p.Burst.Given() {
 		st.Await(func(*wire.Event) bool { return true }, t.Timing().Quiet)
-		caps.Caveat = st.DeliveryUntested()
+		caps.Caveat = strings.TrimSpace(st.DeliveryUntested() + " " + caps.Caveat)
 	}
 	kept, known := x.Kept()
 	for option, n := range map[string]int{wire.WebKeepsFew: wire.KeptFew, wire.WebKeepsMany: wire.KeptMany} {
@@ -101,7 +103,7 @@ func speaksQwen(x *wire.Session, live *wire.Stream) bool {
 func probeDialects(w *wire.T, st *wire.Stream) []string {
 	if claimed := w.Profile().Versions; claimed != nil {
 		var out []string
-		for _, d := range driver.BothDialects {
+		for _, d := range driver.AllDialects {
 			if slices.Contains(claimed, d) {
 				out = append(out, d)
 			}
@@ -109,7 +111,7 @@ func probeDialects(w *wire.T, st *wire.Stream) []string {
 		return out
 	}
 	if _, ok := st.Resp.Field(epochHeader); ok {
-		return driver.LaterOnly
+		return []string{"later"} // the head of a stream is the same in bounded
 	}
 	return driver.SeedOnly
 }
@@ -120,6 +122,9 @@ func probeSoftware(w *wire.T) string {
 	for _, name := range []string{"software", "qwenCodeVersion", "version"} {
 		var s string
 		if json.Unmarshal(doc[name], &s) == nil && s != "" {
+			if name == "qwenCodeVersion" {
+				s = driver.Original.Package + " " + s
+			}
 			return wire.Clip(s, 80)
 		}
 	}

@@ -23,7 +23,7 @@ func serverQueryCases() []conformance.Case {
 			ID:       "eventbus/server/query/refusal-opens-no-stream",
 			Title:    "the refusal of a value is an answer in JSON, and the session goes on",
 			Laws:     []string{"EVENTBUS-HTTP-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -38,7 +38,7 @@ func serverQueryCases() []conformance.Case {
 			ID:       "eventbus/server/query/with-a-cursor",
 			Title:    "a value in range does not change what is replayed",
 			Laws:     []string{"EVENTBUS-HTTP-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebSessions, wire.WebPublish, wire.WebKeepsFew),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -50,7 +50,7 @@ func serverQueryCases() []conformance.Case {
 			ID:       "eventbus/server/query/byte-cap-is-not-the-clients",
 			Title:    "maxQueuedBytes is no parameter",
 			Laws:     []string{"EVENTBUS-HTTP-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -74,7 +74,7 @@ func queryCase(name, title string, accepted bool, queries ...string) conformance
 		ID:       "eventbus/server/query/" + name,
 		Title:    "maxQueued: " + title,
 		Laws:     []string{law},
-		Versions: driver.BothDialects,
+		Versions: driver.AllDialects,
 		Needs:    wire.Needs(),
 		Run: wire.Run(func(w *wire.T) {
 			x := w.Open()

@@ -30,10 +30,10 @@ const (
 	idlePlace            = "idle" // instead of a dialect in a path
 )
 
-// Profile is the profile of the reference daemon. Both dialects are served at one address, below paths of their names.
+// Profile is the profile of the reference daemon. All dialects are served at one address, below paths of their names.
 func Profile() conformance.Profile {
 	return conformance.Profile{
-		Name: "ref", Title: "Assay's reference daemon", Versions: driver.BothDialects,
+		Name: "ref", Title: "Assay's reference daemon", Versions: driver.AllDialects,
 		Sections: []conformance.Section{wire.Section{HTTP: wire.HTTP{
 			Events:       "/{version}/session/{session}/events",
 			Open:         wire.Request{Method: "POST", Path: "/{version}/session", Session: "sessionId"},
@@ -47,7 +47,7 @@ func Profile() conformance.Profile {
 	}
 }
 
-// serveReference serves the reference daemon on a free loopback port, in both dialects, until stop is called. Around is put
+// serveReference serves the reference daemon on a free loopback port, in every dialect, until stop is called. Around is put
 // around it.
 func serveReference(ctx context.Context, around func(http.Handler) http.Handler) (address string, stop func(), err error) {
 	mux := http.NewServeMux()
@@ -55,6 +55,7 @@ func serveReference(ctx context.Context, around func(http.Handler) http.Handler)
 	for place, cfg := range map[string]daemon.Config{
 		"seed":    {Dialect: eventbus.Seed},
 		"later":   {Dialect: eventbus.Later},
+		"bounded": {Dialect: eventbus.Bounded},
 		idlePlace: {Dialect: eventbus.Later, WriterIdle: referenceIdle},
 	} {
 		cfg.RingSize, cfg.MaxSubscribers, cfg.MaxSessions = referenceRing, referenceSubscribers, 10_000

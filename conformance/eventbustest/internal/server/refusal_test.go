@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/eventbustest/internal/driver"
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/suitetest"
 )
@@ -95,7 +94,7 @@ func testRefusalOfValidRequest(t *testing.T) {
 		}
 		defer stop()
 		profile := Profile()
-		profile.Versions = driver.LaterOnly
+		profile.Versions = []string{"later"}
 		all = append(all, suitetest.Broken{Name: c.only, Law: c.law, Only: []string{"eventbus/server/" + c.only}, Suite: Suite(), Config: conformance.Config{
 			Target: suitetest.Target(t, "http://"+address), Profile: profile,
 		}})

@@ -14,7 +14,7 @@ func serverReplayCases() []conformance.Case {
 			ID:       "eventbus/server/replay/complete-in-every-case",
 			Title:    "replay_complete comes once for cursors at the start, inside, at the end and beyond it",
 			Laws:     []string{"EVENTBUS-REPLAY-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -32,7 +32,7 @@ func serverReplayCases() []conformance.Case {
 			ID:       "eventbus/server/replay/complete-stands-before-live-events",
 			Title:    "replay_complete stands behind the last replayed event and before the first live one",
 			Laws:     []string{"EVENTBUS-REPLAY-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -50,7 +50,7 @@ func serverReplayCases() []conformance.Case {
 			ID:       "eventbus/server/replay/complete-counts-the-frames",
 			Title:    "replayedCount and lastReplayedEventId tell what was replayed",
 			Laws:     []string{"EVENTBUS-REPLAY-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -64,7 +64,7 @@ func serverReplayCases() []conformance.Case {
 			ID:       "eventbus/server/replay/members-of-complete",
 			Title:    "replay_complete has no id and no members but those that are named",
 			Laws:     []string{"EVENTBUS-REPLAY-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -80,7 +80,7 @@ func serverReplayCases() []conformance.Case {
 			ID:       "eventbus/server/replay/alias-of-the-last-id",
 			Title:    "lastEventId of replay_complete, where it is there, equals lastReplayedEventId",
 			Laws:     []string{"EVENTBUS-REPLAY-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -95,7 +95,7 @@ func serverReplayCases() []conformance.Case {
 			ID:       "eventbus/server/replay/passes-the-live-cap",
 			Title:    "a replay far longer than maxQueued is delivered whole",
 			Laws:     []string{"EVENTBUS-REPLAY-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebSessions, wire.WebPublish, wire.WebBurst, wire.WebKeepsMany),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -111,7 +111,7 @@ func serverReplayCases() []conformance.Case {
 			ID:       "eventbus/server/replay/nobody-listened",
 			Title:    "events that nobody listened to are kept",
 			Laws:     []string{"EVENTBUS-RING-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebSessions, wire.WebPublish, wire.WebKeepsFew),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -129,7 +129,7 @@ func serverReplayCases() []conformance.Case {
 			ID:       "eventbus/server/replay/synthetic-frames-are-not-kept",
 			Title:    "what one stream got as synthetic frames is replayed to no other",
 			Laws:     []string{"EVENTBUS-RING-003", "EVENTBUS-ID-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebSessions, wire.WebPublish, wire.WebKeepsFew),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -151,7 +151,7 @@ func serverReplayCases() []conformance.Case {
 			ID:       "eventbus/server/replay/positions-are-independent",
 			Title:    "a stream resumed further back does not move another one's place",
 			Laws:     []string{"EVENTBUS-SUBSCRIBE-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebSessions, wire.WebPublish, wire.WebKeepsFew),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()

@@ -14,7 +14,7 @@ func serverResumeCases() []conformance.Case {
 			ID:       "eventbus/server/resume/no-cursor-is-live-only",
 			Title:    "a stream without Last-Event-ID brings nothing older and no synthetic frame",
 			Laws:     []string{"EVENTBUS-SUBSCRIBE-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -28,7 +28,7 @@ func serverResumeCases() []conformance.Case {
 			ID:       "eventbus/server/resume/registered-with-the-head",
 			Title:    "what is published once the head has arrived is delivered",
 			Laws:     []string{"EVENTBUS-SUBSCRIBE-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -44,7 +44,7 @@ func serverResumeCases() []conformance.Case {
 			ID:       "eventbus/server/resume/cursor-zero",
 			Title:    "Last-Event-ID: 0 is a cursor and replays all that is kept",
 			Laws:     []string{"EVENTBUS-SUBSCRIBE-003", "EVENTBUS-REPLAY-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebSessions, wire.WebPublish, wire.WebKeepsFew),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -58,7 +58,7 @@ func serverResumeCases() []conformance.Case {
 			ID:       "eventbus/server/resume/every-cursor",
 			Title:    "a stream resumed after each of the events there are brings what follows",
 			Laws:     []string{"EVENTBUS-REPLAY-001", "EVENTBUS-HTTP-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebSessions, wire.WebPublish, wire.WebKeepsFew),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -75,7 +75,7 @@ func serverResumeCases() []conformance.Case {
 			ID:       "eventbus/server/resume/up-to-date",
 			Title:    "a cursor equal to the last id brings nothing but replay_complete",
 			Laws:     []string{"EVENTBUS-REPLAY-009", "EVENTBUS-REPLAY-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -98,7 +98,7 @@ func serverResumeCases() []conformance.Case {
 			ID:       "eventbus/server/resume/twice-the-same",
 			Title:    "two streams resumed at the same place get equal replays",
 			Laws:     []string{"EVENTBUS-REPLAY-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebSessions, wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -116,7 +116,7 @@ func serverResumeCases() []conformance.Case {
 			ID:       "eventbus/server/resume/goes-live",
 			Title:    "live events follow the replay on the same stream, without gap or repeat",
 			Laws:     []string{"EVENTBUS-REPLAY-008"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -129,7 +129,7 @@ func serverResumeCases() []conformance.Case {
 			ID:       "eventbus/server/resume/after-a-lost-connection",
 			Title:    "a reader that loses its connection again and again misses and repeats nothing",
 			Laws:     []string{"EVENTBUS-REPLAY-008", "EVENTBUS-HTTP-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -158,7 +158,7 @@ func serverResumeCases() []conformance.Case {
 			ID:       "eventbus/server/resume/while-events-are-published",
 			Title:    "streams resumed in the middle of a burst see every event once",
 			Laws:     []string{"EVENTBUS-REPLAY-008", "EVENTBUS-CONCURRENCY-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebSessions, wire.WebPublish, wire.WebBurst, wire.WebKeepsMany),
 			Alone:    true,
 			Run: wire.Run(func(w *wire.T) {
@@ -184,7 +184,7 @@ func serverResumeCases() []conformance.Case {
 			ID:       "eventbus/server/resume/header-name-in-any-case",
 			Title:    "the name of the header is read whatever its case",
 			Laws:     []string{"EVENTBUS-HTTP-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()

@@ -14,7 +14,7 @@ func serverResyncCases() []conformance.Case {
 			ID:       "eventbus/server/resync/beyond-the-end",
 			Title:    "a cursor that the session never reached",
 			Laws:     []string{"EVENTBUS-RESYNC-005", "EVENTBUS-RESYNC-006", "EVENTBUS-RESYNC-007"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebSessions, wire.WebPublish, wire.WebKeepsFew),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -30,7 +30,7 @@ func serverResyncCases() []conformance.Case {
 			ID:       "eventbus/server/resync/next-id",
 			Title:    "a cursor one beyond the last id resets, the last id does not",
 			Laws:     []string{"EVENTBUS-RESYNC-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -57,7 +57,7 @@ func serverResyncCases() []conformance.Case {
 			ID:       "eventbus/server/resync/fresh-session",
 			Title:    "a cursor from another life on a session that has just been opened",
 			Laws:     []string{"EVENTBUS-RESYNC-006", "EVENTBUS-RESYNC-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebSessions),
 			Run: wire.Run(func(w *wire.T) {
 				r := resets(w, w.Open(), "EVENTBUS-RESYNC-005", 7000)
@@ -68,7 +68,7 @@ func serverResyncCases() []conformance.Case {
 			ID:       "eventbus/server/resync/is-first",
 			Title:    "the resync is the first frame, and the only one of its kind",
 			Laws:     []string{"EVENTBUS-RESYNC-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -82,7 +82,7 @@ func serverResyncCases() []conformance.Case {
 			ID:       "eventbus/server/resync/goes-on",
 			Title:    "replay, replay_complete and live events follow a resync on the same stream",
 			Laws:     []string{"EVENTBUS-RESYNC-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -94,7 +94,7 @@ func serverResyncCases() []conformance.Case {
 			ID:       "eventbus/server/resync/members",
 			Title:    "a reset without an epoch has three members of data and no detail",
 			Laws:     []string{"EVENTBUS-RESYNC-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -108,7 +108,7 @@ func serverResyncCases() []conformance.Case {
 			ID:       "eventbus/server/resync/uses-no-id",
 			Title:    "resets of one client leave no hole in the ids of another",
 			Laws:     []string{"EVENTBUS-ID-005"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()

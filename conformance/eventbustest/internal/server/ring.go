@@ -15,7 +15,7 @@ func serverRingCases() []conformance.Case {
 			ID:       "eventbus/server/ring/keeps-the-newest",
 			Title:    "after more events than the ring holds, the newest of that number are kept",
 			Laws:     []string{"EVENTBUS-RING-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    needs,
 			Run: wire.Run(func(w *wire.T) {
 				_, r := overflowed(w)
@@ -27,7 +27,7 @@ func serverRingCases() []conformance.Case {
 			ID:       "eventbus/server/ring/not-full-yet",
 			Title:    "as long as the ring is not full nothing is dropped",
 			Laws:     []string{"EVENTBUS-RING-002"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebSessions, wire.WebPublish, wire.WebBurst, wire.WebRing, wire.WebKeepsFew),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -45,7 +45,7 @@ func serverRingCases() []conformance.Case {
 			ID:       "eventbus/server/ring/evicted-frame",
 			Title:    "a cursor that the ring has left behind begins with ring_evicted",
 			Laws:     []string{"EVENTBUS-RESYNC-002", "EVENTBUS-RESYNC-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    needs,
 			Run: wire.Run(func(w *wire.T) {
 				_, r := overflowed(w)
@@ -61,7 +61,7 @@ func serverRingCases() []conformance.Case {
 			ID:       "eventbus/server/ring/count-is-of-frames",
 			Title:    "replayedCount behind a resync counts the frames and not the ids",
 			Laws:     []string{"EVENTBUS-REPLAY-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    needs,
 			Run: wire.Run(func(w *wire.T) {
 				_, r := overflowed(w)
@@ -72,7 +72,7 @@ func serverRingCases() []conformance.Case {
 			ID:       "eventbus/server/ring/edge",
 			Title:    "the cursor just before the first kept id reports no gap, the one before that does",
 			Laws:     []string{"EVENTBUS-RESYNC-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    needs,
 			Run: wire.Run(func(w *wire.T) {
 				x, r := overflowed(w)
@@ -100,7 +100,7 @@ func serverRingCases() []conformance.Case {
 			ID:       "eventbus/server/ring/reset-of-a-full-ring",
 			Title:    "a cursor beyond the end replays the whole ring from its first id",
 			Laws:     []string{"EVENTBUS-RESYNC-006", "EVENTBUS-RESYNC-007"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    needs,
 			Run: wire.Run(func(w *wire.T) {
 				x, before := overflowed(w)
@@ -113,7 +113,7 @@ func serverRingCases() []conformance.Case {
 			ID:       "eventbus/server/ring/goes-on",
 			Title:    "live events follow ring_evicted on the same stream",
 			Laws:     []string{"EVENTBUS-RESYNC-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    needs,
 			Run: wire.Run(func(w *wire.T) {
 				x, r := overflowed(w)
@@ -125,7 +125,7 @@ func serverRingCases() []conformance.Case {
 			ID:       "eventbus/server/ring/reset-before-eviction",
 			Title:    "a cursor beyond the end is a reset even when the ring has dropped events",
 			Laws:     []string{"EVENTBUS-RESYNC-005", "EVENTBUS-RESYNC-003"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    needs,
 			Run: wire.Run(func(w *wire.T) {
 				x, before := overflowed(w)

@@ -15,7 +15,7 @@ func serverRobustCases() []conformance.Case {
 			ID:       "eventbus/server/robust/reader-that-stalls",
 			Title:    "one reader stops reading while megabytes are published; another gets every event at once",
 			Laws:     []string{DeathLaw},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebSessions, wire.WebPublish, wire.WebBurst),
 			Alone:    true,
 			Run: wire.Run(func(w *wire.T) {
@@ -37,7 +37,7 @@ func serverRobustCases() []conformance.Case {
 			ID:       "eventbus/server/robust/readers-that-vanish",
 			Title:    "connections are reset in the middle of a burst",
 			Laws:     []string{DeathLaw},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebSessions, wire.WebPublish, wire.WebBurst),
 			Alone:    true,
 			Run: wire.Run(func(w *wire.T) {
@@ -140,7 +140,7 @@ func serverRobustCases() []conformance.Case {
 			ID:       "eventbus/server/robust/streams-that-come-and-go",
 			Title:    "streams are opened and closed over and over while events are published",
 			Laws:     []string{DeathLaw},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebSessions, wire.WebPublish),
 			Alone:    true,
 			Run: wire.Run(func(w *wire.T) {

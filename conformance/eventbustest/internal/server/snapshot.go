@@ -19,7 +19,7 @@ func serverSnapshotCases() []conformance.Case {
 			ID:       "eventbus/server/snapshot/first-without-a-cursor",
 			Title:    "snapshot=1 without a cursor brings a session_snapshot first",
 			Laws:     []string{snapshotLaw},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -34,7 +34,7 @@ func serverSnapshotCases() []conformance.Case {
 			ID:       "eventbus/server/snapshot/behind-the-replay",
 			Title:    "snapshot=1 with a cursor brings a session_snapshot right behind replay_complete",
 			Laws:     []string{snapshotLaw},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -52,7 +52,7 @@ func serverSnapshotCases() []conformance.Case {
 			ID:       "eventbus/server/snapshot/members",
 			Title:    "members of session_snapshot",
 			Laws:     []string{snapshotLaw},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -78,7 +78,7 @@ func serverSnapshotCases() []conformance.Case {
 			ID:       "eventbus/server/snapshot/only-one",
 			Title:    "no value but 1 brings a snapshot",
 			Laws:     []string{snapshotLaw},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -94,7 +94,7 @@ func serverSnapshotCases() []conformance.Case {
 			ID:       "eventbus/server/snapshot/is-not-kept",
 			Title:    "a snapshot uses no id and is replayed to nobody",
 			Laws:     []string{snapshotLaw},
-			Versions: driver.LaterOnly,
+			Versions: driver.SinceLater,
 			Needs:    wire.Needs(wire.WebSessions, wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()

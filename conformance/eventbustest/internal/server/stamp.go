@@ -12,7 +12,7 @@ func serverStampCases() []conformance.Case {
 			ID:       "eventbus/server/stamp/every-frame",
 			Title:    "every frame carries a numeric serverTimestamp, synthetic ones too",
 			Laws:     []string{"EVENTBUS-SSE-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -29,7 +29,7 @@ func serverStampCases() []conformance.Case {
 			ID:       "eventbus/server/stamp/kept-in-the-replay",
 			Title:    "live and replayed copies of an event carry the time of its publication",
 			Laws:     []string{"EVENTBUS-SSE-004", "EVENTBUS-PUBLISH-004"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish, wire.WebKeepsFew),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -54,7 +54,7 @@ func serverStampCases() []conformance.Case {
 			ID:       "eventbus/server/stamp/whole-envelope-in-the-replay",
 			Title:    "a replayed event equals its live copy, member by member",
 			Laws:     []string{"EVENTBUS-PUBLISH-001"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish, wire.WebKeepsFew),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
@@ -73,7 +73,7 @@ func serverStampCases() []conformance.Case {
 			ID:       "eventbus/server/stamp/same-for-every-stream",
 			Title:    "streams of one session get each event once, equal and in the same order",
 			Laws:     []string{"EVENTBUS-PUBLISH-006", "EVENTBUS-SUBSCRIBE-006"},
-			Versions: driver.BothDialects,
+			Versions: driver.AllDialects,
 			Needs:    wire.Needs(wire.WebPublish),
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()

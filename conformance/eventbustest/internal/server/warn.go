@@ -13,7 +13,7 @@ const warnTries = 12
 
 func serverWarnCases() []conformance.Case {
 	return []conformance.Case{
-		laggard("eventbus/server/warn/before-an-eviction", "a reader is warned before it is evicted for its frames", driver.BothDialects, []string{"EVENTBUS-WARN-001"}, func(w *wire.T) {
+		laggard("eventbus/server/warn/before-an-eviction", "a reader is warned before it is evicted for its frames", driver.AllDialects, []string{"EVENTBUS-WARN-001"}, func(w *wire.T) {
 			o := overrun(w)
 			o.mustEvict()
 			w.Check(len(o.warnings()) > 0, "EVENTBUS-WARN-001", "a queue that fills up passes the warning line first", "slow_client_warning", o.seen())
@@ -23,7 +23,7 @@ func serverWarnCases() []conformance.Case {
 				w.Check(n >= 0.75*smallQueue || bytes >= 0.75*(2<<20), "EVENTBUS-WARN-001", "a warning comes at three quarters of a cap", "queueSize of at least 12", e.String())
 			}
 		}),
-		laggard("eventbus/server/warn/behind-its-trigger", "a warning stands right behind the event that caused it", driver.BothDialects, []string{"EVENTBUS-WARN-007", "EVENTBUS-WARN-008"}, func(w *wire.T) {
+		laggard("eventbus/server/warn/behind-its-trigger", "a warning stands right behind the event that caused it", driver.AllDialects, []string{"EVENTBUS-WARN-007", "EVENTBUS-WARN-008"}, func(w *wire.T) {
 			o := warned(w)
 			var before *wire.Event
 			for _, e := range o.reader.Events {
@@ -41,13 +41,13 @@ func serverWarnCases() []conformance.Case {
 				exactly(w, "EVENTBUS-WARN-008", "data holds queueSize, maxQueued and lastEventId", e, "lastEventId maxQueued queueSize")
 			}
 		}),
-		laggard("eventbus/server/warn/members", "a warning tells frames and bytes, and which of them it is about", driver.LaterOnly, []string{"EVENTBUS-WARN-009"}, func(w *wire.T) {
+		laggard("eventbus/server/warn/members", "a warning tells frames and bytes, and which of them it is about", driver.SinceLater, []string{"EVENTBUS-WARN-009"}, func(w *wire.T) {
 			for _, e := range warned(w).warnings() {
 				exactly(w, "EVENTBUS-WARN-009", "data has six members", e, "lastEventId maxQueued maxQueuedBytes queueSize queuedBytes threshold")
 				w.Check(strings.Contains(" frames bytes frames_and_bytes ", " "+e.Text("threshold")+" "), "EVENTBUS-WARN-009", "threshold names the dimension", "frames, bytes or frames_and_bytes", e.Text("threshold"))
 			}
 		}),
-		laggard("eventbus/server/warn/is-private", "a reader that keeps up gets no warning of another one's", driver.BothDialects, []string{"EVENTBUS-WARN-010", "EVENTBUS-ID-004"}, func(w *wire.T) {
+		laggard("eventbus/server/warn/is-private", "a reader that keeps up gets no warning of another one's", driver.AllDialects, []string{"EVENTBUS-WARN-010", "EVENTBUS-ID-004"}, func(w *wire.T) {
 			o := warned(w)
 			for _, e := range o.warnings() {
 				w.Check(e.Synthetic() && len(e.IDLines) == 0, "EVENTBUS-ID-004", "a warning has no id", "no id", e.Lines[0])

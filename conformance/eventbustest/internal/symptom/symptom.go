@@ -18,6 +18,16 @@ func ByLaw() map[string]conformance.Symptom {
 	return t
 }
 
+// DropsEarly is the symptom of a ring that applies a bound on bytes or age too soon. The laws of these bounds have that of a ring that
+// applies them too late.
+func DropsEarly() conformance.Symptom {
+	return loses("ring contents", "Drops events that are within the bounds of its ring").After(wrongReplay())
+}
+
+func wrongReplay() conformance.Symptom {
+	return loses("replay", "Replays the wrong events, or misreports a gap")
+}
+
 type table map[string]conformance.Symptom
 
 func (t table) add(s conformance.Symptom, laws string) conformance.Symptom {
@@ -47,9 +57,16 @@ func (t table) bus() {
 	t.add(loses("delivery", "Loses, repeats or reorders the frames of a subscriber"),
 		"PUBLISH-006 SUBSCRIBE-001 SUBSCRIBE-006 QUEUE-010 CONCURRENCY-001 CONCURRENCY-002")
 
-	replay := t.add(loses("replay", "Replays the wrong events, or misreports a gap"),
+	replay := t.add(wrongReplay(),
 		"RING-001 RING-002 RING-003 RING-004 RING-006 SUBSCRIBE-002 SUBSCRIBE-003 REPLAY-001 REPLAY-008 REPLAY-009 REPLAY-010 REPLAY-011 "+
 			"RESYNC-001 RESYNC-002 RESYNC-003 RESYNC-004 RESYNC-005 RESYNC-006 RESYNC-007 RESYNC-008 RESYNC-009 RESYNC-010 RESYNC-011 RESYNC-012")
+	t.add(wrong("ring bytes", "Keeps more bytes in its ring than maxRingBytes"), "RING-008")
+	t.add(wrong("oversized share", "Keeps more bytes of oversized events than their share of the ring"), "RING-009")
+	t.add(wrong("oversized expiry", "Replays an oversized event, or an older one, after it has expired"), "RING-010")
+	t.add(wrong("ring bounds", "Accepts an invalid bound of the ring, or refuses a valid one"), "RING-011")
+	t.add(loses("retain", "Delivers a retained event, counts it against a subscriber, or does not store it"), "PUBLISH-009")
+	t.add(wrong("canReplayFrom", "Answers canReplayFrom wrongly").After(
+		replay, DropsEarly(), t["EVENTBUS-RING-008"], t["EVENTBUS-RING-009"], t["EVENTBUS-RING-010"]), "REPLAY-012")
 	t.add(wrong("replay_complete", "Omits, repeats or miscounts replay_complete").After(replay), "REPLAY-002 REPLAY-003 REPLAY-004")
 	t.add(wrong("lastEventId alias", "Gives replay_complete two different last ids"), "REPLAY-005")
 
@@ -63,11 +80,13 @@ func (t table) bus() {
 	t.add(loses("evicted stream", "Does not end an evicted stream with its backlog and one client_evicted").After(eviction), "EVICT-002 EVICT-006")
 	t.add(wrong("eviction log", "Does not report each eviction once in its diagnostics").After(eviction), "EVICT-008")
 	t.add(wrong("eviction", "Measures the size of an event wrongly").After(eviction), "QUEUE-008 QUEUE-009")
+	t.add(loses("text fallback", "Queues the wrong form of an event at the byte cap, or evicts where its text fallback fits"), "QUEUE-012")
 	t.add(wrong("settings", "Misapplies or does not validate a limit of the bus").After(eviction), "SUBSCRIBE-005 RING-007")
 
 	count := t.add(wrong("subscriber count", "Miscounts subscribers as they come and go").After(eviction),
 		"SUBSCRIBE-007 ABORT-002 ABORT-004 ABORT-005 CLOSE-002")
 	t.add(wrong("ended stream", "Goes on with a subscription that has ended"), "ABORT-001 ABORT-003 ABORT-006 QUEUE-011")
+	t.add(wrong("closed client", "Does not abort and count exactly the subscriptions of a client that is closed"), "ABORT-007")
 	t.add(loses("close", "Does not let subscribers drain and end when the bus closes"), "CLOSE-001 CLOSE-005")
 	t.add(wrong("closed bus", "Goes on publishing or subscribing after close"), "PUBLISH-002 CLOSE-003")
 	t.add(wrong("subscriber limit", "Does not refuse subscribers exactly at the limit").After(count), "LIMIT-001 LIMIT-003")

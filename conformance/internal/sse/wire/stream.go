@@ -28,6 +28,7 @@ type Stream struct {
 	Events []*Event // all that arrived
 	Next   int      // the first that no expectation has gone past
 	closed bool     // by the case
+	after  string   // the cursor that it was asked for with
 
 	// Tap, if not nil, gets the body of a response with status 200, decompressed, in place of Body, Blocks and Events.
 	Tap func([]byte)
@@ -70,7 +71,11 @@ func (x *Session) Stream(name string, a StreamRequest) *Stream {
 // Ask asks for the event stream without waiting.
 func (x *Session) Ask(name string, a StreamRequest) (*Stream, error) {
 	r, fields := x.asking(a)
-	return x.T.send(name, r, fields)
+	st, err := x.T.send(name, r, fields)
+	if err == nil {
+		st.after = a.After
+	}
+	return st, err
 }
 
 // AskWith is Ask for a stream that has a request of its own.
@@ -213,6 +218,7 @@ func (st *Stream) Pull(deadline time.Time) bool {
 			if st.Interpret != nil {
 				st.Interpret(e)
 			}
+			st.blockAtMerge(e)
 			st.Events = append(st.Events, e)
 		}
 	}

@@ -4,7 +4,7 @@ import { setMaxListeners } from "node:events";
 import { createInterface } from "node:readline";
 import { pathToFileURL } from "node:url";
 
-const { EventBus } = await import(pathToFileURL(process.argv[2]).href);
+const EventBus = Object.values(await import(pathToFileURL(process.argv[2]).href)).find((exported) => exported?.prototype?.subscribe);
 const text = "x".repeat(Number(process.argv[3]));
 const input = () => ({
   type: "session_update",

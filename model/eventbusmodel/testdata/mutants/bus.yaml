@@ -48,10 +48,10 @@
 - name: sizes-lazily
   file: model/eventbusmodel/buspublish.go
   find: |-
-    if m.cfg.Dialect == Later {
+    if m.cfg.Dialect >= Later {
     		o.Sized = true
   replace: |-
-    if m.cfg.Dialect == Later {
+    if m.cfg.Dialect >= Later {
     		o.Sized = false
 
 - name: delivers-unsized
@@ -218,7 +218,7 @@
   file: model/eventbusmodel/buspublish.go
   find: |-
     if reason == ReasonBytesOverflow {
-    		c.EventBytes = f.Size
+    		c.EventBytes = m.offered(*sub, f).Size
     	}
     	m.force(s, slot, synthetic(TypeEvicted, c), o)
   replace: |-
@@ -660,7 +660,7 @@
     		o.Limit = m.cfg.MaxSubscribers
     		return
     	}
-    	sub := busSub{opened: true, attached: true, limit: a.MaxQueued, callback: a.Callback}
+    	sub := busSub{opened: true, attached: true, limit: a.MaxQueued, callback: a.Callback, client: a.Client}
     	// EVENTBUS-SUBSCRIBE-004
     	if sub.limit == 0 {
     		sub.limit = DefaultMaxQueued
@@ -679,7 +679,7 @@
     		o.Limit = m.cfg.MaxSubscribers
     		return
     	}
-    	sub := busSub{opened: true, attached: true, limit: a.MaxQueued, callback: a.Callback}
+    	sub := busSub{opened: true, attached: true, limit: a.MaxQueued, callback: a.Callback, client: a.Client}
     	// EVENTBUS-SUBSCRIBE-004
     	if sub.limit == 0 {
     		sub.limit = DefaultMaxQueued
@@ -820,23 +820,23 @@
 
 - name: budget-inclusive
   file: model/eventbusmodel/bussubscribe.go
-  find: 'over := m.cfg.Dialect == Later && sum > m.cfg.ReplayBudgetBytes && count > 0'
+  find: 'over := m.cfg.Dialect >= Later && sum > m.cfg.ReplayBudgetBytes && count > 0'
   replace: |-
-    over := m.cfg.Dialect == Later && sum > m.cfg.ReplayBudgetBytes && count > 0
-    		over = m.cfg.Dialect == Later && sum >= m.cfg.ReplayBudgetBytes && count > 0
+    over := m.cfg.Dialect >= Later && sum > m.cfg.ReplayBudgetBytes && count > 0
+    		over = m.cfg.Dialect >= Later && sum >= m.cfg.ReplayBudgetBytes && count > 0
 
 - name: budget-refuses-first
   file: model/eventbusmodel/bussubscribe.go
-  find: 'over := m.cfg.Dialect == Later && sum > m.cfg.ReplayBudgetBytes && count > 0'
+  find: 'over := m.cfg.Dialect >= Later && sum > m.cfg.ReplayBudgetBytes && count > 0'
   replace: |-
-    over := m.cfg.Dialect == Later && sum > m.cfg.ReplayBudgetBytes && count > 0
-    		over = m.cfg.Dialect == Later && sum > m.cfg.ReplayBudgetBytes
+    over := m.cfg.Dialect >= Later && sum > m.cfg.ReplayBudgetBytes && count > 0
+    		over = m.cfg.Dialect >= Later && sum > m.cfg.ReplayBudgetBytes
 
 - name: budget-none
   file: model/eventbusmodel/bussubscribe.go
-  find: 'over := m.cfg.Dialect == Later && sum > m.cfg.ReplayBudgetBytes && count > 0'
+  find: 'over := m.cfg.Dialect >= Later && sum > m.cfg.ReplayBudgetBytes && count > 0'
   replace: |-
-    over := m.cfg.Dialect == Later && sum > m.cfg.ReplayBudgetBytes && count > 0
+    over := m.cfg.Dialect >= Later && sum > m.cfg.ReplayBudgetBytes && count > 0
     		over = false
 
 - name: replay-is-live
@@ -896,7 +896,7 @@
 
 - name: epoch-ignored
   file: model/eventbusmodel/bussubscribe.go
-  find: 'mismatch := m.cfg.Dialect == Later && a.Epoch == EpochWrong'
+  find: 'mismatch := m.cfg.Dialect >= Later && a.Epoch == EpochWrong'
   replace: 'mismatch := false'
 
 - name: beyond-late
@@ -972,3 +972,43 @@
     	case len(s.ring) > 0 && earliest == a.After+1:
     		c.Reason = ReasonRingEvicted
     		return c, false
+
+- name: ring-bytes-unbounded
+  file: model/eventbusmodel/busring.go
+  find: "len(s.ring) > 1 && !"
+  replace: "len(s.ring) > 9 && !"
+
+- name: ring-drops-newest
+  file: model/eventbusmodel/busring.go
+  find: "len(s.ring) > 1 && !"
+  replace: "len(s.ring) > 0 && !"
+
+- name: share-unbounded
+  file: model/eventbusmodel/busring.go
+  find: "oldest.id < s.published && "
+  replace: "oldest.id < 0 && "
+
+- name: never-expires
+  file: model/eventbusmodel/busring.go
+  find: "s.oversized[i].age += a.Wait"
+  replace: "s.oversized[i].age += a.Wait / 2"
+
+- name: can-replay-ignores-budget
+  file: model/eventbusmodel/busring.go
+  find: "count == 1 || sum"
+  replace: "count > 0 || sum"
+
+- name: retain-delivers
+  file: model/eventbusmodel/buspublish.go
+  find: "if a.Op == OpRetain {"
+  replace: "if a.Op == OpSeed {"
+
+- name: no-fallback
+  file: model/eventbusmodel/fallback.go
+  find: "f, _ = textFallback(f)"
+  replace: "_, _ = textFallback(f)"
+
+- name: closes-every-client
+  file: model/eventbusmodel/busstep.go
+  find: "sub.client == client"
+  replace: "sub.client != \"\""

@@ -34,9 +34,9 @@
 
 - name: warnings-pass
   file: model/eventbusmodel/reducer.go
-  find: 'return m.cfg.Dialect == Later'
+  find: 'return m.cfg.Dialect >= Later'
   replace: |-
-    return m.cfg.Dialect == Later
+    return m.cfg.Dialect >= Later
     	case TypeWarning:
     		return true
 
