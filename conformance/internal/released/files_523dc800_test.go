@@ -6,7 +6,6 @@ import (
 	"net"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -26,12 +25,7 @@ const seventh = "testdata/523dc800/"
 
 func seventhBaseline(t *testing.T, name string) *conformance.Baseline {
 	t.Helper()
-	b, err := conformance.LoadBaseline(seventh + name)
-	check(t, err)
-	again := filepath.Join(t.TempDir(), name)
-	check(t, b.Write(again))
-	equal(t, string(read(t, seventh+name)), string(read(t, again)))
-	return b
+	return readBaseline(t, seventh+name)
 }
 
 func TestFeaturesMatchTheirBaseline(t *testing.T) {

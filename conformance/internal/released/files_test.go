@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"io"
 	"os"
+	"path/filepath"
 	"testing"
 	"time"
 
@@ -51,6 +52,17 @@ func readReplay(t *testing.T, file string) *conformance.Replay {
 	check(t, err)
 	equal(t, string(read(t, file)), string(again)+"\n")
 	return r
+}
+
+// readBaseline is readResult for a baseline.
+func readBaseline(t *testing.T, file string) *conformance.Baseline {
+	t.Helper()
+	b, err := conformance.LoadBaseline(file)
+	check(t, err)
+	again := filepath.Join(t.TempDir(), filepath.Base(file))
+	check(t, b.Write(again))
+	equal(t, string(read(t, file)), string(read(t, again)))
+	return b
 }
 
 func read(t *testing.T, file string) []byte {

@@ -4,6 +4,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -15,8 +16,8 @@ func skipWithoutSavedInput(f *testing.F) {
 	}
 }
 
-// savedInputBreaks runs a fuzz target on the input of a file, in a process of its own.
-func savedInputBreaks(t *testing.T, target, file, law string) {
+// savedInputBreaks runs a fuzz target on the input of a file, in a process of its own. The target has to fail, and print each text.
+func savedInputBreaks(t *testing.T, target, file string, texts ...string) {
 	t.Helper()
 	program, err := os.Executable()
 	check(t, err)
@@ -25,7 +26,8 @@ func savedInputBreaks(t *testing.T, target, file, law string) {
 	inputs := filepath.Join(cmd.Dir, "testdata", "fuzz", target)
 	check(t, os.MkdirAll(inputs, 0o700))
 	check(t, os.WriteFile(filepath.Join(inputs, "saved"), read(t, file), 0o600))
-	if out, err := cmd.CombinedOutput(); err == nil || !strings.Contains(string(out), law) {
-		t.Errorf("%v\n%s", err, out)
+	out, err := cmd.CombinedOutput()
+	if err == nil || slices.ContainsFunc(texts, func(text string) bool { return !strings.Contains(string(out), text) }) {
+		t.Errorf("%s has to fail with %q: %v\n%s", target, texts, err, out)
 	}
 }
