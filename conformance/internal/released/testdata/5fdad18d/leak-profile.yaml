@@ -1,0 +1,4 @@
+leak:
+  metrics: http://127.0.0.1:18582/metrics
+  gauges: [subscriptions]
+  release: 2s
