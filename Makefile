@@ -211,6 +211,7 @@ bench: ## Print the speed ratios of codec, broker, client, event bus, data bus, 
 	measure ./conformance/partstest -run '^$$' -bench . -benchtime 1s; \
 	measure ./conformance/lab -run '^$$' -bench PartsInStores -benchtime 1x; \
 	measure ./impl/eventbus/bench -run '^$$' -bench Ratios -benchtime 11x; \
+	measure ./impl/eventbus/bench -run '^$$' -bench Heap -benchtime 1x; \
 	measure ./impl/databus/growth -run '^$$' -bench Growth -benchtime 1x; \
 	measure ./impl/databus/growth -run '^$$' -bench Ratios -benchtime 7x -v; \
 	measure ./impl/substrate/store/sqlite -run '^$$' -bench Ratios -benchtime 1x -v; \
@@ -277,7 +278,7 @@ instructions: ## Count the codec's instructions under valgrind and hold them to 
 	go test ./impl/stomp/frame -run '^TestInstructions$$' -callgrind -v -count 1
 
 # With RabbitMQ, one real target for each suite that has one.
-LAB_SAMPLE := stomp.py qwen-bus-0.24.4 eventsource sse-starlette nginx-unbuffered eventsource-replay
+LAB_SAMPLE := stomp.py qwen-bus-0.35.1 eventsource sse-starlette nginx-unbuffered eventsource-replay
 
 .PHONY: lab-install
 lab-install: ## Install the third-party brokers, daemons and client libraries of the lab; takes P; SAMPLE=1: those that the gate judges

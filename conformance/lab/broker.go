@@ -25,7 +25,7 @@ func All() []Broker {
 		rabbitMQ(), activeMQDebian(), activeMQDebianAuth(), activeMQClassic(), artemis(),
 		stompServer(), stompBrokerJS(), goStomp(), rabbitMQ4(), vertx(), openMQ(), artemisFixed(), coilMQ(),
 		spring(""), spring("bearer"), spring("cookie"), spring("origin"), spring("token"), springOrdered(),
-		qwenServe("0.24.4"), qwenServe("0.21.2"),
+		qwenServe("0.35.1"), qwenServe("0.24.4"), qwenServe("0.21.2"),
 	}
 	brokers = append(brokers, sseServers()...)
 	brokers = append(brokers, sseProxies()...)

@@ -41,7 +41,7 @@ func eventClients() []Client {
 	httpx := script(Software{Name: "httpx-sse", Title: "httpx-sse (Python)", find: pip("httpx-sse", "httpx_sse")}, "sse-python/adapter.py", "", "")
 	httpx.env = "PYTHONPATH=" + inHome("httpx-sse")
 	clients := []Client{
-		bus("0.24.4"), bus("0.21.2"),
+		bus("0.35.1"), bus("0.24.4"), bus("0.21.2"),
 		binary("go-sse", "tmaxmax/go-sse client (Go)", "github.com/tmaxmax/go-sse"),
 		binary("r3labs-sse", "r3labs/sse/v2 client (Go)", "github.com/r3labs/sse/v2"),
 		binary("launchdarkly-eventsource", "launchdarkly/eventsource (Go)", "github.com/launchdarkly/eventsource"),

@@ -13,10 +13,10 @@
 set -u
 
 brokers="rabbitmq activemq-classic-debian stompserver stomp-broker-js go-stomp activemq-classic artemis rabbitmq4 spring vertx openmq coilmq"
-daemons="qwen-serve-0.24.4 qwen-serve-0.21.2"
+daemons="qwen-serve-0.35.1 qwen-serve-0.24.4 qwen-serve-0.21.2"
 clients="assay-client go-stomp-client stomp.py stompjs stompit net-stomp ruby-stomp php-stomp"
 clients="$clients spring-client stompjs-ws stomp.py-ws-8.1.0 stomp.py-ws-8.2.0"
-buses="qwen-bus-0.24.4 qwen-bus-0.21.2"
+buses="qwen-bus-0.35.1 qwen-bus-0.24.4 qwen-bus-0.21.2"
 sse_clients="go-sse r3labs-sse launchdarkly-eventsource eventsource node-eventsource qwen-sdk httpx-sse eventsource-parser fetch-event-source mcp-client chromium-eventsource"
 sse_servers="sse-starlette starlette-0.45.3 starlette-0.46.0 mcp-sdk mcp-sdk-1.18.0 fastify-sse-4.1.0 fastify-sse-4.2.2 go-sse-server spring-sse"
 sse_servers="$sse_servers pocketbase centrifugo"
@@ -243,6 +243,12 @@ install_rabbitmq4() {
 	bounded "$conda" create -y -p "$lab/rabbitmq4/$version" --override-channels -c conda-forge "rabbitmq-server=$version" >>"$log" 2>&1
 }
 
+install_qwen-serve-0.35.1() {
+	local node
+	node=$(node22) || return 1
+	npm_folder qwen-serve-0.35.1 "$node" @qwen-code/qwen-code@0.35.1 && go_program fakemodel ./fakemodel
+}
+
 install_qwen-serve-0.24.4() {
 	local node
 	node=$(node22) || return 1
@@ -280,6 +286,8 @@ install_ruby-stomp() { apt ruby ruby-stomp; }
 install_php-stomp() { apt php8.2-cli php8.2-stomp; }
 
 # The bus inside the daemon's package, which its adapter imports.
+install_qwen-bus-0.35.1() { install_qwen-serve-0.35.1; }
+
 install_qwen-bus-0.24.4() { install_qwen-serve-0.24.4; }
 
 install_qwen-bus-0.21.2() { install_qwen-serve-0.21.2; }

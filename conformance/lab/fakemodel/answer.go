@@ -12,13 +12,15 @@ import (
 )
 
 // An order is what one answer consists of: N chunks of at least S octets, D milliseconds apart, each of which holds the word T.
+// With K=2 every other chunk is reasoning, so that a relay which joins chunks of one kind joins none.
 type order struct {
 	chunks, size int
 	delay        time.Duration
 	word         string
+	twoKinds     bool
 }
 
-var wanted = regexp.MustCompile(`N=(\d{1,6}) S=(\d{1,7}) D=(\d{1,5})(?: T=(\S+))?`)
+var wanted = regexp.MustCompile(`N=(\d{1,6}) S=(\d{1,7}) D=(\d{1,5})( K=2)?(?: T=(\S+))?`)
 
 // orderOf reads the last order in a text; a text without one gets one chunk of two octets.
 func orderOf(text string) order {
@@ -31,7 +33,7 @@ func orderOf(text string) order {
 		n, _ := strconv.Atoi(last[i]) // the expression admits nothing else
 		return n
 	}
-	return order{number(1), number(2), time.Duration(number(3)) * time.Millisecond, last[4]}
+	return order{number(1), number(2), time.Duration(number(3)) * time.Millisecond, last[5], last[4] != ""}
 }
 
 // chunk returns the text of chunk i.
@@ -74,8 +76,9 @@ func (r request) asks() string {
 }
 
 type message struct {
-	Role    string `json:"role,omitempty"`
-	Content string `json:"content,omitempty"`
+	Role      string `json:"role,omitempty"`
+	Content   string `json:"content,omitempty"`
+	Reasoning string `json:"reasoning_content,omitempty"`
 }
 
 type choice struct {
@@ -137,7 +140,11 @@ func answer(w http.ResponseWriter, r *http.Request) {
 	}
 	flush := http.NewResponseController(w).Flush
 	for i := range o.chunks {
-		out.Choices = []choice{{Delta: &message{Role: "assistant", Content: o.chunk(i)}}}
+		delta := message{Role: "assistant", Content: o.chunk(i)}
+		if o.twoKinds && (o.chunks-i)%2 == 0 {
+			delta.Reasoning, delta.Content = delta.Content, ""
+		}
+		out.Choices = []choice{{Delta: &delta}}
 		send(out)
 		if r.Context().Err() != nil {
 			return

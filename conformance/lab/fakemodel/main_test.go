@@ -15,6 +15,7 @@ func TestLastOrderOfATextCounts(t *testing.T) {
 		"hello":                              {chunks: 1, size: 2},
 		"N=5 S=4 D=0":                        {chunks: 5, size: 4},
 		"N=5 S=4 D=0 and N=7 S=1 D=20 T=abc": {chunks: 7, size: 1, delay: 20 * time.Millisecond, word: "abc"},
+		"N=2 S=1 D=0 K=2 T=abc":              {chunks: 2, size: 1, word: "abc", twoKinds: true},
 		"N=-1 S=4 D=0":                       {chunks: 1, size: 2},
 	} {
 		if got := orderOf(text); got != want {

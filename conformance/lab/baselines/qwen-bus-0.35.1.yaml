@@ -1,0 +1,2 @@
+target: qwen-bus-0.35.1
+entries: []
