@@ -28,27 +28,27 @@ type adapted struct {
 // command, or runs in-process (the reference or Config.Adapter). It is started once per case and stopped when the case ends, unless the
 // case calls [T.ReuseAdapter]. If it cannot be started, the case ends as inconclusive.
 func (t *T) Adapter() *adapter.Conn {
-	if t.adapted == nil {
-		t.adapted = t.usedAdapter()
+	if t.children.adapted == nil {
+		t.children.adapted = t.usedAdapter()
 	}
-	if t.adapted == nil {
+	if t.children.adapted == nil {
 		a, err := t.startAdapter()
 		if err != nil {
 			t.Inconclusive("the adapter cannot be started: %v", err)
 		}
-		t.adapted = a
+		t.children.adapted = a
 	}
-	return t.adapted.conn
+	return t.children.adapted.conn
 }
 
 // KillAdapter ends the adapter's process without warning, so that the next request starts another. It reports whether there was a process.
 func (t *T) KillAdapter() bool {
-	if t.adapted == nil || t.adapted.proc == nil {
+	if t.children.adapted == nil || t.children.adapted.proc == nil {
 		return false
 	}
-	t.adapted.proc.Kill()
-	_ = t.adapted.end() // its fault is the kill
-	t.adapted = nil
+	t.children.adapted.proc.Kill()
+	_ = t.children.adapted.end() // its fault is the kill
+	t.children.adapted = nil
 	return true
 }
 
@@ -146,13 +146,13 @@ func (t *T) TryAsk(op string, request, reply any) error {
 	case t.ctx.Err() != nil:
 		t.Stop()
 	}
-	if t.adapted.exited(err) && t.onAdapterExit != nil {
-		t.onAdapterExit(cmp.Or(shell.ErrorLine(t.adapted.proc.Process), t.adapted.proc.Exit().Status))
+	if t.children.adapted.exited(err) && t.children.onAdapterExit != nil {
+		t.children.onAdapterExit(cmp.Or(shell.ErrorLine(t.children.adapted.proc.Process), t.children.adapted.proc.Exit().Status))
 	}
 	if fault, ok := errors.AsType[*adapter.FaultError](err); ok && fault.Kind == adapter.Silent {
 		t.OutOfTime("%v", err)
 	}
-	t.Inconclusive("%v", t.adapted.explain(err))
+	t.Inconclusive("%v", t.children.adapted.explain(err))
 	return nil
 }
 
@@ -207,34 +207,19 @@ func (t *T) MustAsk(op string, request, reply any) {
 //
 // reset is called when the case has ended and its connections are closed. It undoes what the case did, and reports whether the
 // process is fit for another case. Its requests are not recorded.
-func (t *T) ReuseAdapter(reset func(context.Context, *adapter.Conn) bool) { t.resetAdapter = reset }
+func (t *T) ReuseAdapter(reset func(context.Context, *adapter.Conn) bool) {
+	t.children.resetAdapter = reset
+}
 
 // usedAdapter returns the process of an earlier case, or nil if this case needs a new one.
 func (t *T) usedAdapter() *adapted {
-	if t.resetAdapter == nil || t.attempt > 1 {
+	if t.children.resetAdapter == nil || t.attempt > 1 {
 		return nil
 	}
 	a, _ := t.env.adapters.Take().(*adapted)
 	if a != nil {
-		t.reusedAdapter = true
+		t.children.reusedAdapter = true
 		a.record.Store(t.record)
 	}
 	return a
-}
-
-// releaseAdapter passes the case's adapter on, or else ends it and returns its fault.
-func (t *T) releaseAdapter() error {
-	a := t.adapted
-	if t.resetAdapter != nil && a.proc != nil && t.verdict.Decided() {
-		a.record.Store(nil)
-		ctx, cancel := context.WithTimeout(t.ctx, t.timing.Reply)
-		defer cancel()
-		if t.resetAdapter(ctx, a.conn) && t.env.adapters.Offer(a) {
-			return nil
-		}
-		if ctx.Err() != nil {
-			a.proc.Kill() // it is stuck, and would only use up its time to exit
-		}
-	}
-	return a.end()
 }

@@ -3,7 +3,6 @@ package conformance
 import (
 	"context"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance/internal/confirm"
@@ -106,7 +105,7 @@ func (e *environment) share(ctx context.Context, a attempt) (CaseResult, *FaultE
 		own := a
 		own.in.Case = &c
 		t := newT(ctx, e, own)
-		t.turn = turn
+		t.children.turn = turn
 		res, f := t.run(cancel)
 		if f != nil {
 			fault = f
@@ -126,52 +125,4 @@ func (r *run) perform(ctx context.Context, in Instance, timing Timing, n int) (C
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	return newT(ctx, r.environment, attempt{in: in, timing: timing, number: n}).run(cancel)
-}
-
-// Try runs a trial: it calls run with a new T and returns the result, without affecting the case's own. It calls run again if this
-// process has stood still meanwhile. It is safe for concurrent use.
-func (t *T) Try(run func(context.Context, *T)) CaseResult {
-	c := *t.inst.Case
-	c.Run, c.Explores, c.Lasts = run, false, 0
-	return t.try(t.ctx, Instance{&c, t.inst.Version})
-}
-
-func (t *T) hurry() {
-	const part = 4
-	t.timing.Reply, t.timing.Close = max(t.timing.Quiet, t.timing.Reply/part), max(t.timing.Quiet, t.timing.Close/part)
-}
-
-// TryCase is [T.Try] for another case of the suite, or for any version of one. ctx has to derive from [T.Context]. The result is
-// unsupported or blocked if the target lacks what the case needs.
-func (t *T) TryCase(ctx context.Context, in Instance) CaseResult {
-	if res, unmet := t.env.unmet(in); unmet {
-		return res
-	}
-	return t.try(ctx, in)
-}
-
-func (t *T) try(ctx context.Context, in Instance) CaseResult {
-	t.turn.Started() // the trial may have to wait for it
-	res, fault := t.env.play(ctx, attempt{in: in, timing: t.timing, patience: t.patience, number: t.attempt})
-	if fault != nil {
-		t.trialFault.Store(fault)
-	}
-	if res.OutOfTime {
-		t.timedOut.Store(true)
-	}
-	if res.Verdict == Inconclusive && res.Output != nil {
-		t.trialOutput.Store(&res.Output)
-	}
-	return res
-}
-
-// Adopt adds findings from a [T.Try] to the case, and replaces the case's transcript with that trial's.
-func (t *T) Adopt(trial CaseResult, findings ...Finding) {
-	for _, f := range findings {
-		t.Step()
-		t.keep(Break{Law: f.Law, ID: f.Check, Reason: f.Reason, Expected: f.Expected, Seen: f.Seen, Timed: f.Timed, Monitored: f.Monitored, Symptom: f.Symptom}, f.Verdict)
-	}
-	t.explain, t.output = originOf(trial).explain, strings.Join(trial.Output, "\n")
-	t.crash = originOf(trial).crash
-	t.record.Replace(trial.Transcript)
 }

@@ -68,6 +68,6 @@ func (t *T) Missed(b Break, end Ending) {
 
 // lacks ends the case over a prerequisite that does not hold.
 func (t *T) lacks(b Break) {
-	t.unanswered.Store(b.Timed)
+	t.pace.unanswered.Store(b.Timed)
 	t.Blocked("prerequisite", "%s: expected %s, seen %s", b.Reason, b.Expected, b.Seen)
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/assay/assay/conformance/internal/dial"
 	"github.com/assay/assay/conformance/internal/transcript"
 
-	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/transport"
 )
 
@@ -37,30 +36,7 @@ type Conn struct {
 	narrow bool // its buffers are to stay small
 
 	asked    atomic.Pointer[time.Time] // the latest write
-	awaiting *T                        // is told of the first bytes that arrive; nil after that
-}
-
-// manyConnections is the number from which an attempt is a load on the target.
-const manyConnections = 50
-
-// newConn records s, and closes it with the case.
-func (t *T) newConn(name string, s transport.Stream, record *Transcript) *Conn {
-	c := &Conn{Name: name, stream: s, log: transcript.Conn{Transcript: record, Name: name}, write: t.timing.Reply, awaiting: t, narrow: t.narrow}
-	if tap := casecontext.TapOf(t.ctx); tap != nil {
-		c.tap = new(func(p []byte) { tap(name, t.env.masker.Text(wholeLines(p))) })
-	}
-	c.log.Event(transport.EventConnected)
-	c.reader = transport.NewReader(s, c.log)
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	t.conns = append(t.conns, c)
-	if len(t.conns) == manyConnections {
-		t.isLoad.Store(true)
-	}
-	if len(t.conns) > manyConnections && len(t.conns) == cap(t.conns) {
-		t.forgetClosedConns()
-	}
-	return c
+	awaiting *connections              // is told of the first bytes that arrive; nil after that
 }
 
 // wholeLines escapes the beginning of a write. It cuts no line, since a part of a secret could not be masked.
@@ -70,19 +46,6 @@ func wholeLines(p []byte) string {
 	}
 	end := bytes.LastIndexByte(p[:transcript.MaxRecordOctets], '\n') + 1
 	return fmt.Sprintf("%s… (%d bytes)", Escape(p[:end]), len(p))
-}
-
-// forgetClosedConns frees the memory of a case that makes thousands of requests, each on a connection of its own. t.mu is held.
-func (t *T) forgetClosedConns() {
-	var open []*Conn
-	for _, c := range t.conns {
-		if !c.reader.Closed() {
-			open = append(open, c)
-		} else if c.endedByTarget() {
-			t.sawClose.Store(true)
-		}
-	}
-	t.conns = open
 }
 
 func (c *Conn) endedByTarget() bool {

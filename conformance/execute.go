@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"runtime"
-	"slices"
 	"strings"
 	"time"
 
@@ -45,44 +44,37 @@ func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
 		t.inst.Case.Run(t.ctx, t)
 	}()
 	t.awaitEnd(done, cancel)
-	t.mu.Lock()
-	conns := t.conns
-	t.mu.Unlock()
-	closedByTarget := t.sawClose.Load() || slices.ContainsFunc(conns, (*Conn).endedByTarget)
-	keeps := fault == nil && t.keepsTestee()
-	for _, c := range conns {
-		if !keeps || c != t.testee.control {
-			c.Close()
-		}
-	}
-	reused := t.testee != nil && t.testee.reused || t.reusedAdapter
-	t.output = cmp.Or(t.output, t.testee.lastLines())
-	if t.testee != nil {
-		t.crash = cmp.Or(t.crash, crashOf(t.testee.proc))
-	}
-	t.releaseTestee(keeps)
-	if t.adapted != nil {
-		t.crash = cmp.Or(t.crash, crashOf(t.adapted.proc))
-		if err := t.releaseAdapter(); err != nil {
-			// A line too many throws doubt on every reply before it.
-			t.worse(Inconclusive, "the adapter is at fault: %v", err)
-			t.Note("adapter", "%v", err)
-			t.output = t.adapted.lastLines()
-		}
-	}
-	for _, l := range t.listeners {
-		l.listener.Close()
-	}
-	fault = cmp.Or(fault, t.trialFault.Load())
+	reused := t.children.reused()
+	connected := t.release(fault != nil)
+	fault = cmp.Or(fault, t.trials.fault.Load())
 	res := t.result(fault)
-	res.Drew, res.Played, res.Timeline, res.Origin = t.drew, t.played, t.timeline, origin{t.inst, t.explain, t.crash}
-	res.Unreached, res.DialError, res.ReplaySteps = t.unreached, t.dialError, t.steps
-	res.Reused, res.ClosedByTarget = reused, closedByTarget
+	res.Drew, res.Origin, res.Reused = t.drew, origin{t.inst, t.shown.explain, t.shown.crash}, reused
+	res.Unreached, res.DialError, res.ClosedByTarget = t.connections.unreached, t.connections.dialError, t.connections.sawClose.Load()
 	// What generates or lasts is too long to be played again, and has its sessions as trials. An adapter's time is no real time.
-	if c := t.inst.Case; !c.Explores && c.Lasts == 0 && !t.unrepeatable && (len(conns) > 0 || confirm.Suspicious(res)) {
+	if c := t.inst.Case; !c.Explores && c.Lasts == 0 && !t.pace.unrepeatable && (connected || confirm.Suspicious(res)) {
 		res.Clocked = began
 	}
 	return res, fault
+}
+
+// release closes the connections of a case that has ended, and ends its processes or passes them on. It reports whether the case has
+// had a connection.
+func (t *T) release(faulted bool) (connected bool) {
+	verdict := t.Verdict()
+	held := (verdict == Pass || verdict == Info) && !t.found.has(func(f Finding) bool { return f.Expected != "" })
+	var kept *Conn
+	if held && !faulted && t.ctx.Err() == nil && t.env.testees != nil {
+		kept = t.children.offered()
+	}
+	connected = t.connections.closeAllBut(kept)
+	t.children.releaseTestee(t.env.testees, kept != nil, &t.shown)
+	if err := t.children.releaseAdapter(t.ctx, t.env.adapters, verdict.Decided(), t.Timing().Reply, &t.shown); err != nil {
+		// A line too many throws doubt on every reply before it.
+		t.worse(Inconclusive, "the adapter is at fault: %v", err)
+		t.Note("adapter", "%v", err)
+	}
+	t.connections.closeListeners()
+	return connected
 }
 
 // awaitEnd waits for the case's goroutine, and cancels it at its deadline, which may grow meanwhile.
@@ -99,30 +91,18 @@ func (t *T) awaitEnd(done <-chan struct{}, cancel context.CancelCauseFunc) {
 }
 
 func (t *T) result(fault *FaultError) CaseResult {
-	r := CaseResult{
-		Type: "case", ID: t.inst.ID(), Title: t.inst.Case.Title, Verdict: t.verdict, Laws: t.inst.Case.Laws,
-		Version: t.inst.Version, Reason: t.reason, Findings: t.findings, Notes: t.notes, Attempts: t.attempt,
-		Millis: t.record.Millis(), WindowMS: t.window.Milliseconds(), Transcript: t.record.Records(),
-		Sweeps: t.sweeps, Minimal: t.minimal, Repros: t.repros, Feature: t.inst.Case.Feature, Support: t.support,
-	}
-	if t.untested != nil {
-		r.UntestedLaws = t.untested
-		r.Laws = slices.DeleteFunc(slices.Clone(r.Laws), func(law string) bool { return slices.Contains(t.untested, law) })
-	}
-	for _, f := range r.Findings {
-		if !slices.Contains(r.Laws, f.Law) {
-			r.Laws = append(slices.Clip(r.Laws), f.Law)
-		}
-	}
+	r := t.found.result(t.inst)
+	r.Attempts, r.Millis, r.Transcript = t.attempt, t.record.Millis(), t.record.Records()
+	timedOut := t.connections.timedOut.Load() || t.trials.timedOut.Load()
 	overdue := context.Cause(t.ctx) == errCaseDeadline
 	switch {
 	case fault != nil:
 		r.Verdict, r.Reason = Inconclusive, fault.Error()
-	case t.denied.Load() != nil:
-		r.Verdict, r.Reason, r.Findings, r.OutOfTime = Inconclusive, (*t.denied.Load()).Error(), nil, true
+	case t.connections.denied.Load() != nil:
+		r.Verdict, r.Reason, r.Findings, r.OutOfTime = Inconclusive, (*t.connections.denied.Load()).Error(), nil, true
 		r.Denied = true
 	case r.Verdict == Fail:
-		if overdue || t.outOfTime {
+		if overdue || t.found.outOfTime {
 			r.CutShort, r.UntestedLaws = true, t.inst.Case.Laws
 		}
 	case overdue:
@@ -130,21 +110,16 @@ func (t *T) result(fault *FaultError) CaseResult {
 		r.Reason = fmt.Sprintf("case did not end within %v", t.Deadline())
 	case t.ctx.Err() != nil:
 		r = confirm.Interrupted(r)
-	case t.outOfTime || t.timedOut.Load() && !r.Verdict.Decided():
+	case t.found.outOfTime || timedOut && !r.Verdict.Decided():
 		r.Verdict, r.OutOfTime = Inconclusive, true
 	default:
-		r.Unanswered = t.unanswered.Load()
-	}
-	if !r.Verdict.Decided() {
-		r.Support = nil
+		r.Unanswered = t.pace.unanswered.Load()
 	}
 	if r.Verdict == Blocked {
-		r.BlockedBy = t.blockedBy
+		r.BlockedBy = t.found.blockedBy
 	}
-	if r.Verdict != Pass {
-		r.Output = splitLines(t.output)
-	}
-	if output := t.trialOutput.Load(); output != nil && r.Output == nil && r.Verdict == Inconclusive {
+	t.shown.addTo(&r)
+	if output := t.trials.output.Load(); output != nil && r.Output == nil && r.Verdict == Inconclusive {
 		r.Output = *output
 	}
 	return evidence.Masked(r, t.env.masker)

@@ -3,7 +3,6 @@ package conformance
 import (
 	"context"
 	"slices"
-	"time"
 
 	"github.com/assay/assay/conformance/internal/confirm"
 	"github.com/assay/assay/conformance/internal/crash"
@@ -24,34 +23,15 @@ type Explanation struct {
 
 // Explain registers a function that diagnoses the case's deviations. Once the verdict is confirmed, it is called for each of them, with a
 // new T. It cannot change the verdict.
-func (t *T) Explain(explain func(*T, Finding) Explanation) { t.explain = explain }
+func (t *T) Explain(explain func(*T, Finding) Explanation) { t.shown.explain = explain }
 
 // CanRevive reports whether the target can be restarted, so that a function passed to [T.Explain] may crash it. It turns false when the
 // run's time for finding the triggers of crashes is used up.
-func (t *T) CanRevive() bool {
-	return t.explaining != nil && t.explaining.health.Dead() == "" && (t.triggerKnown || t.explaining.health.Triggers.Left(t.soughtCrash) > 0)
-}
+func (t *T) CanRevive() bool { return t.server.canRevive() }
 
 // Killed reports whether the target has stopped responding, and restarts it if so. While a crash is explained, another crash does not
 // count. Call it only if [T.CanRevive] is true.
-func (t *T) Killed() bool {
-	health := &t.explaining.health
-	alive, why := health.Survives(t.ctx, time.Now().Add(t.diesAfter))
-	if !alive {
-		health.MarkDead(t.ctx, why)
-	}
-	return !alive && (t.soughtCrash == "" || t.soughtCrash == t.env.masker.Text(crash.KeyOf(health.LastCrash())))
-}
-
-// survival lets an explanation find out whether the target has died under its experiments.
-func (t *T) survival() (survived func() bool) {
-	if !t.CanRevive() || t.explaining.suite.Death == "" {
-		return func() bool { return true }
-	}
-	health := &t.explaining.health
-	restarts, denied := health.Restarts(), health.Denied()
-	return func() bool { return health.Denied() == denied && health.Outlived(t.ctx, restarts, time.Now()) }
-}
+func (t *T) Killed() bool { return t.server.killed() }
 
 // An origin is the case that a result stems from.
 type origin struct {
@@ -76,21 +56,21 @@ func (r *run) explained(ctx context.Context, res CaseResult) CaseResult {
 	c.Explores = true // for its longer deadline
 	c.Run = func(_ context.Context, t *T) {
 		if r.cfg.Revive != nil && r.cfg.For == 0 {
-			t.explaining, t.diesAfter = r, res.DiesAfter
+			t.server.expendable, t.server.diesAfter = true, res.DiesAfter
 		}
 		for i, f := range res.Findings {
 			if f.Verdict.Deviation() && !isEffectOfDeath(f) {
-				t.soughtCrash, t.triggerKnown = f.Crash, false
+				t.server.soughtCrash, t.server.triggerKnown = f.Crash, false
 				if i > 0 && f.Kind == SymptomCrash && t.CanRevive() {
 					t.Killed() // by the experiments for an earlier finding
 				}
 				// An experiment that is interrupted shows nothing, which would be taken for the absence of the symptom.
 				if e := r.explainFinding(t, res, f); ctx.Err() == nil {
 					r.apply(&res, &res.Findings[i], e)
-					t.triggerKnown = res.Findings[i].When != "" // its script is worth a few more restarts
+					t.server.triggerKnown = res.Findings[i].When != "" // its script is worth a few more restarts
 					reported := r.cfg.Out != "" || r.cfg.Keep != ""
-					if t.reproduce != nil && reported && !res.Provisional && !r.cfg.Target.Reference() {
-						r.programs.Make(t.ctx, &res, res.Findings[i], t.reproduce)
+					if t.shown.reproduce != nil && reported && !res.Provisional && !r.cfg.Target.Reference() {
+						r.programs.Make(t.ctx, &res, res.Findings[i], t.shown.reproduce)
 					}
 				}
 			}
@@ -123,10 +103,10 @@ func (r *run) explained(ctx context.Context, res CaseResult) CaseResult {
 // explainFinding explains f once more on a restarted target, if another case has killed the target under the experiments.
 func (r *run) explainFinding(t *T, res CaseResult, f Finding) Explanation {
 	explain := func() Explanation {
-		t.reproduce = nil
+		t.shown.reproduce = nil
 		return originOf(res).explain(t, f)
 	}
-	survived := t.survival()
+	survived := t.server.Survival()
 	e := explain()
 	kills := slices.ContainsFunc(res.Findings, func(f Finding) bool { return f.Kind == SymptomCrash })
 	if !kills && !survived() && r.health.Going(t.ctx) {
@@ -156,11 +136,11 @@ func (r *run) apply(res *CaseResult, f *Finding, e Explanation) {
 // Exhibit attaches the shortest exchange for the findings with that headline, for a case that has found it by itself. The first
 // exchange also becomes the case's transcript.
 func (t *T) Exhibit(headline string, exchange []Record) {
-	if t.minimal == nil {
-		t.minimal = map[string][]Record{}
+	if t.shown.minimal == nil {
+		t.shown.minimal = map[string][]Record{}
 		t.Adopt(CaseResult{Transcript: exchange})
 	}
-	t.minimal[headline] = slices.Clone(exchange)
+	t.shown.minimal[headline] = slices.Clone(exchange)
 }
 
 // confirmed explains a result whose verdict has held, and counts its causes.

@@ -24,7 +24,7 @@ func (t *T) Listen() *Listener {
 	if err != nil {
 		t.Inconclusive("%v", err)
 	}
-	t.listeners = append(t.listeners, l)
+	t.connections.listeners = append(t.connections.listeners, l.listener)
 	return l
 }
 
@@ -58,7 +58,7 @@ func (x *Listener) ChooseSubprotocol(choose func(offered []string) string) { x.l
 
 // Accept returns the next connection on which the client has sent data. A non-nil error is an [*AcceptError].
 func (x *Listener) Accept(name string) (*Conn, error) {
-	return x.take(name, x.t.timing.Reply, x.t.record, nil)
+	return x.take(name, x.t.pace.timing.Reply, x.t.record, nil)
 }
 
 // AcceptWithin is like [Listener.Accept], with the timeout d.
@@ -68,12 +68,12 @@ func (x *Listener) AcceptWithin(name string, d time.Duration) (*Conn, error) {
 
 // Unused reports whether no client connects and sends data during the quiet window.
 func (x *Listener) Unused() bool {
-	c, err := x.take("uninvited", x.t.timing.Quiet, x.t.record, nil)
+	c, err := x.take("uninvited", x.t.pace.timing.Quiet, x.t.record, nil)
 	if err == nil {
 		c.Close()
 		return false
 	}
-	x.t.Watched(x.t.timing.Quiet)
+	x.t.Watched(x.t.pace.timing.Quiet)
 	return true
 }
 
@@ -112,11 +112,11 @@ func (x *Listener) take(name string, within time.Duration, record *Transcript, b
 	for {
 		select {
 		case <-x.listener.Ready():
-			return x.t.newConn(name, x.listener.Take(), record), nil
+			return x.t.connections.wrap(name, x.listener.Take(), record), nil
 		case <-over:
 			// What it opened before its end may still be on its way in.
 			over, fail.Ended = nil, by.Ended()
-			timer.Reset(x.t.timing.Quiet)
+			timer.Reset(x.t.pace.timing.Quiet)
 		case <-timer.C:
 			return nil, fail
 		case <-x.t.ctx.Done():

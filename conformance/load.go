@@ -41,13 +41,6 @@ func (r *run) turns(among company) *pool.Turns {
 	return pool.NewTurns(r.throttle.Limit, r.cfg.Parallel) // the open connections of many more would slow a target down
 }
 
-// answered tells the throttle how long the first answer on a connection took. A target that needs more than the quiet window for it
-// can get a frame past any such window. A client or a relay answers when its case lets it, which says nothing about load.
-func (t *T) answered(asked, at time.Time) {
-	slow := at.Sub(asked) > t.timing.Quiet && !t.env.suite.Clients && !t.env.suite.Proxies
-	t.env.throttle.Answered(asked, slow)
-}
-
 // mayBeOfLoad reports whether a result that was reached among many cases, which began then, has to be reached again among few.
 func (r *run) mayBeOfLoad(res CaseResult, began time.Time) bool {
 	switch contradicts := r.cfg.Baseline.Contradicts(res); {

@@ -8,98 +8,46 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/confirm"
-	"github.com/assay/assay/conformance/internal/crash"
 	"github.com/assay/assay/conformance/internal/pool"
 	"github.com/assay/assay/conformance/internal/transcript"
 
-	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/conformance/internal/campaign"
 	"github.com/assay/assay/conformance/internal/casecontext"
-	"github.com/assay/assay/conformance/internal/dial"
 	"github.com/assay/assay/conformance/internal/gauge"
 	"github.com/assay/assay/conformance/internal/liveness"
 	"github.com/assay/assay/conformance/internal/mask"
-	"github.com/assay/assay/conformance/internal/neterr"
-	"github.com/assay/assay/conformance/internal/network"
-	"github.com/assay/assay/conformance/internal/repro"
 	"github.com/assay/assay/conformance/internal/stall"
 	"github.com/assay/assay/conformance/internal/syncmap"
 	"github.com/assay/assay/conformance/internal/transport"
 	"github.com/assay/assay/conformance/internal/words"
-	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/spec"
 )
 
 // T is passed to a case to reach the target and report findings. Every wait has a deadline, traffic is recorded in the transcript, and
 // generated names are unique to the case and the run. Use a T only from the case's goroutine.
 type T struct {
-	drew        bool // Rand was used
-	timeline    []Sample
-	sweeps      []Sweep
-	support     *result.Support
-	minimal     map[string][]Record
-	repros      map[string]*Repro
-	untested    []string // laws
-	output      string   // of a process that the case has seen fail
-	played      any
-	sawClose    atomic.Bool
-	timedOut    atomic.Bool           // a trial or a dial has; a doubt of the case is then put down to that
-	denied      atomic.Pointer[error] // why Assay itself has kept a connection from being opened
-	unanswered  atomic.Bool
-	trialFault  atomic.Pointer[FaultError]
-	trialOutput atomic.Pointer[[]string] // of a process that kept a trial from being judged
-	env         *environment
-	inst        Instance
-	timing      Timing
-	patience    confirm.Patience
-	attempt     int
-	serial      uint64 // among all that the run makes
-	ctx         context.Context
-	record      *Transcript
-	rand        *rand.Rand
+	env     *environment
+	inst    Instance
+	attempt int
+	serial  uint64 // among all that the run makes
+	ctx     context.Context
+	record  *Transcript
+	rand    *rand.Rand
+	drew    bool // Rand was used
+	names   int
 
-	mu        sync.Mutex
-	step      int
-	verdict   Verdict
-	reason    string
-	blockedBy string
-	unreached bool // its first connection could not be opened
-	dialError error
-	outOfTime bool
-	findings  []Finding
-	notes     []Note
-	conns     []*Conn
-	names     int
-	window    time.Duration
-	steps     json.RawMessage
-	testee    *Testee
-	turn      pool.Turn
-	cleanups  []func() // the case's goroutine's
-	adapted   *adapted
+	cleanups []func() // the case's goroutine's
 
-	resetAdapter  func(context.Context, *adapter.Conn) bool
-	reusedAdapter bool
-
-	elsewhere *transport.Dialer // replaces that of the target
-	listeners []*Listener
-	onFailure Symptom
-	explain   func(*T, Finding) Explanation
-	reproduce repro.Maker // for the finding that is being explained
-
-	onAdapterExit func(lastError string)
-	narrow        bool          // the connections that it opens have small buffers
-	unrepeatable  bool          // a stall does not void it
-	isLoad        atomic.Bool   // it has opened many connections
-	diesAfter     time.Duration // of the case that is explained
-	soughtCrash   string        // the key of the crash that is explained
-	triggerKnown  bool          // of that crash
-	crash         *crash.Report // of the testee or the adapter
-	explaining    *run          // set while a finding is explained on a target that can be restarted
+	pace        pace
+	found       findings
+	shown       exhibits
+	connections connections
+	children    children
+	trials      trials
+	server      server
 }
 
 // environment is what all cases of a run share. But for the count and the findings it does not change while cases run.
@@ -142,56 +90,31 @@ func newT(ctx context.Context, env *environment, a attempt) *T {
 		source = &inputSource{input: input}
 	}
 	t := &T{
-		env: env, inst: inst, timing: a.timing, patience: a.patience, attempt: a.number, serial: env.made.Add(1), record: transcript.New(),
-		rand:    rand.New(source),
-		verdict: Pass,
+		env: env, inst: inst, attempt: a.number, serial: env.made.Add(1), record: transcript.New(), rand: rand.New(source),
+		pace:   pace{timing: a.timing, patience: a.patience, stalls: env.stalls},
+		found:  findings{verdict: Pass},
+		shown:  exhibits{laws: env.laws, masker: env.masker},
+		server: server{env: env},
 	}
-	rest := a.rest
-	if inst.Case.Explores || inst.Case.Alone {
-		rest = nil // nothing else would go on meanwhile
+	// Nothing else would go on while such a case rests.
+	if !inst.Case.Explores && !inst.Case.Alone {
+		t.pace.rest = a.rest
 	}
-	t.ctx = casecontext.With(ctx, casecontext.Values{
-		Masker: env.masker,
-		Search: casecontext.Search{
-			Coverage: &env.coverage, Corpus: env.corpus, Shared: &env.shared, Until: t.until(), End: a.in.Case.end, Earlier: env.earlier,
-			Listed: env.listed, Words: env.dictionary, Parallel: env.cfg.Parallel,
-		},
-		Patient:       a.patience.Utmost(),
-		Expected:      env.cfg.Accept || env.cfg.replay != nil || env.cfg.Baseline.Holds(inst.ID()) || env.isListed(inst),
-		Rest:          rest,
-		Stalled:       env.stalls.Since,
-		Unrepeatable:  func() { t.unrepeatable = true },
-		Unanswered:    func() { t.unanswered.Store(true) },
-		Hurry:         t.hurry,
-		ID:            inst.ID(),
-		Laws:          inst.Case.Laws,
-		Monitored:     inst.Case.Monitored,
-		Level:         env.level,
-		SawClose:      func() { t.sawClose.Store(true) },
-		Dial:          func(ctx context.Context) (transport.Stream, error) { return t.dialer().Dial(ctx) },
-		Reproduce:     func(maker repro.Maker) { t.reproduce = maker },
-		Survival:      t.survival,
-		AllowRemote:   env.cfg.AllowRemote,
-		TimeLimit:     env.cfg.TimeLimit,
-		DialAt:        t.dialAt,
-		Narrow:        t.dialNarrowly,
-		Meter:         env.meter,
-		Spare:         env.cfg.spare(env.started),
-		Attach:        t.attach,
-		Target:        env.cfg.targetProcess(),
-		Client:        t.clientProcess,
-		OnAdapterExit: func(handle func(string)) { t.onAdapterExit = handle },
-		Restarts:      env.health.Restarts,
-		Restart:       func() bool { return env.restart != nil && env.restart() },
-		SetOutput:     func(output string) { t.output = output },
-		MaskOutput:    func(hide func(string) string) { env.maskOutput = hide },
+	expected := env.cfg.Accept || env.cfg.replay != nil || env.cfg.Baseline.Holds(inst.ID()) || env.isListed(inst)
+	ctx = casecontext.With(ctx, casecontext.Case{ID: inst.ID(), Laws: inst.Case.Laws, Monitored: inst.Case.Monitored, Expected: expected})
+	ctx = casecontext.With(ctx, casecontext.Limits{AllowRemote: env.cfg.AllowRemote, TimeLimit: env.cfg.TimeLimit, Spare: env.cfg.spare(env.started)})
+	ctx = casecontext.With(ctx, casecontext.Search{
+		Coverage: &env.coverage, Corpus: env.corpus, Shared: &env.shared, Until: t.until(), End: inst.Case.end, Earlier: env.earlier,
+		Listed: env.listed, Words: env.dictionary, Parallel: env.cfg.Parallel,
 	})
+	ctx = casecontext.With[casecontext.Pace](ctx, &t.pace)
+	ctx = casecontext.With[casecontext.Connections](ctx, &t.connections)
+	ctx = casecontext.With[casecontext.Evidence](ctx, &t.shown)
+	ctx = casecontext.With[casecontext.Children](ctx, &t.children)
+	t.ctx = casecontext.With[casecontext.Server](ctx, &t.server)
+	t.server.ctx = t.ctx
+	t.connections = connections{env: env, of: inst.Case, ctx: t.ctx, pace: &t.pace, record: t.record}
 	return t
-}
-
-func (e *environment) level(id string) spec.Level {
-	law, _ := e.laws.Law(id)
-	return law.Level
 }
 
 func hash64(s string) uint64 {
@@ -219,18 +142,18 @@ func (t *T) Profile() Profile { return t.env.cfg.Profile }
 func (t *T) Capabilities() Capabilities { return t.env.caps }
 
 // Timing returns the deadlines of this attempt, already scaled.
-func (t *T) Timing() Timing { return t.timing }
+func (t *T) Timing() Timing { return t.pace.timing }
 
 // Deadline returns the time limit of the whole case.
 func (t *T) Deadline() time.Duration {
 	more := t.inst.Case.Lasts + t.inst.Case.Waits
 	if t.inst.Case.Explores {
-		return ExploreFactor*t.timing.Case + more
+		return ExploreFactor*t.pace.timing.Case + more
 	}
-	if t.isLoad.Load() {
-		return 2*t.timing.Case + more // on a slow target it would else be cut short, only to be repeated
+	if t.connections.isLoad.Load() {
+		return 2*t.pace.timing.Case + more // on a slow target it would else be cut short, only to be repeated
 	}
-	return t.timing.Case + more
+	return t.pace.timing.Case + more
 }
 
 // Rand returns the case's source of randomness, seeded by the run's seed and the case's id.
@@ -257,63 +180,15 @@ func (t *T) Dial(name string) *Conn {
 }
 
 // TryDial is like [T.Dial], but returns the error, for cases that expect to be refused.
-func (t *T) TryDial(name string) (*Conn, error) { return t.tryDial(name, t.dialer().Dial) }
+func (t *T) TryDial(name string) (*Conn, error) {
+	return t.connections.open(name, t.connections.dialer().Dial)
+}
 
 // TryDialHTTP2 is like [T.TryDial], for one HTTP/2 request: by ALPN on an https target, otherwise by h2c with prior knowledge. Write the
 // request at once, in the syntax of HTTP/1.1. The connection then brings a head that begins with "HTTP/2", and the body without framing.
 // It ends with [EOF] only if the response is complete.
-func (t *T) TryDialHTTP2(name string) (*Conn, error) { return t.tryDial(name, t.dialer().DialHTTP2) }
-
-func (t *T) tryDial(name string, dial func(context.Context) (transport.Stream, error)) (*Conn, error) {
-	ctx, cancel := context.WithTimeout(t.ctx, t.timing.Reply)
-	defer cancel()
-	if t.narrow {
-		ctx = network.Narrow(ctx)
-	}
-	if err := t.env.health.Connect(t.inst.Case.healthCheck); err != nil {
-		t.denied.Store(&err)
-		return nil, err
-	}
-	s, err := dial(ctx)
-	if err != nil {
-		t.record.Event(name, "not connected: "+err.Error())
-		if neterr.Timeout(err) {
-			t.timedOut.Store(true)
-		}
-		t.mu.Lock()
-		defer t.mu.Unlock()
-		t.unreached, t.dialError = t.unreached || len(t.record.Records()) == 1, err
-		return nil, err
-	}
-	return t.newConn(name, s, t.record), nil
-}
-
-func (t *T) dialAt(url string) (restore func(), err error) {
-	target, err := ParseTarget(url)
-	if err == nil {
-		t.elsewhere, err = dial.New(target, t.Profile(), nil)
-	}
-	return func() { t.elsewhere = nil }, err
-}
-
-func (t *T) dialNarrowly() (restore func()) {
-	t.narrow = true
-	return func() { t.narrow = false }
-}
-
-func (t *T) dialer() *transport.Dialer {
-	if t.elsewhere != nil {
-		return t.elsewhere
-	}
-	if t.env.webSocket != nil && t.needsWebSocket() {
-		return t.env.webSocket
-	}
-	return t.env.dialer
-}
-
-func (t *T) needsWebSocket() bool {
-	by := t.inst.Case.Needs.Transports
-	return by != nil && !slices.Contains(by, "tcp")
+func (t *T) TryDialHTTP2(name string) (*Conn, error) {
+	return t.connections.open(name, t.connections.dialer().DialHTTP2)
 }
 
 // Replaying returns the steps that a generator must repeat instead of generating its own, or nil if this is not a replay.
@@ -330,24 +205,15 @@ func (t *T) Steps(steps any) {
 	if err != nil {
 		panic(fmt.Sprintf("steps of %s: %v", t.inst.ID(), err))
 	}
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	t.steps = data
+	t.found.update(func(f *findings) { f.steps = data })
 }
 
 // Played records the steps that a generator ran most recently, in the format of [T.Steps]. If the target crashes, they are run again to
 // reproduce the crash.
-func (t *T) Played(steps any) { t.played = steps }
+func (t *T) Played(steps any) { t.shown.played = steps }
 
 // Rewind clears the transcript. A generator calls it before each session, so that the transcript shows only the session that it reports.
 func (t *T) Rewind() { t.record.Rewind() }
-
-func (t *T) attach(headline string, program *Repro) {
-	if t.repros == nil {
-		t.repros = map[string]*Repro{}
-	}
-	t.repros[headline] = program
-}
 
 // newMasker returns the masker of a run. The laws and the cases supply the words that evidence is made of.
 func (e *environment) newMasker(more ...string) *mask.Masker {

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/assay/assay/conformance/child"
 	"github.com/assay/assay/conformance/internal/transcript"
 
 	"github.com/assay/assay/conformance/internal/shell"
@@ -38,18 +37,18 @@ type Testee struct {
 // Testee returns the client under test. It is started once per case and stopped when the case ends, but see [Testee.Keep]. If it
 // cannot be started, the case ends as inconclusive.
 func (t *T) Testee() *Testee {
-	if t.testee != nil {
-		return t.testee
+	if t.children.testee != nil {
+		return t.children.testee
 	}
-	t.testee = t.keptTestee()
-	if t.testee != nil {
-		return t.testee
+	t.children.testee = t.keptTestee()
+	if t.children.testee != nil {
+		return t.children.testee
 	}
 	x, err := t.startTestee()
 	if err != nil {
 		t.Inconclusive("the client cannot be started: %v", err)
 	}
-	t.testee = x
+	t.children.testee = x
 	return x
 }
 
@@ -61,7 +60,7 @@ func (t *T) startTestee() (*Testee, error) {
 	x := &Testee{Listener: l}
 	if t.env.cfg.Target.Reference() {
 		address := l.Address()
-		if t.needsWebSocket() && slices.Contains(t.env.reference.Transports, "ws") {
+		if t.inst.Case.needsWebSocket() && slices.Contains(t.env.reference.Transports, "ws") {
 			address = "ws://" + address + "/"
 		}
 		x.startReference(address)
@@ -100,14 +99,14 @@ func (x *Testee) startProcess() error {
 // Accept returns the next connection on which the testee has sent data. Its traffic is recorded in the transcript. A non-nil error is an
 // [*AcceptError].
 func (x *Testee) Accept(name string) (*Conn, error) {
-	return x.AcceptWithin(name, x.t.timing.Reply)
+	return x.AcceptWithin(name, x.t.pace.timing.Reply)
 }
 
 // AcceptWithin is like [Testee.Accept], with the timeout d.
 func (x *Testee) AcceptWithin(name string, d time.Duration) (*Conn, error) {
 	c, err := x.take(name, d, x.t.record, x)
 	if err == nil {
-		x.t.turn.Started() // not at the control connection: a library may load most of its code to connect
+		x.t.children.turn.Started() // not at the control connection: a library may load most of its code to connect
 	}
 	return c, err
 }
@@ -157,17 +156,6 @@ func (x *Testee) Output() string {
 	return x.proc.Output()
 }
 
-// clientProcess returns that of the case's testee or adapter; nil if it has none.
-func (t *T) clientProcess() *child.Process {
-	switch {
-	case t.testee != nil && t.testee.proc != nil:
-		return t.testee.proc.Process
-	case t.adapted != nil && t.adapted.proc != nil:
-		return t.adapted.proc.Process
-	}
-	return nil
-}
-
 // lastLines returns the end of the output of a process that has exited by itself.
 func (x *Testee) lastLines() string {
 	if x == nil || x.proc == nil || x.proc.Alive() {
@@ -205,36 +193,16 @@ func (x *Testee) Kept() any { return x.left }
 
 // keptTestee returns a kept process for the case, or nil if it has to start one.
 func (t *T) keptTestee() *Testee {
-	x, _ := t.turn.Kept.(*Testee)
-	t.turn.Kept = nil
+	x, _ := t.children.turn.Kept.(*Testee)
+	t.children.turn.Kept = nil
 	if x == nil && t.inst.Case.reuses(t.attempt) {
 		x, _ = t.env.testees.Take().(*Testee)
 	}
 	if x == nil {
 		return nil
 	}
-	t.turn.Started()
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	t.conns = append(t.conns, x.control)
+	t.children.turn.Started()
+	t.connections.add(x.control)
 	x.t, x.reused, x.left, x.control, x.state = t, true, x.state, nil, nil
 	return x
-}
-
-// keepsTestee reports whether the process outlives the case.
-func (t *T) keepsTestee() bool {
-	failed := slices.ContainsFunc(t.findings, func(f Finding) bool { return f.Expected != "" })
-	return t.env.testees != nil && t.testee != nil && t.testee.control != nil && t.ctx.Err() == nil &&
-		(t.verdict == Pass || t.verdict == Info) && !failed
-}
-
-// releaseTestee keeps or stops the case's process, and gives back what the case has waited for and not used.
-func (t *T) releaseTestee(keep bool) {
-	if t.testee != nil && !(keep && t.env.testees.Offer(t.testee)) {
-		t.testee.end()
-	}
-	if unused, kept := t.turn.Kept.(*Testee); kept && !t.env.testees.Offer(unused) {
-		unused.end()
-	}
-	t.turn.Started()
 }

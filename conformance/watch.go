@@ -284,7 +284,7 @@ func (r *watching) watchedCase(ctx context.Context, in Instance) CaseResult {
 		for _, s := range sightings {
 			s.Monitored = false // a law has one case here, and a defect of one side must not excuse the other
 			if report := r.crashBehind(s); report != nil {
-				s.Symptom, t.output = report.Symptom(), strings.Join(report.Output, "\n")
+				s.Symptom, t.shown.output = report.Symptom(), strings.Join(report.Output, "\n")
 			}
 			s.Symptom.Occurred = s.Occurred()
 			t.add(s.Break, s.Verdict)

@@ -67,7 +67,7 @@ func (c Campaign[S, M]) Judge(t *conformance.T) {
 		}
 		r.again(steps)
 	} else if input := t.Input(); input != nil {
-		if r.fails(c.decode(input)) && casecontext.From(t.Context()).Level(r.worst.Law) == spec.Must {
+		if r.fails(c.decode(input)) && casecontext.EvidenceOf(t.Context()).Level(r.worst.Law) == spec.Must {
 			r.minimise()
 		}
 	} else {
@@ -220,7 +220,7 @@ func (p *playing[S, M]) Close() {
 	r := p.run
 	points := r.reach.add(p.reached)
 	if p.searches {
-		casecontext.From(r.t.Context()).Search.Coverage.Played(points...)
+		casecontext.SearchOf(r.t.Context()).Coverage.Played(points...)
 	}
 	r.current = nil
 	if closer, ok := p.play.(interface{ Close() }); ok {

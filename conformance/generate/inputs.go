@@ -49,7 +49,7 @@ func (g Inputs[I]) Judge(t *conformance.T) {
 				return
 			}
 			last = res
-			casecontext.From(t.Context()).Search.Coverage.Played(g.points(inputs[at+i])...)
+			casecontext.SearchOf(t.Context()).Coverage.Played(g.points(inputs[at+i])...)
 			if res.Verdict.Decided() {
 				decided++
 			}
@@ -124,7 +124,7 @@ func (g Inputs[I]) report(t *conformance.T, input I, res conformance.CaseResult,
 	play := func(input I, shrinking bool) (triage.Outcome, conformance.CaseResult) {
 		again := t.Try(func(ctx context.Context, t *conformance.T) {
 			if shrinking && hurries {
-				casecontext.From(ctx).Hurry()
+				casecontext.PaceOf(ctx).Hurry()
 			}
 			g.Check(input)(ctx, t)
 		})
@@ -154,11 +154,11 @@ func (g Inputs[I]) report(t *conformance.T, input I, res conformance.CaseResult,
 
 // searching reports whether the inputs are drawn for a campaign that runs against the clock.
 func searching(t *conformance.T) bool {
-	return t.Replaying() == nil && !casecontext.From(t.Context()).Search.Until.IsZero()
+	return t.Replaying() == nil && !casecontext.SearchOf(t.Context()).Until.IsZero()
 }
 
 func allListed(t *conformance.T, findings []conformance.Finding) bool {
-	search := casecontext.From(t.Context()).Search
+	search := casecontext.SearchOf(t.Context())
 	return !slices.ContainsFunc(findings, func(f conformance.Finding) bool { return !search.Listed(f) })
 }
 
@@ -167,7 +167,7 @@ func shrinkBudget(t *conformance.T, f conformance.Finding) time.Duration {
 	case t.Replaying() != nil:
 		return 0
 	case t.Input() == nil:
-		return time.Until(casecontext.From(t.Context()).Search.ShrinkUntil(f, 4*t.Timing().Reply))
+		return time.Until(casecontext.SearchOf(t.Context()).ShrinkUntil(f, 4*t.Timing().Reply))
 	case f.Verdict == conformance.Fail && !f.Timed:
 		return t.Timing().Reply / 2
 	}

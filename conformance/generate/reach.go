@@ -38,10 +38,9 @@ func newReach(t *conformance.T, goals []Transition) reach {
 		return r
 	}
 	// The last round of a campaign stands for all of them in the result, so they share one record.
-	values := casecontext.From(t.Context())
-	r.taken = casecontext.Shared[sync.Map](t.Context(), reachKey{campaign.WithoutRound(values.ID)})
+	r.taken = casecontext.Shared[sync.Map](t.Context(), reachKey{campaign.WithoutRound(casecontext.CaseOf(t.Context()).ID)})
 	for _, goal := range goals {
-		values.Search.Coverage.Aim(r.point(goal.Name))
+		casecontext.SearchOf(t.Context()).Coverage.Aim(r.point(goal.Name))
 	}
 	return r
 }
@@ -83,7 +82,7 @@ func (r reach) report() {
 	if len(missed) > 0 && r.t.Verdict() == conformance.Pass {
 		r.t.Note("not reached", "%s", strings.Join(missed, "; "))
 	}
-	for _, law := range casecontext.From(r.t.Context()).Laws {
+	for _, law := range casecontext.CaseOf(r.t.Context()).Laws {
 		if !tested[law] && !r.t.Found(law) {
 			r.t.Untested(law)
 		}

@@ -1,4 +1,5 @@
-// Package casecontext gives the built-in suites what the runner has, and users' suites do not need, through the context of a case.
+// Package casecontext gives the built-in suites what the runner has, and users' suites do not need, through the context of a case. Each
+// job has a small type of its own, which a suite asks for by name.
 package casecontext
 
 import (
@@ -6,103 +7,110 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/child"
-	"github.com/assay/assay/conformance/internal/gauge"
 	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/conformance/internal/repro"
 	"github.com/assay/assay/conformance/internal/transport"
 	"github.com/assay/assay/spec"
 )
 
-// Values are what the runner attaches to the context of each case.
-type Values struct {
-	// ID, Laws and Monitored are those of the case.
+type key[V any] struct{}
+
+// With returns ctx with v as its value of type V, which is one of the types of this package.
+func With[V any](ctx context.Context, v V) context.Context {
+	return context.WithValue(ctx, key[V]{}, v)
+}
+
+func from[V any](ctx context.Context) V { return ctx.Value(key[V]{}).(V) }
+
+// A Case says which case is running.
+type Case struct {
 	ID        string
 	Laws      []string
 	Monitored bool
-	// Patient says that the reply deadline is ten times the usual one, so that what has not come by then counts as lost. A suite may
-	// end such a wait early if the order of later answers proves the loss.
-	Patient bool
 	// Expected says that a baseline or a replay has a result of the case, or is to get one. The case must then not do less because the
 	// target is slow, or its result would depend on the machine.
 	Expected bool
-	// Rest says that the case has its answer and only listens from now on, so that the next one may begin. It is nil where the
-	// case is not to stay: in a trial, and in the first attempt of a case that runs alone.
-	Rest func()
-	// Stalled returns the longest time for which this process has stood still since then.
-	Stalled func(since time.Time) time.Duration
-	// Unrepeatable keeps a stall from voiding the attempt or trial, whose function cannot be called twice or sees to stalls itself.
-	Unrepeatable func()
-	// Unanswered says that the case is about to end undecided because an answer has not come. That is a trait of the target only if
-	// the answer stays away with ten times the reply deadline too. A case that ends as unsupported is repeated, and so is a probe.
-	Unanswered func()
-	// Hurry, called first in a trial, shortens the reply and close deadlines. What does not come then may only be late.
-	Hurry func()
-	// Level returns the level of a law.
-	Level  func(law string) spec.Level
-	Search Search
-	// Masker knows the run's secrets, for a suite that has to mask evidence before it shortens it.
-	Masker *mask.Masker
-	// SetOutput attaches the last lines of a process to the result of the case, if that is undecided.
-	SetOutput func(output string)
-	// Dial opens a connection to the target that no transcript records.
-	Dial func(context.Context) (transport.Stream, error)
-	// Reproduce, called while a finding is explained, offers the way to a program that shows it. The runner takes it up if it writes a
-	// report and has no program for that headline yet.
-	Reproduce func(repro.Maker)
-	// Survival is called before the experiments of an explanation, and survived after them. survived reports whether the same process
-	// of the target still answers, and restarts a dead one. If Assay cannot restart the target, it always reports true.
-	Survival func() (survived func() bool)
-	// Attach gives the findings with a headline the program that shows them, for a case that has found it by itself.
-	Attach func(headline string, program *repro.Repro)
-	// SawClose says that the target has closed a connection which the runner does not know. The result then stands only if the target
-	// is still alive afterwards.
-	SawClose func()
-	// AllowRemote is that of the run's configuration.
+}
+
+// CaseOf returns the case of a context.
+func CaseOf(ctx context.Context) Case { return from[Case](ctx) }
+
+// Limits are what the user allows a run.
+type Limits struct {
 	AllowRemote bool
-	// TimeLimit is that of the run's configuration; 0: none.
-	TimeLimit time.Duration
-	// DialAt has the case's connections go to another URL than the target's, until restore is called.
-	DialAt func(url string) (restore func(), err error)
-	// Narrow gives the connections that the case opens small buffers, until restore is called.
-	Narrow func() (restore func())
-	// Meter reads the gauges of the target.
-	Meter *gauge.Meter
+	TimeLimit   time.Duration // 0: none
 	// Spare is the time that a campaign has for a case that ends it; 0 in any other run.
 	Spare time.Duration
-	// Target controls the process of the target.
-	Target Target
+}
+
+// LimitsOf returns those of the run of a context.
+func LimitsOf(ctx context.Context) Limits { return from[Limits](ctx) }
+
+// A Pace is how long an attempt waits, and what its waiting proves.
+type Pace interface {
+	// Patient reports whether the reply deadline is ten times the usual one, so that what has not come by then counts as lost. A suite
+	// may end such a wait early if the order of later answers proves the loss.
+	Patient() bool
+	// Hurry, called first in a trial, shortens the reply and close deadlines. What does not come then may only be late.
+	Hurry()
+	// Stays reports whether the case is to go on listening once it has its answer. A trial is not, nor is a case that runs alone.
+	Stays() bool
+	// Rest says that the case has its answer and only listens from now on, so that the next one may begin.
+	Rest()
+	// Unanswered says that the case is about to end undecided because an answer has not come. That is a trait of the target only if
+	// the answer stays away with ten times the reply deadline too. A case that ends as unsupported is repeated, and so is a probe.
+	Unanswered()
+	// Stalled returns the longest time for which this process has stood still since then.
+	Stalled(since time.Time) time.Duration
+	// Unrepeatable keeps a stall from voiding the attempt or trial, whose function cannot be called twice or sees to stalls itself.
+	Unrepeatable()
+}
+
+// PaceOf returns that of the attempt of a context.
+func PaceOf(ctx context.Context) Pace { return from[Pace](ctx) }
+
+// Connections are those of an attempt to its target.
+type Connections interface {
+	// Dial opens a connection that no transcript records.
+	Dial(context.Context) (transport.Stream, error)
+	// DialAt has the case's connections go to another URL than the target's, until restore is called.
+	DialAt(url string) (restore func(), err error)
+	// Narrow gives the connections that the case opens small buffers, until restore is called.
+	Narrow() (restore func())
+	// SawClose says that the target has closed a connection which the runner does not know. The result then stands only if the target
+	// is still alive afterwards.
+	SawClose()
+}
+
+// ConnectionsOf returns those of the attempt of a context.
+func ConnectionsOf(ctx context.Context) Connections { return from[Connections](ctx) }
+
+// Evidence is what a result shows beside its findings.
+type Evidence interface {
+	// Level returns the level of a law.
+	Level(law string) spec.Level
+	// Masker knows the run's secrets, for a suite that has to mask evidence before it shortens it.
+	Masker() *mask.Masker
+	// SetOutput attaches the last lines of a process to the result of the case, if that is undecided.
+	SetOutput(output string)
+	// Reproduce, called while a finding is explained, offers the way to a program that shows it. The runner takes it up if it writes a
+	// report and has no program for that headline yet.
+	Reproduce(repro.Maker)
+	// Attach gives the findings with a headline the program that shows them, for a case that has found it by itself.
+	Attach(headline string, program *repro.Repro)
+}
+
+// EvidenceOf returns that of the attempt of a context.
+func EvidenceOf(ctx context.Context) Evidence { return from[Evidence](ctx) }
+
+// Children are the processes that an attempt has started.
+type Children interface {
 	// Client returns the process of the case's testee or adapter; nil if it has none.
-	Client func() *child.Process
+	Client() *child.Process
 	// OnAdapterExit sets a function that is called with the last error of an adapter whose process has exited. If it returns, the case
 	// ends as inconclusive.
-	OnAdapterExit func(func(lastError string))
-	// Restarts returns how often the runner has restarted the target after a death.
-	Restarts func() int
-	// Restart brings back a target that has died, and reports whether it has done so. Only a probe may call it.
-	Restart func() bool
-	// MaskOutput has the target's output pass through hide too, for secrets that the suite learns as it runs. Only a probe may call it.
-	MaskOutput func(hide func(string) string)
+	OnAdapterExit(func(lastError string))
 }
 
-// A Target is the process of a server that Assay has started. Otherwise Kill and Pause are nil. Only a case that runs alone may call them.
-type Target struct {
-	Command string        // masked; empty if no command line has started it
-	Startup time.Duration // that it takes to answer; 0: not known
-	Kill    func()
-	Revive  func(context.Context) error
-	Pause   func() (resume func(), err error)
-}
-
-// Restart kills the target and starts it again, also if ctx ends meanwhile: the end of a case must not leave it dead.
-func (t Target) Restart(ctx context.Context) error {
-	t.Kill()
-	return t.Revive(context.WithoutCancel(ctx))
-}
-
-type key struct{}
-
-// With returns ctx with the values.
-func With(ctx context.Context, v Values) context.Context { return context.WithValue(ctx, key{}, v) }
-
-// From returns the values of a case's context.
-func From(ctx context.Context) Values { return ctx.Value(key{}).(Values) }
+// ChildrenOf returns those of the attempt of a context.
+func ChildrenOf(ctx context.Context) Children { return from[Children](ctx) }

@@ -30,6 +30,9 @@ type Search struct {
 	Listed func(result.Finding) bool
 }
 
+// SearchOf returns that of the run of a context.
+func SearchOf(ctx context.Context) Search { return from[Search](ctx) }
+
 // ShrinkUntil returns the deadline for shrinking a finding, which usually may take that long. A listed one gets none of the time that
 // comes on top of the search.
 func (s Search) ShrinkUntil(f result.Finding, usually time.Duration) time.Time {
@@ -47,7 +50,7 @@ func (s Search) Over() bool { return !s.Until.IsZero() && !time.Now().Before(s.E
 
 // Shared returns the value that all cases of the run have under a key. It is zero at first.
 func Shared[V any](ctx context.Context, key any) *V {
-	v, _ := From(ctx).Search.Shared.LoadOrStore(key, new(V))
+	v, _ := SearchOf(ctx).Shared.LoadOrStore(key, new(V))
 	return v.(*V)
 }
 
@@ -66,4 +69,4 @@ func (e Earlier) Breaks(prefixes ...string) bool {
 }
 
 // Words returns the dictionary of the run.
-func Words(ctx context.Context) *words.Dictionary { return From(ctx).Search.Words }
+func Words(ctx context.Context) *words.Dictionary { return SearchOf(ctx).Words }

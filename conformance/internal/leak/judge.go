@@ -24,7 +24,8 @@ const (
 type run struct {
 	Server
 	t       *conformance.T
-	runner  casecontext.Values
+	server  casecontext.Server
+	limits  casecontext.Limits
 	law     string
 	open    func(*conformance.T) Server
 	meter   gauge.Meter
@@ -52,10 +53,10 @@ const howToGauge = "there is no gauge to read. Pass --start, so that Assay reads
 
 func judge(t *conformance.T, law string, open func(*conformance.T) Server) {
 	r := &run{
-		t: t, runner: casecontext.From(t.Context()), law: law, open: open, scale: 1,
+		t: t, server: casecontext.ServerOf(t.Context()), limits: casecontext.LimitsOf(t.Context()), law: law, open: open, scale: 1,
 		seenToFall: map[string]bool{}, explained: map[string]bool{}, doubted: map[string]bool{}, mayCount: map[string]bool{},
 	}
-	r.meter = *r.runner.Meter
+	r.meter = *r.server.Meter()
 	r.requireSetUp()
 	if r.meter.InProcess {
 		inProcess.Lock()
@@ -72,7 +73,7 @@ func judge(t *conformance.T, law string, open func(*conformance.T) Server) {
 	r.calibrate()
 	r.search()
 	// A server that is slow to release would only be exhausted by long rounds.
-	if spare := r.runner.Spare; spare > firstRounds && !r.waited {
+	if spare := r.limits.Spare; spare > firstRounds && !r.waited {
 		r.time, r.scale = spare/time.Duration(len(r.cycles)), mostScale
 		r.search()
 	}
@@ -97,11 +98,11 @@ const mostScale = 50
 
 func (r *run) requireSetUp() {
 	host, _, _ := net.SplitHostPort(r.t.Target().Address)
-	local := host == "localhost" || net.ParseIP(host).IsLoopback() || r.runner.Target.Kill != nil
+	local := host == "localhost" || net.ParseIP(host).IsLoopback() || r.server.Target().Kill != nil
 	switch {
 	case len(r.meter.Sources) == 0 && !r.meter.InProcess:
 		r.t.Unsupported(howToGauge)
-	case !local && !r.runner.AllowRemote:
+	case !local && !r.limits.AllowRemote:
 		r.t.Unsupported("this can exhaust a server that is not on this machine: pass --allow-remote if it is yours to test")
 	}
 }
@@ -121,12 +122,12 @@ func (r *run) connect() {
 func (r *run) isWorn(now gauge.Reading) bool {
 	const slack, quickStart = 64 << 20, 1500 * time.Millisecond
 	memory, descriptors, initial := now[gauge.Memory], now[gauge.Descriptors], r.meter.Initial
-	grown := !memory.Lazy && memory.Value-initial[gauge.Memory].Value > slack && r.runner.Target.Startup < quickStart
-	return r.runner.Target.Kill != nil && (grown || descriptors.Ceiling > 0 && descriptors.Value > descriptors.Ceiling/8)
+	grown := !memory.Lazy && memory.Value-initial[gauge.Memory].Value > slack && r.server.Target().Startup < quickStart
+	return r.server.Target().Kill != nil && (grown || descriptors.Ceiling > 0 && descriptors.Value > descriptors.Ceiling/8)
 }
 
 func (r *run) restart() {
-	if err := r.runner.Target.Restart(r.t.Context()); err != nil {
+	if err := r.server.Target().Restart(r.t.Context()); err != nil {
 		r.t.Inconclusive("the target did not start again: %v", err)
 	}
 	r.connect()
@@ -148,7 +149,7 @@ func (r *run) calibrate() {
 	half := max(1, float64(first.AtOnce)/2)
 	rose := func(name string) bool { return during[name].Value-before[name].Value >= half }
 	if r.meter.InProcess && !rose(gauge.Goroutines) {
-		if r.meter.Sources = r.runner.Meter.Sources; len(r.meter.Sources) == 0 {
+		if r.meter.Sources = r.server.Meter().Sources; len(r.meter.Sources) == 0 {
 			r.t.Unsupported("clients add no goroutine to this process, so the server seems to run in another. Give its metrics page as Profile.Leak.Metrics")
 		}
 		delete(during, gauge.Goroutines)

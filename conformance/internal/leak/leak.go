@@ -55,7 +55,7 @@ func Case(id, law string, needs conformance.Needs, open func(*conformance.T) Ser
 // Batch runs play in a trial, so that its connections end with it and a refusal does not end the case. It returns the count of play.
 func Batch(t *conformance.T, n int, play func(*conformance.T) int) (played int, err error) {
 	res := t.Try(func(ctx context.Context, trial *conformance.T) {
-		casecontext.From(ctx).Unrepeatable()
+		casecontext.PaceOf(ctx).Unrepeatable()
 		if n > 1 {
 			defer trial.Rewind() // masking the records of thousands of clients would take time and memory
 		}
@@ -72,7 +72,7 @@ func Batch(t *conformance.T, n int, play func(*conformance.T) int) (played int, 
 
 // Narrowly calls dial, whose connections get buffers so small that some ten kilobytes of unread data fill them.
 func Narrowly(t *conformance.T, dial func()) {
-	defer casecontext.From(t.Context()).Narrow()()
+	defer casecontext.ConnectionsOf(t.Context()).Narrow()()
 	dial()
 }
 

@@ -118,7 +118,7 @@ func (x trial) play(t *testing.T, seed uint64) (res conformance.CaseResult, took
 	run := c.Run
 	c.Run = func(ctx context.Context, t *conformance.T) {
 		// The case takes its meter from the runner, which has none that is simulated.
-		*casecontext.From(ctx).Meter = *meter
+		*casecontext.ServerOf(ctx).Meter() = *meter
 		run(ctx, t)
 	}
 	suite := &conformance.Suite{Name: "simulated", Protocol: "eventbus", Schemes: []string{"http"}, Cases: []conformance.Case{c}}

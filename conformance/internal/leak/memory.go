@@ -64,7 +64,7 @@ func rank(s *series) int {
 // bursts reports a gauge that grows in each burst. It returns false if the growth has ended within the first.
 func (r *run) bursts(suspect *series) (concluded bool) {
 	c, name := suspect.cycle, suspect.name
-	if r.runner.Target.Kill != nil {
+	if r.server.Target().Kill != nil {
 		r.restart() // a small process needs small bursts
 		if !r.warmUp(c, func() {}) {
 			r.doubt([]*series{suspect}, "the restarted server has refused them: %v", c.failed)

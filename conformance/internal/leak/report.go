@@ -10,6 +10,7 @@ import (
 	"github.com/dustin/go-humanize"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/gauge"
 	"github.com/assay/assay/conformance/internal/mask"
 )
@@ -90,7 +91,7 @@ func (r *run) safeName(name string) string {
 	if name == gauge.Memory {
 		return "resident memory"
 	}
-	name = r.runner.Masker.With(mask.Received, name)
+	name = casecontext.EvidenceOf(r.t.Context()).Masker().With(mask.Received, name)
 	if len(name) > longest {
 		return strings.ToValidUTF8(name[:longest], "") + "…"
 	}

@@ -55,7 +55,7 @@ type Meter struct {
 
 // Sample notes the resident memory of the case's process. Growth counts from the first sample.
 func (m *Meter) Sample() {
-	process := casecontext.From(m.T.Context()).Client()
+	process := casecontext.ChildrenOf(m.T.Context()).Client()
 	if process == nil {
 		return
 	}

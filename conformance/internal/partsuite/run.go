@@ -133,7 +133,7 @@ func (c *checkRun) inProcess(deadline time.Time, use func(*remote)) error {
 }
 
 func (c *checkRun) search(sequences iter.Seq[[]parts.Step], singly bool) (out parts.Outcome) {
-	coverage := casecontext.From(c.t.Context()).Search.Coverage
+	coverage := casecontext.SearchOf(c.t.Context()).Coverage
 	deadline := time.Now().Add(c.t.Timing().Case * 3 / 4)
 	if end, limited := c.t.Context().Deadline(); limited && !c.explores && end.Add(-time.Second).Before(deadline) {
 		deadline = end.Add(-time.Second) // the calibration has taken long

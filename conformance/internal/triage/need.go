@@ -101,7 +101,7 @@ var namingTheirText = []conformance.SymptomKind{
 // FoundEarlier reports whether a finding of a case that comes last may be a defect that other cases have shown, or that the baseline
 // lists for them. It errs on that side: such a case must not report a known defect under a new name.
 func FoundEarlier(t *conformance.T, f conformance.Finding, needs []Need) bool {
-	earlier := casecontext.From(t.Context()).Search.Earlier
+	earlier := casecontext.SearchOf(t.Context()).Earlier
 	return earlier.Breaks(f.Law) || slices.Contains(earlier.Headlines, f.Base()) || len(needs) == 0 && len(earlier.Laws) > 0 ||
 		slices.ContainsFunc(needs, func(n Need) bool { return earlier.Breaks(n.Laws...) })
 }

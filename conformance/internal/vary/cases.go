@@ -85,7 +85,7 @@ type search struct {
 
 func (c Cases) search(t *conformance.T, sample bool) *search {
 	ctx := t.Context()
-	return &search{Cases: c, t: t, sample: sample, shared: casecontext.From(ctx).Search, memory: casecontext.Shared[memory](ctx, c.Group+c.Name)}
+	return &search{Cases: c, t: t, sample: sample, shared: casecontext.SearchOf(ctx), memory: casecontext.Shared[memory](ctx, c.Group+c.Name)}
 }
 
 // An outcome is what came of an input.

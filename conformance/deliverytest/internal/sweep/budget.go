@@ -18,10 +18,10 @@ func (w *sweep) allowance() time.Duration {
 	if w.thorough {
 		usual *= thoroughFactor
 	}
-	if until := casecontext.From(w.ctx).Search.Until; w.crash == play.Broker && !until.IsZero() {
+	if until := casecontext.SearchOf(w.ctx).Until; w.crash == play.Broker && !until.IsZero() {
 		return min(usual, until.Sub(w.began)/3) // no other generator plays meanwhile
 	}
-	left := casecontext.From(w.ctx).TimeLimit - time.Since(w.began)
+	left := casecontext.LimitsOf(w.ctx).TimeLimit - time.Since(w.began)
 	return max(usual, min((left-w.longWait(play.Missing))/2, longestCase/2))
 }
 

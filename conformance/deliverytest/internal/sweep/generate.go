@@ -109,7 +109,7 @@ func (w *sweep) search(plan *agenda) {
 	schedules, inTime := w.next(plan), w.budget()
 	// A long campaign can afford older streams.
 	w.slowest, w.ageWithin = plan.slowest, max(w.timing.Case, time.Since(w.began)/3)
-	until := casecontext.From(w.ctx).Search.Until
+	until := casecontext.SearchOf(w.ctx).Until
 	if !until.IsZero() {
 		w.ageWithin = min(w.ageWithin, max(w.timing.Case/2, time.Until(until)))
 	}
@@ -125,7 +125,7 @@ func (w *sweep) search(plan *agenda) {
 			outcomes[i] = nil // it counts as not played
 			continue
 		}
-		casecontext.From(w.ctx).Search.Coverage.Played()
+		casecontext.SearchOf(w.ctx).Coverage.Played()
 		plan.oldest = max(plan.oldest, o.Schedule.Age)
 		w.learnPoints(plan, o.Points)
 		if wanted := schedules[i].Age; o.Schedule.Age < wanted && o.Stall == play.NoStall && wanted <= ageGrowth*o.Schedule.Age {

@@ -146,12 +146,11 @@ func (s *state) absent() map[string]string {
 
 // newState returns a state that has neither a library nor a broker yet. It is closed at the end of the run.
 func newState(t *conformance.T, settings Settings) *state {
-	runner := casecontext.From(t.Context())
 	s := &state{healthy: make(chan struct{}), smallest: map[string]play.Schedule{}, settings: settings, began: time.Now()}
 	s.Listens, s.Expect, s.ShowHandshake = settings.Listens, settings.Expect, settings.ShowHandshake
 	s.Patience, s.HalfOpen, s.Redelivery = time.Duration(settings.Patience), time.Duration(settings.HalfOpen), time.Duration(settings.Redelivery)
 	s.brokerUp = make(chan struct{}, len(timerLinks))
-	s.Masker, s.Target, s.Stalled = runner.Masker, runner.Target, runner.Stalled
+	s.Masker, s.Target, s.Stalled = casecontext.EvidenceOf(t.Context()).Masker(), casecontext.ServerOf(t.Context()).Target(), casecontext.PaceOf(t.Context()).Stalled
 	// A run mostly waits, so several fit where one case of another suite does.
 	s.Init(t.Context(), t.Parallel()*min(t.Parallel(), 4))
 	t.CleanupRun(s.Close)
@@ -189,14 +188,14 @@ func start(t *conformance.T, library driver.Library) *state {
 			s.queue = startQueue(t, s)
 		}
 	}
-	casecontext.From(t.Context()).MaskOutput(s.Hide)
+	casecontext.ServerOf(t.Context()).MaskOutput(s.Hide)
 	return s
 }
 
 // attachOutput shows the driver's log with a case that decides nothing.
 func (s *state) attachOutput(t *conformance.T) {
 	if !t.Verdict().Decided() {
-		casecontext.From(t.Context()).SetOutput(s.Output())
+		casecontext.EvidenceOf(t.Context()).SetOutput(s.Output())
 	}
 }
 

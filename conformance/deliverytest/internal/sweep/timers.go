@@ -47,7 +47,7 @@ func timerGenerators() (generators []conformance.Case) {
 
 // keepBrokerUp lets the first broker kills of a campaign go first, and prevents further ones until release.
 func (w *sweep) keepBrokerUp() (release func()) {
-	if slices.Contains(w.settings.Crash, play.Broker) && !casecontext.From(w.ctx).Search.Until.IsZero() {
+	if slices.Contains(w.settings.Crash, play.Broker) && !casecontext.SearchOf(w.ctx).Until.IsZero() {
 		time.Sleep(w.timing.Quiet)
 	}
 	return w.takeBroker(1)
@@ -67,14 +67,13 @@ func (w *sweep) takeBroker(places int) (release func()) {
 
 // longestTimer returns for how long a link may stay unusable without making the run longer.
 func (w *sweep) longestTimer() time.Duration {
-	runner := casecontext.From(w.ctx)
-	if until := runner.Search.Until; !until.IsZero() {
+	if until := casecontext.SearchOf(w.ctx).Until; !until.IsZero() {
 		return time.Until(until) * 3 / 4
 	}
-	if !runner.Search.End.IsZero() {
+	if !casecontext.SearchOf(w.ctx).End.IsZero() {
 		return 0 // a campaign of under a second
 	}
-	return max(w.timing.Case, runner.TimeLimit/2)
+	return max(w.timing.Case, casecontext.LimitsOf(w.ctx).TimeLimit/2)
 }
 
 // timers cut an idle link. Their offset is for how many milliseconds it stays unusable.

@@ -153,7 +153,7 @@ func (w *sweep) report(outcomes []*play.Outcome) {
 	}
 	doubts := played.where(func(o *play.Outcome) bool { return w.doubt(o) != "" })
 	if err := cmp.Or(w.Err(), w.UnexplainedExit(w.ctx)); err != nil {
-		casecontext.From(w.ctx).SetOutput(w.Output())
+		casecontext.EvidenceOf(w.ctx).SetOutput(w.Output())
 		if play.OutOfTime(err) {
 			t.OutOfTime("%v", err)
 		}
@@ -161,7 +161,7 @@ func (w *sweep) report(outcomes []*play.Outcome) {
 	}
 	if len(doubts) > 0 {
 		if slices.ContainsFunc(doubts, (*play.Outcome).Exited) {
-			casecontext.From(w.ctx).SetOutput(w.Output())
+			casecontext.EvidenceOf(w.ctx).SetOutput(w.Output())
 		}
 		t.Note("undecided", "%s; first: %s (%s)", played.share(doubts), doubts[0].Schedule, doubts[0].Story())
 		if late := doubts.where(outOfTime); len(late) > 0 {
@@ -300,22 +300,22 @@ func (w *sweep) fail(a deliverymodel.Anomaly, bad, played tally) []play.Schedule
 		Symptom: s, Recorded: true,
 	})
 	w.t.Exhibit(s.Headline, least.Exchange(least.Shows[a][0]))
-	runner := casecontext.From(w.ctx)
+	evidence := casecontext.EvidenceOf(w.ctx)
 	switch {
 	case !shown: // a report shows the finding that has a program
 	case least.SharedExits > 0:
-		runner.Attach(s.Headline, &repro.Repro{None: "no single schedule repeats the exit"})
+		evidence.Attach(s.Headline, &repro.Repro{None: "no single schedule repeats the exit"})
 	case least.Worn > 0, least.Schedule.Bystander:
-		runner.Attach(s.Headline, &repro.Repro{None: "it needs other streams, and a script plays one"})
+		evidence.Attach(s.Headline, &repro.Repro{None: "it needs other streams, and a script plays one"})
 	case least.Schedule.Workers > 0 && (least.Schedule.Faults() > 1 || least.Schedule.Crash() != nil && least.Schedule.Crash().Worker > 1):
-		runner.Attach(s.Headline, &repro.Repro{None: "a script has one fault, of the first worker"})
+		evidence.Attach(s.Headline, &repro.Repro{None: "a script has one fault, of the first worker"})
 	case w.Library == nil:
-		runner.Attach(s.Headline, w.program(a, least))
+		evidence.Attach(s.Headline, w.program(a, least))
 	default:
-		runner.Attach(s.Headline, &repro.Repro{None: "the library runs inside a Go test, and a script needs a driver program"})
+		evidence.Attach(s.Headline, &repro.Repro{None: "the library runs inside a Go test, and a script needs a driver program"})
 	}
 	if least.Output != "" {
-		runner.SetOutput(least.Output)
+		evidence.SetOutput(least.Output)
 	}
 	if least.Stall == play.Disconnected && w.recovered != nil {
 		return []play.Schedule{replay, *w.recovered} // the second shows that the library is not just slow

@@ -70,7 +70,7 @@ func (b *T) Check(ok bool, law, reason, expected, seen string) bool {
 	if ok || law == "" || b.detail == nil || !b.Port() {
 		return b.Expect(ok, conformance.Break{Law: law, Reason: reason, Expected: expected, Seen: seen, Symptom: b.symptom})
 	}
-	if casecontext.From(b.Context()).ID != "eventbus/bus/"+b.detail.judgedBy+"@seed" {
+	if casecontext.CaseOf(b.Context()).ID != "eventbus/bus/"+b.detail.judgedBy+"@seed" {
 		b.Step()
 		b.Chose(law, "differs in a detail of the original's code, which "+b.detail.judgedBy+" judges", seen)
 		return false

@@ -77,7 +77,7 @@ func OnThisMachine(host string) bool { return host == "localhost" || net.ParseIP
 func (w *T) MayContact(origin string) bool {
 	own, _, _ := net.SplitHostPort(w.Target().Address)
 	u, _ := url.Parse(origin) // the profile has been validated
-	return u.Hostname() == own || OnThisMachine(u.Hostname()) || casecontext.From(w.Context()).AllowRemote
+	return u.Hostname() == own || OnThisMachine(u.Hostname()) || casecontext.LimitsOf(w.Context()).AllowRemote
 }
 
 // streamURL reads the URL from the answer to open. It has to be on the target's origin, since credentials are sent to it.
@@ -89,7 +89,7 @@ func (w *T) streamURL(open Request, answer *Stream) *url.URL {
 	if named == "" || err != nil {
 		w.Blocked("prerequisite", "opening a session: expected a URL in %q, seen %s", cmp.Or(open.URLHeader, open.URL), answer.answerShape())
 	}
-	casecontext.From(w.Context()).Masker.Learn(mask.Find(u.String())...)
+	casecontext.EvidenceOf(w.Context()).Masker().Learn(mask.Find(u.String())...)
 	if origin(u) != origin(base) {
 		w.Blocked("prerequisite", "opening a session: the URL of its stream is not on the target's origin, %s, and Assay follows no other", origin(base))
 	}

@@ -15,7 +15,7 @@ import (
 // logIn sends the request that opens a session, and returns the session's id and URL. Any value of the exchange may be a credential,
 // so reports get only its shape.
 func (w *T) logIn(open Request) (string, *url.URL) {
-	masker := casecontext.From(w.Context()).Masker
+	masker := casecontext.EvidenceOf(w.Context()).Masker()
 	masker.Learn() // the case may end before there is an answer
 	st, err := w.Try(mask.LoginConn, open)
 	if err != nil {

@@ -12,7 +12,7 @@ import (
 // ShortReply is the reply deadline for a wait whose outcome something other than time confirms. The attempt that has ten reply
 // deadlines needs only two for it.
 func ShortReply(t *conformance.T) time.Duration {
-	if casecontext.From(t.Context()).Patient {
+	if casecontext.PaceOf(t.Context()).Patient() {
 		return 2 * t.Timing().Reply / liveness.Patience
 	}
 	return t.Timing().Reply
@@ -61,6 +61,6 @@ func mayBeOfAPause(trial conformance.CaseResult) bool {
 // noteUnanswered tells the runner if a case is about to be blocked by a response that may only be late.
 func (st *Stream) noteUnanswered() {
 	if !st.Resp.headed() && st.Resp.End == BodyOpen {
-		casecontext.From(st.T.Context()).Unanswered()
+		casecontext.PaceOf(st.T.Context()).Unanswered()
 	}
 }

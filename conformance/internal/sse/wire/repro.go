@@ -33,7 +33,7 @@ func (w *T) OfferProgram(program func(*conformance.T, conformance.Finding) (*rep
 		if w.Diagnose != nil {
 			f.Symptom = w.Diagnose(t, f)
 		}
-		casecontext.From(t.Context()).Reproduce(func() (*repro.Repro, repro.Outcome, error) {
+		casecontext.EvidenceOf(t.Context()).Reproduce(func() (*repro.Repro, repro.Outcome, error) {
 			if err := w.unscriptable(); err != nil {
 				return nil, repro.Outcome{}, err
 			}
@@ -166,13 +166,12 @@ func (p *Program) Target(t *conformance.T) repro.Peer {
 			values[n.Token] = n.Text.Raw() + strings.ToLower(rand.Text()[:8])
 		}
 	}
-	runner := casecontext.From(t.Context())
 	learn := func(answer string) {
 		var response Response
 		body := response.feed([]byte(answer))
-		p.open.learn(runner.Masker, &response, body)
+		p.open.learn(casecontext.EvidenceOf(t.Context()).Masker(), &response, body)
 	}
-	return repro.Peer{Dial: runner.Dial, Values: values, LoggedIn: learn}
+	return repro.Peer{Dial: casecontext.ConnectionsOf(t.Context()).Dial, Values: values, LoggedIn: learn}
 }
 
 // Confirm plays the program, and returns it if it makes a script and the fault shows.

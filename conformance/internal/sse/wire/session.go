@@ -49,7 +49,7 @@ func (w *T) Protocol() string {
 // Connect opens a connection for one request.
 func (w *T) Connect(name string) (*conformance.Conn, error) {
 	if w.Replica != "" {
-		restore, err := casecontext.From(w.Context()).DialAt(w.Replica)
+		restore, err := casecontext.ConnectionsOf(w.Context()).DialAt(w.Replica)
 		if err != nil {
 			return nil, err
 		}

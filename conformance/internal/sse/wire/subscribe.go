@@ -24,7 +24,7 @@ func (x *Session) Subscribe(first *Event) {
 		if value == "" {
 			w.Blocked("prerequisite", "http.subscribe needs {%s}, and the stream's first event is `%s`", word, first.Excerpt())
 		}
-		casecontext.From(w.Context()).Masker.Learn(value) // whoever has it may act for the stream
+		casecontext.EvidenceOf(w.Context()).Masker().Learn(value) // whoever has it may act for the stream
 		pairs = append(pairs, word, value)
 	}
 	w.request("subscribe", x.fill(r, pairs...)).Close()

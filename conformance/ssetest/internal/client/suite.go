@@ -87,6 +87,6 @@ func runClient(run func(*client)) func(context.Context, *conformance.T) {
 func clientOf(t *conformance.T) *client {
 	c := &client{T: t, replies: 4, began: time.Now(), absent: t.Capabilities().Absent, causes: map[string]string{}, monitor: monitor.New(monitor.Config{})}
 	t.ReuseAdapter(c.resetAdapter)
-	casecontext.From(t.Context()).OnAdapterExit(c.crashed)
+	casecontext.ChildrenOf(t.Context()).OnAdapterExit(c.crashed)
 	return c
 }

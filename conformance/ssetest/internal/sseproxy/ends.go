@@ -160,7 +160,7 @@ func clientLeaves(t *T, idle bool) {
 		select {
 		case <-x.call.Context().Done():
 			closed = true
-			casecontext.From(t.Context()).SawClose()
+			casecontext.ConnectionsOf(t.Context()).SawClose()
 		case <-time.After(t.Timing().Reply / 20):
 			if !idle {
 				x.say("more.")

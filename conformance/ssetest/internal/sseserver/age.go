@@ -243,7 +243,7 @@ func ageCase() conformance.Case {
 		if !h.canAfford(leastCosts["age/basic-laws"]) {
 			return
 		}
-		casecontext.From(h.Context()).Hurry() // only a pass is of use
+		casecontext.PaceOf(h.Context()).Hurry() // only a pass is of use
 		h.learn(basicDelivery, basicFanOut)
 		// The probe takes a promised replay on trust, and a crash at the first one belongs to a case about replay.
 		if h.HTTP().Ring == 0 {

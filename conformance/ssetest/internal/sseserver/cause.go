@@ -126,7 +126,7 @@ func (h *history) undelivered(b conformance.Break) {
 func (h *history) report(b conformance.Break) {
 	b.Symptom = h.noteDisorder(b.Symptom)
 	if !b.Timed && !h.isControl && !h.generated && !vary.InSearch(h.Context()) {
-		h.memory().races.Store(casecontext.From(h.Context()).ID, b.Symptom)
+		h.memory().races.Store(casecontext.CaseOf(h.Context()).ID, b.Symptom)
 	}
 	if h.attaches {
 		h.attachScript(b.Symptom)
@@ -137,7 +137,7 @@ func (h *history) report(b conformance.Break) {
 // seekRace follows the repeat of a case that has passed, although events were lost, repeated or out of order at first. That was no pause
 // but a race, which more tries bring back.
 func (h *history) seekRace(run func(*history)) {
-	stored, seen := h.memory().races.Load(casecontext.From(h.Context()).ID)
+	stored, seen := h.memory().races.Load(casecontext.CaseOf(h.Context()).ID)
 	if !seen || h.Verdict() != conformance.Pass {
 		return
 	}

@@ -92,8 +92,7 @@ func (h *history) needTime(events int, each, limit time.Duration) {
 
 // isThorough reports whether the case is to publish as many events as it would on a fast machine.
 func (h *history) isThorough() bool {
-	runner := casecontext.From(h.Context())
-	return h.canPublish() && (runner.Patient || runner.Expected || h.generated || h.HTTP().Limits.Events > 0)
+	return h.canPublish() && (casecontext.PaceOf(h.Context()).Patient() || casecontext.CaseOf(h.Context()).Expected || h.generated || h.HTTP().Limits.Events > 0)
 }
 
 // reach returns how many events a case publishes to exhaust a buffer or a queue: the limit of the profile, unless the server is slow.

@@ -66,7 +66,9 @@ func (h *history) isLocal() bool {
 }
 
 // mayExhaust reports whether Assay may use up the server's slots.
-func (h *history) mayExhaust() bool { return h.isLocal() || casecontext.From(h.Context()).AllowRemote }
+func (h *history) mayExhaust() bool {
+	return h.isLocal() || casecontext.LimitsOf(h.Context()).AllowRemote
+}
 
 func churn(h *history) {
 	if !h.mayExhaust() {

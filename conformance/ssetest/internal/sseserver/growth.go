@@ -78,7 +78,7 @@ func (h *history) growthLimit() int {
 		return limit
 	case h.Replaying() != nil:
 		return 2 * maxGrowth
-	case casecontext.From(h.Context()).Search.Until.IsZero():
+	case casecontext.SearchOf(h.Context()).Until.IsZero():
 		return 5 * limit
 	case h.has(hasIDs) && h.has(hasReplay) && (ring == nil || ring.beyond == ""), h.getsHistory:
 		return maxKeptGrowth
@@ -230,7 +230,7 @@ func growOld(h *history) {
 // passRounds goes from one round number to the next, and says how far it has come.
 func (h *history) passRounds() string {
 	within := h.Deadline() / 2
-	if search := casecontext.From(h.Context()).Search; !search.Until.IsZero() {
+	if search := casecontext.SearchOf(h.Context()); !search.Until.IsZero() {
 		within = min(within, max(h.Timing().Reply, time.Until(search.End)/3))
 	} else if h.Input() != nil {
 		within = h.Timing().Reply

@@ -218,12 +218,12 @@ func getEvicted(h *history, clients []*subscriber) (evicted int) {
 	if !h.stallAndFill(clients) {
 		return 0 // the server waits for them
 	}
-	runner, events := casecontext.From(h.Context()), backlog
-	if runner.Spare > 0 {
+	spare, events := casecontext.LimitsOf(h.Context()).Spare, backlog
+	if spare > 0 {
 		events = h.HTTP().LimitsOrDefaults().Events
 	}
 	within := 3 * h.Timing().Quiet
-	if runner.Spare > 0 || runner.Expected {
+	if spare > 0 || casecontext.CaseOf(h.Context()).Expected {
 		within = h.timeLeft()
 	}
 	for start := time.Now(); events > 0 && time.Since(start) < within; events-- {

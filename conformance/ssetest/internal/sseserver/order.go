@@ -21,7 +21,7 @@ type disorder struct {
 // subject.
 func (h *history) orderIsJudged() bool {
 	found := h.memory().disorder.Load()
-	return !h.HTTP().Unordered && (found == nil || !found.confirmed || found.caseID == casecontext.From(h.Context()).ID || h.generated)
+	return !h.HTTP().Unordered && (found == nil || !found.confirmed || found.caseID == casecontext.CaseOf(h.Context()).ID || h.generated)
 }
 
 // noteDisorder returns the symptom of a finding with the remedy, if it is one of order.
@@ -29,7 +29,7 @@ func (h *history) noteDisorder(s conformance.Symptom) conformance.Symptom {
 	if s.Kind != conformance.SymptomReordered {
 		return s
 	}
-	if id, before := casecontext.From(h.Context()).ID, h.memory().disorder.Load(); !h.isControl && !h.generated {
+	if id, before := casecontext.CaseOf(h.Context()).ID, h.memory().disorder.Load(); !h.isControl && !h.generated {
 		h.memory().disorder.Store(&disorder{id, before != nil && before.caseID == id})
 	}
 	s.Effect = "if the server promises no order, say so with http.unordered in a profile"

@@ -24,7 +24,7 @@ func inSteps(run func(*history)) func(*history) {
 func (h *history) keepSteps() { h.trace, h.Heavy = &trace{users: []*wire.Session{h.session}}, true }
 
 func (h *history) cites(law string) bool {
-	return slices.Contains(casecontext.From(h.Context()).Laws, law)
+	return slices.Contains(casecontext.CaseOf(h.Context()).Laws, law)
 }
 
 // timeLeft is how long the case may go on publishing, so that it can still judge the outcome.
@@ -162,7 +162,7 @@ func (h *history) idle(d time.Duration) {
 	h.Sleep(d)
 }
 
-func (h *history) canRestart() bool { return casecontext.From(h.Context()).Target.Kill != nil }
+func (h *history) canRestart() bool { return casecontext.ServerOf(h.Context()).Target().Kill != nil }
 
 // NoteNoRestart is the key of the note on a case that has left out a restart of the server.
 const NoteNoRestart = "no restart"
@@ -176,7 +176,7 @@ func (h *history) restartTarget() {
 	alive(h.T)
 	h.memory().record.Store(nil)
 	h.memory().publishedAtRestart.Store(h.memory().published.Load())
-	if err := casecontext.From(h.Context()).Target.Restart(h.Context()); err != nil {
+	if err := casecontext.ServerOf(h.Context()).Target().Restart(h.Context()); err != nil {
 		h.Inconclusive("the target did not start again: %v", err)
 	}
 }

@@ -96,7 +96,7 @@ func (h *history) attachScript(s conformance.Symptom) {
 	if err != nil {
 		program = &repro.Repro{None: err.Error()}
 	}
-	casecontext.From(h.Context()).Attach(s.Headline, program)
+	casecontext.EvidenceOf(h.Context()).Attach(s.Headline, program)
 	var records []conformance.Record
 	for _, r := range outcome.Exchange {
 		records = append(records, conformance.Record{Dir: r.Dir, Text: r.Raw})

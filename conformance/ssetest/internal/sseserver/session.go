@@ -58,7 +58,7 @@ func sessionGenerator(c conformance.Case, draw func(*conformance.T, *rand.Rand) 
 	c.Laws, c.Explores = []string{lawDelivery, lawGap, lawAnnounce}, true
 	c.Run = func(ctx context.Context, t *conformance.T) {
 		t.Untested(lawGap, lawAnnounce) // a session can break them, but need not reach them
-		if casecontext.From(ctx).Target.Kill == nil && replaysRestart(t) {
+		if casecontext.ServerOf(ctx).Target().Kill == nil && replaysRestart(t) {
 			t.Note(NoteNoRestart, restartNeedsStart)
 		}
 		fromInputs(c, func(r *rand.Rand) []step { return possible(t, draw(t, r)) }, playSession).Run(ctx, t)
@@ -74,7 +74,7 @@ func possible(t *conformance.T, steps []step) []step {
 func playSession(h *history, steps []step) {
 	inSteps(func(h *history) {
 		h.play(steps)
-		casecontext.From(h.Context()).Search.Coverage.Reached(h.points...)
+		casecontext.SearchOf(h.Context()).Coverage.Reached(h.points...)
 	})(h)
 }
 

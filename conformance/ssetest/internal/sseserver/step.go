@@ -41,7 +41,7 @@ func (st step) resumes() bool { return st.Do == stepResume || st.Do == stepRetry
 // impossible names the step and says why the target cannot take it; empty if it can.
 func (st step) impossible(t *conformance.T) string {
 	switch {
-	case st.Do == stepRestart && casecontext.From(t.Context()).Target.Kill == nil:
+	case st.Do == stepRestart && casecontext.ServerOf(t.Context()).Target().Kill == nil:
 		return skippedRestart
 	case st.Do == stepOverflow && !targetHas(t, hasLossless):
 		return "an overflow, since the profile allows gaps"

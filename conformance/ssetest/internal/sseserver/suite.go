@@ -93,7 +93,7 @@ func newCase(id, title, law string, run func(*history), needs ...string) conform
 			}
 			run(h)
 			// A generator that plays this case has its own way to repeat a finding.
-			if casecontext.From(h.Context()).ID == "eventbus/sse/"+id && !vary.InSearch(h.Context()) {
+			if casecontext.CaseOf(h.Context()).ID == "eventbus/sse/"+id && !vary.InSearch(h.Context()) {
 				h.seekRace(run)
 			}
 		}),

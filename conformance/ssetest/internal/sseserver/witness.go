@@ -44,7 +44,7 @@ func (h *history) watch() *witness {
 
 // recordOfFeed returns the record that the cases of a run share, so that the later ones know old ids. A session has events of its own.
 func (h *history) recordOfFeed() *record {
-	restarts, shared := casecontext.From(h.Context()).Restarts(), &h.memory().record
+	restarts, shared := casecontext.ServerOf(h.Context()).Restarts(), &h.memory().record
 	if h.canPublish() {
 		return newRecord(identity{byID: true, byData: true, idInData: h.HTTP().ID != ""}, restarts)
 	}

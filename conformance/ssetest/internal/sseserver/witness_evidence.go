@@ -12,7 +12,7 @@ import (
 
 // report ends the case with a finding on a stream, which is wrong from event n on.
 func (w *witness) report(s *subscriber, n int, b conformance.Break) {
-	w.h.memory().sighted.Store(casecontext.From(w.h.Context()).ID, true)
+	w.h.memory().sighted.Store(casecontext.CaseOf(w.h.Context()).ID, true)
 	w.exhibit(s, n)
 	b.Symptom = w.h.noteDisorder(b.Symptom)
 	w.h.Stopped(b)

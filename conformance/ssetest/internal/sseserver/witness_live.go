@@ -52,7 +52,7 @@ const witnessWaits = 20 * time.Second
 
 // rounds counts to the usual number. The repeat that is to confirm a finding goes on for as long as it may, since the fault may be a race.
 func (h *history) rounds(usual int) iter.Seq[int] {
-	_, found := h.memory().sighted.Load(casecontext.From(h.Context()).ID)
+	_, found := h.memory().sighted.Load(casecontext.CaseOf(h.Context()).ID)
 	return func(yield func(int) bool) {
 		for i := 0; (i < usual || found && time.Since(h.began) < h.allowance()) && yield(i); i++ {
 		}

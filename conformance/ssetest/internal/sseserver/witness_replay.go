@@ -139,7 +139,7 @@ func (w *witness) afterEarlierFault(s *subscriber, symptom conformance.Symptom) 
 	if s.after == s.published {
 		return symptom // nothing was missed, which is a path of its own in most servers
 	}
-	id := casecontext.From(w.h.Context()).ID
+	id := casecontext.CaseOf(w.h.Context()).ID
 	if first := w.firstWrongReplay; first.caseID != "" && first.caseID != id && first.Headline != symptom.Headline {
 		return symptom.After(first.Symptom)
 	} else if first.caseID == "" || first.caseID == id {

@@ -59,7 +59,7 @@ func (h *history) suspectWorkers() {
 
 // suspectWorkersOfMarkers rules out that the markers of a campaign's round have all gone to another worker. A fixed case is repeated instead.
 func (h *history) suspectWorkersOfMarkers() {
-	once := strings.HasPrefix(casecontext.From(h.Context()).ID, onceGroup)
+	once := strings.HasPrefix(casecontext.CaseOf(h.Context()).ID, onceGroup)
 	if (h.generated || once) && !h.isControl && h.last > 0 && h.witness == nil {
 		h.suspectWorkers()
 	}

@@ -65,9 +65,7 @@ func (e *examiner) answer(sc *scenario.Scenario) {
 
 // rest lets another case begin while this one waits for the other brokers.
 func (e *examiner) rest() {
-	if rest := casecontext.From(e.Context()).Rest; rest != nil {
-		rest()
-	}
+	casecontext.PaceOf(e.Context()).Rest()
 }
 
 func (e *examiner) unplayed(format string, args ...any) {

@@ -87,7 +87,7 @@ func (a *Application) suite(boards []*board, at int) *conformance.Suite {
 			ID: Prefix + sc.Name, Title: title, Laws: []string{scripted.UserLaw.ID}, Waits: caseTime + mostPlaysInARow*sc.Waiting,
 			Feature: &result.Feature{ID: sc.Name, Title: title, Recording: sc.File, Place: i},
 			Run: func(ctx context.Context, t *conformance.T) {
-				casecontext.From(ctx).Unrepeatable() // each play sees to stalls itself
+				casecontext.PaceOf(ctx).Unrepeatable() // each play sees to stalls itself
 				e := &examiner{T: wire.NewT(t), features: a.features, board: boards[i], seat: boards[i].seats[at]}
 				e.answer(sc)
 			},

@@ -89,7 +89,7 @@ func limitCases(o Options) (cases []conformance.Case) {
 			Feature: &result.Feature{ID: q.id, Title: q.title, Unit: q.unit, Laws: []string{"STOMP-LIMIT-019"}},
 			Alone:   !q.light, Long: q.light, Waits: 3 * time.Minute,
 			Run: func(ctx context.Context, t *conformance.T) {
-				casecontext.From(ctx).Unrepeatable() // each trial sees to stalls itself
+				casecontext.PaceOf(ctx).Unrepeatable() // each trial sees to stalls itself
 				q.measure(&meter{T: wire.NewT(t)}, o)
 			},
 		})

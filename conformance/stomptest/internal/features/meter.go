@@ -43,7 +43,6 @@ const maxTries = 4
 
 // try plays a trial, whose exchange becomes that of the case.
 func (b *meter) try(what string, patient bool, trial func() limit.Outcome) (o limit.Outcome) {
-	values := casecontext.From(b.Context())
 	for range maxTries {
 		began := time.Now()
 		b.Rewind()
@@ -57,10 +56,10 @@ func (b *meter) try(what string, patient bool, trial func() limit.Outcome) (o li
 			b.closeAll()
 		}
 		if o.Beyond == result.BeyondClose {
-			values.SawClose()
+			casecontext.ConnectionsOf(b.Context()).SawClose()
 		}
 		silent := slices.Contains([]result.Beyond{result.BeyondWaiting, result.BeyondLoss, result.BeyondRemoval}, o.Beyond)
-		if !silent || !patient || !b.busy && values.Stalled(began) < b.Timing().Quiet {
+		if !silent || !patient || !b.busy && casecontext.PaceOf(b.Context()).Stalled(began) < b.Timing().Quiet {
 			return o
 		}
 	}

@@ -42,7 +42,7 @@ func (p probe) asCase(all []probe, o Options) conformance.Case {
 		Needs: conformance.Needs{Options: append([]string{wire.Delivery}, p.Needs...), Transports: p.Transports},
 		Alone: p.Alone, Long: p.Waiting > 0, Waits: maxPlays * (playTime + p.Waiting),
 		Run: func(ctx context.Context, t *conformance.T) {
-			casecontext.From(ctx).Unrepeatable() // each play sees to stalls itself
+			casecontext.PaceOf(ctx).Unrepeatable() // each play sees to stalls itself
 			s := wire.NewT(t)
 			if why, ofSettings := p.unfit(s, o); ofSettings {
 				s.NotSetUp("%s", why)
@@ -133,7 +133,7 @@ func (p probe) answer(s *wire.T, both outcomes) {
 	with, without := both.with, both.without
 	s.Adopt(conformance.CaseResult{Transcript: with.transcript})
 	if with.Closed || without.Closed {
-		casecontext.From(s.Context()).SawClose()
+		casecontext.ConnectionsOf(s.Context()).SawClose()
 	}
 	support := result.Support{Detail: with.Detail, Answer: with.Answer, Partial: with.Partial}
 	if label := p.spelling.Label; freshName.MatchString(label) {

@@ -176,7 +176,7 @@ func (d *dialogue) flood(send move) {
 		p.Socket.Hold()
 		defer p.Reset() // an orderly end would wait behind what it has not read
 	}
-	casecontext.From(d.s.Context()).Unrepeatable() // it is too long to begin anew after a stall, and what it finds is played again
+	casecontext.PaceOf(d.s.Context()).Unrepeatable() // it is too long to begin anew after a stall, and what it finds is played again
 	b, began := d.judge.book, time.Now()
 	d.flooder = d.peers[send.Conn]
 	readers := len(b.subscribers(d.dests[topicDest]))

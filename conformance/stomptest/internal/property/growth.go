@@ -60,7 +60,7 @@ type growth struct {
 func (c cycle) grow(x *search, count int, until time.Time) *growth {
 	g := &growth{cycle: c}
 	res := x.t.Try(wire.Run(func(s *wire.T) {
-		casecontext.From(s.Context()).Unrepeatable() // it is too long to begin anew after a stall, and what it finds is played again
+		casecontext.PaceOf(s.Context()).Unrepeatable() // it is too long to begin anew after a stall, and what it finds is played again
 		s.Generated, g.s = true, s
 		g.open(x.abilities)
 		for known := 0; g.done < count && time.Now().Before(until) && s.Context().Err() == nil; {

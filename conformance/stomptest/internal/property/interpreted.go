@@ -77,16 +77,15 @@ func (d *dialogue) noteInterpreted(sent, got *wire.Frame) {
 
 // hear adds the headers to the dictionary that the broker has put into a MESSAGE.
 func (d *dialogue) hear(sent, got *wire.Frame) {
-	run := casecontext.From(d.s.Context())
 	// A broker that damages headers would teach it pieces of drawn texts, so only a plain first message counts.
-	if run.Search.Words == nil || len(d.judge.book.hands) > 0 || slices.ContainsFunc(d.played, func(m move) bool { return m.Name != "" || m.Headers != nil }) {
+	if casecontext.SearchOf(d.s.Context()).Words == nil || len(d.judge.book.hands) > 0 || slices.ContainsFunc(d.played, func(m move) bool { return m.Name != "" || m.Headers != nil }) {
 		return
 	}
 	sent = d.s.WithProfile(sent)
 	for _, h := range got.Headers {
 		_, own := sent.Lookup(h.Name)
-		if line := h.Name + ":" + h.Value; !own && run.Masker.Text(line) == line && !mask.MayBeIssued(h.Name, h.Value) {
-			run.Search.Words.Hear(h.Name, h.Value)
+		if line := h.Name + ":" + h.Value; !own && casecontext.EvidenceOf(d.s.Context()).Masker().Text(line) == line && !mask.MayBeIssued(h.Name, h.Value) {
+			casecontext.SearchOf(d.s.Context()).Words.Hear(h.Name, h.Value)
 		}
 	}
 }

@@ -66,7 +66,7 @@ func (d *dialogue) excused() string {
 		return ""
 	case d.mayExpire[f.body]:
 		return "a message may have timed out"
-	case paused && f.timed && casecontext.From(d.s.Context()).Stalled(d.resumed) >= d.s.Timing().Reply/2:
+	case paused && f.timed && casecontext.PaceOf(d.s.Context()).Stalled(d.resumed) >= d.s.Timing().Reply/2:
 		return "Assay itself has stood still"
 	}
 	return ""

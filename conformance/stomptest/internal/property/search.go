@@ -59,7 +59,7 @@ func newPlainSearch(t *conformance.T, p preset) *search {
 		s.Unsupported("the model knows queues and topics, and the target's destinations are neither")
 	}
 	x := &search{
-		preset: p, abilities: abilitiesOf(s, p.peers), t: t, shared: casecontext.From(t.Context()).Search,
+		preset: p, abilities: abilitiesOf(s, p.peers), t: t, shared: casecontext.SearchOf(t.Context()),
 		known: casecontext.Shared[triggers](t.Context(), triggersKey{}), early: map[string]int{},
 	}
 	if p.settings != nil {

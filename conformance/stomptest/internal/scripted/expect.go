@@ -157,7 +157,7 @@ func (x *player) follow(st *scenario.Step, o *scenario.Outcome, r wire.Reply) {
 		x.Note("answer", "%s", r)
 	}
 	if r.Timed && o.Then != "" && o.Then != scenario.End && x.ofUser {
-		casecontext.From(x.Context()).Unanswered()
+		casecontext.PaceOf(x.Context()).Unanswered()
 	}
 	switch o.Then {
 	case scenario.End:

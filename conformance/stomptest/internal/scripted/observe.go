@@ -78,7 +78,7 @@ func Observe(p Play, seen *Observation) func(context.Context, *conformance.T) {
 			undoes: p.Undoes, observer: &observer{Observation: seen, restart: p.Restart},
 		}
 		if p.Restart != nil {
-			casecontext.From(s.Context()).Unrepeatable()
+			casecontext.PaceOf(s.Context()).Unrepeatable()
 		}
 		defer x.conclude()
 		x.play()
@@ -105,7 +105,7 @@ func (x *player) conclude() {
 		o.Course, o.Line, o.Detail = Unanswered, x.step().Line, "gives no answer"
 	}
 	if !o.timed && (o.Course == Held || o.Course == Deviated) {
-		casecontext.From(x.Context()).Unrepeatable() // a stall of this process changes nothing about what has arrived
+		casecontext.PaceOf(x.Context()).Unrepeatable() // a stall of this process changes nothing about what has arrived
 	}
 	for _, destination := range o.destinations {
 		// The count of what is left knows only the plain names, and takes a browsed message for consumed.

@@ -21,7 +21,7 @@ func inCase(t *testing.T, target conformance.Target, use func(*conformance.T)) {
 		ID: "stomp/server/diff/sessions", Laws: []string{"STOMP-SEND-004"}, Versions: []string{"1.2"},
 		Needs: conformance.Needs{Options: []string{wire.Delivery}},
 		Run: func(ctx context.Context, t *conformance.T) {
-			if !casecontext.From(ctx).Patient {
+			if !casecontext.PaceOf(ctx).Patient() {
 				t.Broken(conformance.Break{Law: "STOMP-SEND-004", Reason: "the case is repeated", Timed: true, Symptom: monitor.Lost})
 			} else if !used {
 				used = true

@@ -120,7 +120,7 @@ func (r *relay) try(variants ...variant) []trial {
 			r.s.Untested("STOMP-SEND-001") // the target may yet close without an ERROR
 			unanswered++
 			if unanswered == patience && i < len(variants)-1 {
-				r.s.Untested(casecontext.From(r.s.Context()).Laws...) // a variant that is left out may break any of them
+				r.s.Untested(casecontext.CaseOf(r.s.Context()).Laws...) // a variant that is left out may break any of them
 				r.s.Note("left out", "%d of %d variants, since %d got no answer at all", len(variants)-i-1, len(variants), patience)
 				break
 			}

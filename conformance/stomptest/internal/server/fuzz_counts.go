@@ -129,7 +129,7 @@ func awaitBodies(reader *wire.Conn, bodies []string) {
 func (c countedSession) try(t *conformance.T, hasty bool) (res conformance.CaseResult, ended bool) {
 	res = t.Try(func(ctx context.Context, t *conformance.T) {
 		if hasty {
-			casecontext.From(ctx).Hurry()
+			casecontext.PaceOf(ctx).Hurry()
 		}
 		wire.Run(func(s *wire.T) {
 			s.Generated = true
@@ -146,7 +146,7 @@ func (c countedSession) try(t *conformance.T, hasty bool) (res conformance.CaseR
 func drawCounted(t *conformance.T) (sessions []countedSession) {
 	s, r := wire.NewT(t), t.Rand()
 	// A user who lowers --parallel may do so for a limit on connections.
-	connections := min(generate.OneOf(r, 17, 33, 33), casecontext.From(t.Context()).Search.Parallel+1)
+	connections := min(generate.OneOf(r, 17, 33, 33), casecontext.SearchOf(t.Context()).Parallel+1)
 	add := func(of counted, count int) {
 		topic := s.Has(wire.Topics) && (of == manySubscribers || r.IntN(2) == 0)
 		sessions = append(sessions, countedSession{Of: of, Count: count, Topic: topic})
@@ -181,7 +181,7 @@ func fuzzCounts(ctx context.Context, t *conformance.T) {
 			continue
 		}
 		res, ended := c.try(t, false)
-		casecontext.From(ctx).Search.Coverage.Played(fmt.Sprint(c.Count, " ", c.Of, " ", c.Topic))
+		casecontext.SearchOf(ctx).Coverage.Played(fmt.Sprint(c.Count, " ", c.Of, " ", c.Topic))
 		for _, f := range res.Findings {
 			if c.pursue(t, f, res) {
 				found.Store(t.Input() == nil)
@@ -201,7 +201,7 @@ func fuzzCounts(ctx context.Context, t *conformance.T) {
 
 // pursue reports a finding if it needs what the session has many of. Other generators name the rest better.
 func (c countedSession) pursue(t *conformance.T, f conformance.Finding, res conformance.CaseResult) (reported bool) {
-	search := casecontext.From(t.Context()).Search
+	search := casecontext.SearchOf(t.Context())
 	play := func(c countedSession, hasty bool) (triage.Outcome, conformance.CaseResult) {
 		if search.TooLateFor(f) {
 			return triage.Undecided, conformance.CaseResult{}

@@ -86,7 +86,7 @@ func (f spelledFeature) asCase() conformance.Case {
 		Title: cmp.Or(f.Title, f.Name), Laws: []string{wire.SettingLaw, lawDelivered}, Alone: f.Alone, Long: f.Waiting > 0, Waits: 3 * f.Waiting,
 		Needs: conformance.Needs{Options: append([]string{wire.Delivery}, f.Needs...), Transports: f.Transports},
 		Run: func(ctx context.Context, t *conformance.T) {
-			casecontext.From(ctx).Unrepeatable() // each play sees to stalls itself
+			casecontext.PaceOf(ctx).Unrepeatable() // each play sees to stalls itself
 			if !f.hasEffect(t) {
 				t.Unsupported("the broker does not have the feature")
 			}
@@ -96,7 +96,7 @@ func (f spelledFeature) asCase() conformance.Case {
 }
 
 func (f spelledFeature) play(ctx context.Context, t *conformance.T) (seen scripted.Observation, res conformance.CaseResult) {
-	trial := conformance.Case{ID: casecontext.From(ctx).ID, Waits: f.Waiting, Run: func(ctx context.Context, trial *conformance.T) {
+	trial := conformance.Case{ID: casecontext.CaseOf(ctx).ID, Waits: f.Waiting, Run: func(ctx context.Context, trial *conformance.T) {
 		play := scripted.Play{Scenario: f.Scenario, Steps: scenario.Spelled(f.Steps, f.spelling), Names: map[string]string{}}
 		defer play.UndoAtCleanup(wire.NewT(trial).Known, f.spelling, &seen)
 		scripted.Observe(play, &seen)(ctx, trial)

@@ -205,7 +205,7 @@ func (e *flowExperiment) drainUntil(answered func() bool) {
 		switch {
 		case came && e.consumed && time.Since(active) < s.Timing().Quiet:
 			s.heldUp = true
-			casecontext.From(s.Context()).Unanswered() // a pause of the broker that ends just now looks the same
+			casecontext.PaceOf(s.Context()).Unanswered() // a pause of the broker that ends just now looks the same
 			s.Unsupported("flow control: the broker makes a producer wait until messages are consumed, and this case leaves more of them waiting than it allows")
 		case came:
 			s.OutOfTime("a RECEIPT came late, after a consumer had subscribed; the broker may be slow, or apply flow control")
@@ -233,7 +233,7 @@ func (e *flowExperiment) repeatOnNewConnection(sends []sentBody) {
 		p.Send(NewFrame("SEND", "destination", sends[i].destination, "receipt", strconv.Itoa(i)).Carrying(body))
 		e.s.recorder.undrawn[sends[i].destination]++
 		if p.WriteTimedOut {
-			casecontext.From(e.s.Context()).Unanswered()
+			casecontext.PaceOf(e.s.Context()).Unanswered()
 			e.s.Inconclusive("the broker stops reading from producers in the middle of a frame; it may apply flow control")
 		}
 		if p.Await(Is("RECEIPT"), e.patience).Timed {
@@ -261,7 +261,7 @@ func (e *flowExperiment) requireAnyReceipt() {
 		}
 		ofTurn := func(f *Frame) bool { return f.Command == "RECEIPT" && strings.HasPrefix(f.Get("receipt-id"), turn) }
 		if e.s.Receipts("SEND") && p.Await(ofTurn, e.patience).Timed {
-			casecontext.From(e.s.Context()).Unanswered()
+			casecontext.PaceOf(e.s.Context()).Unanswered()
 			e.s.Inconclusive("the broker opens sessions, and no longer confirms what they send; it may apply flow control because its memory or disk is full")
 		}
 	}

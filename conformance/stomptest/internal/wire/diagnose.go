@@ -58,7 +58,7 @@ func (x suspicion) explain(s *T, law string) explanation {
 	long := sizeOf(x.played) > oneRead
 	byChance := long && s.Known.failsSplits.Load() && (x.class == refusal || x.absent())
 	if d == nil && known.failures < maxFailures && !byChance {
-		survived := casecontext.From(s.Context()).Survival()
+		survived := casecontext.ServerOf(s.Context()).Survival()
 		d = m.minimise()
 		// The case has seen a plain CONNECT accepted. Without restarts, its refusal now is the only sign that the target has died.
 		refusesAll := d != nil && len(d.needs) == 0 && x.peer.connected && !d.peer.connected

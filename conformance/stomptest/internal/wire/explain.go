@@ -63,7 +63,7 @@ func (s *T) offerExplanation() {
 	s.Explain(func(t *conformance.T, f conformance.Finding) conformance.Explanation {
 		// The generator has found what the failure needs. An experiment would change the headers of a setting, which are neutral only as they are.
 		if s.settings != nil && f.Kind != conformance.SymptomCrash && f.Conditional {
-			casecontext.From(t.Context()).Reproduce(NewT(t).reproducer(f.Symptom, nil, source{s.recorder, s.suspicions[f.Symptom].on}))
+			casecontext.EvidenceOf(t.Context()).Reproduce(NewT(t).reproducer(f.Symptom, nil, source{s.recorder, s.suspicions[f.Symptom].on}))
 			return conformance.Explanation{Symptom: f.Symptom}
 		}
 		if f.Subject == OfUser || s.shared && f.Kind != conformance.SymptomCrash {
@@ -224,7 +224,7 @@ func (q *inquiry) followBurstLoss() {
 
 func (q *inquiry) offerReproducer() {
 	if e := q.e; e.Symptom.Headline != "" {
-		casecontext.From(q.t.Context()).Reproduce(NewT(q.t).reproducer(e.Symptom, e.needs, e.least, source{q.s.recorder, e.on}))
+		casecontext.EvidenceOf(q.t.Context()).Reproduce(NewT(q.t).reproducer(e.Symptom, e.needs, e.least, source{q.s.recorder, e.on}))
 	}
 }
 

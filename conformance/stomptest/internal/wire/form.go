@@ -45,7 +45,7 @@ func (f form) need() need {
 // probeForms is for a target that has delivered nothing. It returns the trials with the fewest added headers that work; nil if not even
 // all of them do.
 func (s *T) probeForms() (queue, topic *trial) {
-	restart, died := casecontext.From(s.Context()).Restart, false
+	restart, died := casecontext.ServerOf(s.Context()).Restart, false
 	delivers := func(with []form) bool {
 		s.Known.forms, died = with, restart() || died
 		s.Recycle()

@@ -101,7 +101,7 @@ func (r *recorder) findInvalidText() {
 // one that even the probe has shown: that would fail every case, and say nothing of any.
 func (r *recorder) concerns(f monitor.Finding) bool {
 	s := r.s
-	running := casecontext.From(s.Context())
+	running := casecontext.CaseOf(s.Context())
 	switch {
 	case slices.Contains(unconditional, f.Reason):
 		return true
@@ -112,7 +112,7 @@ func (r *recorder) concerns(f monitor.Finding) bool {
 	case running.Monitored || slices.Contains(running.Laws, f.Law):
 		return true
 	}
-	return running.Level(f.Law) == spec.Must && !f.Loose && !slices.Contains(s.Known.plainFaults, f.Symptom.Headline)
+	return casecontext.EvidenceOf(s.Context()).Level(f.Law) == spec.Must && !f.Loose && !slices.Contains(s.Known.plainFaults, f.Symptom.Headline)
 }
 
 // symptomOf prefers the ledger's reading of the frame, which experiments can then refine as they do a case's own findings.

@@ -40,7 +40,7 @@ func (p *Conn) wait(within time.Duration, look func(deadline time.Time) bool) {
 	}
 	end := time.Now().Add(within)
 	// A wait that has utmost patience ends as soon as order has proved the loss.
-	early := casecontext.From(s.Context()).Patient && within >= s.Timing().Reply
+	early := casecontext.PaceOf(s.Context()).Patient() && within >= s.Timing().Reply
 	if early {
 		within = s.WithoutUtmost(within)
 	}
@@ -67,7 +67,7 @@ func (p *Conn) wait(within time.Duration, look func(deadline time.Time) bool) {
 // WithoutUtmost returns a time that an attempt with utmost patience has lengthened as it would be with doubled deadlines. Only an
 // answer that may be lost is worth the longer wait.
 func (s *T) WithoutUtmost(d time.Duration) time.Duration {
-	if casecontext.From(s.Context()).Patient {
+	if casecontext.PaceOf(s.Context()).Patient() {
 		return 2 * d / liveness.Patience
 	}
 	return d
@@ -240,7 +240,7 @@ func (p *Conn) confirmsAtOnce(destination string) bool {
 
 // listenOn leaves the connections of a case that has its answer open for a while, so that the monitor sees what comes late.
 func (s *T) listenOn() {
-	rest := casecontext.From(s.Context()).Rest
+	pace := casecontext.PaceOf(s.Context())
 	var open []*Conn
 	for _, p := range s.recorder.conns {
 		if p.askable() && p.traffic.served {
@@ -248,10 +248,10 @@ func (s *T) listenOn() {
 		}
 	}
 	// Listed destinations are few, and the monitor does not know all that they hold.
-	if rest == nil || open == nil || s.lease != nil || s.Verdict().Deviation() {
+	if !pace.Stays() || open == nil || s.lease != nil || s.Verdict().Deviation() {
 		return
 	}
-	rest()
+	pace.Rest()
 	select {
 	case <-time.After(min(s.Timing().Reply/2, time.Second)):
 		s.CatchUp(open...)
@@ -266,7 +266,7 @@ func (s *T) StoodStill() bool { return s.unanswered }
 func (s *T) doubtSilence() {
 	if s.unanswered && !s.Verdict().Deviation() && !s.heldUp {
 		s.RuleOutFlowControl()
-		casecontext.From(s.Context()).Unanswered()
+		casecontext.PaceOf(s.Context()).Unanswered()
 		s.Inconclusive("a connection gave no receipt within %v, so what did not arrive on it may only be late", s.Timing().Reply)
 	}
 }

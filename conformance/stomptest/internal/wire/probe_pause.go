@@ -46,7 +46,7 @@ func (s *T) reportPause() {
 			return
 		}
 		if o.Timed && s.Receipts("SEND") || o.Frame != nil && o.Frame.At.After(due) {
-			casecontext.From(s.Context()).Unanswered()
+			casecontext.PaceOf(s.Context()).Unanswered()
 		}
 	}
 }

@@ -243,7 +243,7 @@ func (s *T) playOnTarget(r *repro.Repro, places map[string]reproduce.Place, how 
 				r.Names[i].Text = repro.TextOf(values[n.Token]) // the script uses the listed destinations that it was played on
 			}
 		}
-		peer := repro.Peer{Dial: casecontext.From(ctx).Dial, Values: values, Quick: how.quick}
+		peer := repro.Peer{Dial: casecontext.ConnectionsOf(ctx).Dial, Values: values, Quick: how.quick}
 		play := func(ctx context.Context) repro.Outcome {
 			if how.lasts {
 				x.removeSubscriptionsOf(r, values)

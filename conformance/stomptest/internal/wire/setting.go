@@ -89,7 +89,7 @@ func (s *T) SettingsMatter() string {
 type unfitKey struct{ id, version, setting string }
 
 func (s *T) unfitKey(setting scenario.Setting) unfitKey {
-	return unfitKey{casecontext.From(s.Context()).ID, s.Version(), setting.Text}
+	return unfitKey{casecontext.CaseOf(s.Context()).ID, s.Version(), setting.Text}
 }
 
 // useChosenSettings is for a varied case. It does not get a setting again whose condition it has broken.
@@ -382,5 +382,5 @@ func (x *settings) finish() {
 	for _, destination := range slices.Sorted(maps.Keys(x.places)) {
 		together = append(together, slices.Concat(x.places[destination].settings, x.everywhere))
 	}
-	casecontext.From(x.s.Context()).Search.Coverage.Combined(together...)
+	casecontext.SearchOf(x.s.Context()).Coverage.Combined(together...)
 }

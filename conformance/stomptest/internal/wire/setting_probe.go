@@ -55,7 +55,6 @@ func (s *T) Usable(version string, all []scenario.Setting) (usable []scenario.Se
 
 // AimAtSettings has the report of a campaign list the settings, and their pairs.
 func (s *T) AimAtSettings(all []scenario.Setting) {
-	run := casecontext.From(s.Context())
 	usable, unused := s.Usable(s.Best(), all)
 	for _, setting := range all {
 		var partners []string
@@ -64,7 +63,7 @@ func (s *T) AimAtSettings(all []scenario.Setting) {
 				partners = append(partners, other.Name())
 			}
 		}
-		run.Search.Coverage.AimAtSetting(setting.Name(), run.Masker.Text(unused[setting.Name()]), partners) // it may quote the target
+		casecontext.SearchOf(s.Context()).Coverage.AimAtSetting(setting.Name(), casecontext.EvidenceOf(s.Context()).Masker().Text(unused[setting.Name()]), partners) // it may quote the target
 	}
 }
 
@@ -90,11 +89,10 @@ func (s *T) whyUnusable(version string, setting scenario.Setting) string {
 	if a.certain || a.silences > 0 && time.Since(a.tried) < 5*s.Profile().Timing().Reply {
 		return a.why
 	}
-	run := casecontext.From(s.Context())
 	try := func(play func(*T)) {
-		s.TryCase(vary.Without(s.Context()), conformance.Instance{Case: &conformance.Case{ID: run.ID, Run: Run(play)}, Version: version})
+		s.TryCase(vary.Without(s.Context()), conformance.Instance{Case: &conformance.Case{ID: casecontext.CaseOf(s.Context()).ID, Run: Run(play)}, Version: version})
 	}
-	restarts := run.Restarts()
+	restarts := casecontext.ServerOf(s.Context()).Restarts()
 	a.why = Unanswered
 	try(func(s *T) { a.why, a.certain = s.tryAlone(setting) })
 	if a.why != "" && a.outages < mostOutages {
@@ -103,7 +101,7 @@ func (s *T) whyUnusable(version string, setting scenario.Setting) string {
 			_, reply := s.askToConnect("control")
 			connected = reply.Frame != nil
 		})
-		if !connected || run.Restarts() != restarts {
+		if !connected || casecontext.ServerOf(s.Context()).Restarts() != restarts {
 			a.certain, a.outages = false, a.outages+1
 			return BrokerDown
 		}

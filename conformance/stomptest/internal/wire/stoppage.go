@@ -163,7 +163,7 @@ func JudgeStoppages(_ context.Context, t *conformance.T) {
 		s.Unsupported("not even the first subscriber of a destination gets a message")
 	}
 	s.Explain(func(t *conformance.T, f conformance.Finding) conformance.Explanation {
-		casecontext.From(t.Context()).Reproduce(NewT(t).stoppageReproducer(f.Symptom, stoppages[f.Headline]))
+		casecontext.EvidenceOf(t.Context()).Reproduce(NewT(t).stoppageReproducer(f.Symptom, stoppages[f.Headline]))
 		return conformance.Explanation{Symptom: f.Symptom}
 	})
 }

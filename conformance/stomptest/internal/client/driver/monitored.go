@@ -103,9 +103,9 @@ func (c *T) ReportMonitored(findings []monitor.Finding) {
 // concerns reports whether the case is to report a finding. One that is about something else reports only a fail, and not one that
 // even the probe has shown: that would fail every case, and say nothing of any.
 func (c *T) concerns(f monitor.Finding) bool {
-	running := casecontext.From(c.Context())
+	running := casecontext.CaseOf(c.Context())
 	if running.Monitored || slices.Contains(running.Laws, f.Law) {
 		return true
 	}
-	return running.Level(f.Law) == spec.Must && !f.Loose && !slices.Contains(c.Traits.plainFaults, f.Symptom.Headline)
+	return casecontext.EvidenceOf(c.Context()).Level(f.Law) == spec.Must && !f.Loose && !slices.Contains(c.Traits.plainFaults, f.Symptom.Headline)
 }

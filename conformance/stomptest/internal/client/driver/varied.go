@@ -175,7 +175,7 @@ func (c *T) delayAnswer(frames []*wire.Frame) {
 
 // binding returns the law that stands for one of a later version, if the case cites it.
 func (c *T) binding(law string) string {
-	if law == HandsOn && c.Version() == "1.0" && slices.Contains(casecontext.From(c.Context()).Laws, GoesOnIn10) {
+	if law == HandsOn && c.Version() == "1.0" && slices.Contains(casecontext.CaseOf(c.Context()).Laws, GoesOnIn10) {
 		return GoesOnIn10
 	}
 	return law

@@ -106,7 +106,7 @@ func (s *search) run() {
 		}
 		res := s.try(in)
 		if res.Verdict.Decided() {
-			casecontext.From(s.t.Context()).Search.Coverage.Played(s.points(in)...)
+			casecontext.SearchOf(s.t.Context()).Coverage.Played(s.points(in)...)
 		}
 		if res.Verdict.Deviation() {
 			in = s.shrink(in)

@@ -36,7 +36,7 @@ func (s *search) try(in edits) conformance.CaseResult {
 }
 
 func (w *worker) serve(c *driver.T, g generator) {
-	casecontext.From(c.Context()).Unrepeatable() // it has taken inputs from the channel; what it finds is played again in any case
+	casecontext.PaceOf(c.Context()).Unrepeatable() // it has taken inputs from the channel; what it finds is played again in any case
 	play := func(in edits) *conformance.Break {
 		c.Rewind()
 		c.Situation, c.Condition, c.Taken, c.Suspects, c.Acked = "", "", nil, nil, driver.Event{}

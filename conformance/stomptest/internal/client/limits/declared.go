@@ -55,7 +55,7 @@ func declaredLengthCase() conformance.Case {
 
 // reserved returns the memory that the testee has allocated, whether it has touched it or not.
 func (s *session) reserved() (size int64, known bool) {
-	process := casecontext.From(s.Context()).Client()
+	process := casecontext.ChildrenOf(s.Context()).Client()
 	if process == nil {
 		return 0, false
 	}

@@ -12,33 +12,29 @@ import (
 	"github.com/assay/assay/spec"
 )
 
-// maxFindings bounds the findings kept of one case.
-const maxFindings = 40
-
 // Found reports whether the case has recorded a deviation from law.
 func (t *T) Found(law string) bool {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	return slices.ContainsFunc(t.findings, func(f Finding) bool { return f.Law == law && f.Verdict.Deviation() })
+	return t.found.has(func(f Finding) bool { return f.Law == law && f.Verdict.Deviation() })
 }
 
 // Verdict returns the case's verdict so far.
 func (t *T) Verdict() Verdict {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	return t.verdict
+	return t.found.verdictSoFar()
 }
 
 // Untested removes laws from the case's result, because they could not be checked on this target. A law with a finding stays in the
 // result.
-func (t *T) Untested(laws ...string) { t.untested = append(t.untested, laws...) }
+func (t *T) Untested(laws ...string) {
+	t.found.update(func(f *findings) { f.untested = append(f.untested, laws...) })
+}
 
 // Step counts one check and returns its number.
-func (t *T) Step() int {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	t.step++
-	return t.step
+func (t *T) Step() (n int) {
+	t.found.update(func(f *findings) {
+		f.step++
+		n = f.step
+	})
+	return n
 }
 
 // Broken records that b.Law is broken; the case continues. The verdict follows from the law's level: fail for MUST, lax for SHOULD and
@@ -106,20 +102,18 @@ func (t *T) keep(b Break, v Verdict) {
 		// Every wait returns at once by now, so what is missing is not the target's fault.
 		return
 	}
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if b.Symptom == (Symptom{}) && v.Deviation() {
-		b.Symptom = t.onFailure
-	}
-	if len(t.findings) < maxFindings {
-		t.findings = append(t.findings, Finding{
-			Law: b.Law, Level: string(law.Level), Verdict: v, Step: t.step, Check: checkID(b), Reason: b.Reason,
-			Expected: clip(b.Expected), Seen: clip(b.Seen), Timed: b.Timed, Monitored: b.Monitored || t.inst.Case.Monitored, Symptom: t.symptomOf(b, v),
-		})
-	}
-	if t.verdict.Worse(v) != t.verdict {
-		t.verdict, t.reason = v, b.Reason
-	}
+	t.found.update(func(f *findings) {
+		if b.Symptom == (Symptom{}) && v.Deviation() {
+			b.Symptom = f.onFailure
+		}
+		if len(f.list) < maxFindings {
+			f.list = append(f.list, Finding{
+				Law: b.Law, Level: string(law.Level), Verdict: v, Step: f.step, Check: checkID(b), Reason: b.Reason,
+				Expected: clip(b.Expected), Seen: clip(b.Seen), Timed: b.Timed, Monitored: b.Monitored || t.inst.Case.Monitored, Symptom: t.symptomOf(b, v),
+			})
+		}
+		f.worsen(v, b.Reason)
+	})
 }
 
 // checkID returns what tells a check from the others of its law in a case; empty if it has nothing but its words and its place.
@@ -142,9 +136,7 @@ func (t *T) Inconclusive(format string, args ...any) { t.end(Inconclusive, forma
 // OutOfTime ends the case as inconclusive for lack of time, where a faster machine might have decided it. The case is played again with
 // longer deadlines and fewer cases beside it, and no baseline records it.
 func (t *T) OutOfTime(format string, args ...any) {
-	t.mu.Lock()
-	t.outOfTime = true
-	t.mu.Unlock()
+	t.found.update(func(f *findings) { f.outOfTime = true })
 	t.end(Inconclusive, format, args...)
 }
 
@@ -153,9 +145,7 @@ func (t *T) Unsupported(format string, args ...any) { t.end(Unsupported, format,
 
 // Blocked ends the case as blocked: the named prerequisite did not hold.
 func (t *T) Blocked(prerequisite, format string, args ...any) {
-	t.mu.Lock()
-	t.blockedBy = cmp.Or(t.blockedBy, prerequisite)
-	t.mu.Unlock()
+	t.found.update(func(f *findings) { f.blockedBy = cmp.Or(f.blockedBy, prerequisite) })
 	t.end(Blocked, prerequisite+": "+format, args...)
 }
 
@@ -166,20 +156,16 @@ func (t *T) end(v Verdict, format string, args ...any) {
 
 // worse lowers the verdict, if v is worse than what it is.
 func (t *T) worse(v Verdict, format string, args ...any) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if t.verdict.Worse(v) != t.verdict {
-		t.verdict, t.reason = v, clip(fmt.Sprintf(format, args...))
-	}
+	t.found.update(func(f *findings) { f.worsen(v, clip(fmt.Sprintf(format, args...))) })
 }
 
 // Note records an observation that does not affect the verdict.
 func (t *T) Note(key, format string, args ...any) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if len(t.notes) < maxFindings {
-		t.notes = append(t.notes, Note{Key: key, Value: clip(fmt.Sprintf(format, args...))})
-	}
+	t.found.update(func(f *findings) {
+		if len(f.notes) < maxFindings {
+			f.notes = append(f.notes, Note{Key: key, Value: clip(fmt.Sprintf(format, args...))})
+		}
+	})
 }
 
 // Event adds an event to the transcript of the named connection.
@@ -187,30 +173,26 @@ func (t *T) Event(conn, text string) { t.record.Event(conn, text) }
 
 // Watched records that the case waited for d to establish that something did not arrive (STOMP-INTEROP-002).
 func (t *T) Watched(d time.Duration) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	t.window = max(t.window, d)
+	t.found.update(func(f *findings) { f.window = max(f.window, d) })
 }
 
 // OnFailure sets the symptom for subsequent failed checks that do not name their own. The zero Symptom clears it.
 func (t *T) OnFailure(s Symptom) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	t.onFailure = s
+	t.found.update(func(f *findings) { f.onFailure = s })
 }
 
 // Sample adds an interval to the case's timeline.
-func (t *T) Sample(s Sample) { t.timeline = append(t.timeline, s) }
+func (t *T) Sample(s Sample) { t.shown.timeline = append(t.shown.timeline, s) }
 
 // Promised records the violation of a guarantee that the user asked for. The verdict is fail, whatever the level of the law.
 func (t *T) Promised(b Break) { t.add(b, Fail) }
 
 // Sweep adds a sweep to the case's result.
-func (t *T) Sweep(s Sweep) { t.sweeps = append(t.sweeps, s) }
+func (t *T) Sweep(s Sweep) { t.shown.sweeps = append(t.shown.sweeps, s) }
 
 // Supports answers the case's [Case.Feature]. A missing feature is no defect: the verdict is pass for one that works, and otherwise info.
 func (t *T) Supports(s result.Support) {
-	t.support = &s
+	t.shown.support = &s
 	if s.Status != result.SupportWorks {
 		t.worse(Info, "%s", strings.TrimSuffix(string(s.Status)+": "+s.Detail, ": "))
 	}

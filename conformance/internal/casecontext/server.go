@@ -1,0 +1,43 @@
+package casecontext
+
+import (
+	"context"
+	"time"
+
+	"github.com/assay/assay/conformance/internal/gauge"
+)
+
+// A Server is the target as a process that lives through the run.
+type Server interface {
+	// Target controls the process.
+	Target() Target
+	// Meter reads its gauges.
+	Meter() *gauge.Meter
+	// Restarts returns how often the runner has restarted it after a death.
+	Restarts() int
+	// Survival is called before the experiments of an explanation, and survived after them. survived reports whether the same process
+	// still answers, and restarts a dead one. If Assay cannot restart the target, it always reports true.
+	Survival() (survived func() bool)
+	// Restart brings back a target that has died, and reports whether it has done so. Only a probe may call it.
+	Restart() bool
+	// MaskOutput has the target's output pass through hide too, for secrets that the suite learns as it runs. Only a probe may call it.
+	MaskOutput(hide func(string) string)
+}
+
+// ServerOf returns that of the run of a context.
+func ServerOf(ctx context.Context) Server { return from[Server](ctx) }
+
+// A Target is the process of a server that Assay has started. Otherwise Kill and Pause are nil. Only a case that runs alone may call them.
+type Target struct {
+	Command string        // masked; empty if no command line has started it
+	Startup time.Duration // that it takes to answer; 0: not known
+	Kill    func()
+	Revive  func(context.Context) error
+	Pause   func() (resume func(), err error)
+}
+
+// Restart kills the target and starts it again, also if ctx ends meanwhile: the end of a case must not leave it dead.
+func (t Target) Restart(ctx context.Context) error {
+	t.Kill()
+	return t.Revive(context.WithoutCancel(ctx))
+}

@@ -1,0 +1,41 @@
+package conformance
+
+import (
+	"sync/atomic"
+	"time"
+
+	"github.com/assay/assay/conformance/internal/confirm"
+	"github.com/assay/assay/conformance/internal/stall"
+)
+
+// pace is the [casecontext.Pace] of one attempt.
+type pace struct {
+	timing   Timing
+	patience confirm.Patience // that timing has
+	rest     func()           // nil: the case does not stay
+	stalls   *stall.Detector
+
+	unrepeatable bool
+	unanswered   atomic.Bool
+}
+
+func (p *pace) Patient() bool { return p.patience.Utmost() }
+
+func (p *pace) Hurry() {
+	const part = 4
+	p.timing.Reply, p.timing.Close = max(p.timing.Quiet, p.timing.Reply/part), max(p.timing.Quiet, p.timing.Close/part)
+}
+
+func (p *pace) Stays() bool { return p.rest != nil }
+
+func (p *pace) Rest() {
+	if p.Stays() {
+		p.rest()
+	}
+}
+
+func (p *pace) Unanswered() { p.unanswered.Store(true) }
+
+func (p *pace) Stalled(since time.Time) time.Duration { return p.stalls.Since(since) }
+
+func (p *pace) Unrepeatable() { p.unrepeatable = true }
