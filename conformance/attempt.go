@@ -18,41 +18,8 @@ type attempt struct {
 	timing   Timing
 	patience confirm.Patience // that timing has
 	number   int              // among the attempts of the case
-	// checked says that the caller looks for a crash afterwards. No health check may run before that, since its restart would hide the crash.
-	checked bool
 	// rest says that the case only waits from now on; nil: it is a trial or a session of a generator, which does not stay to listen.
 	rest func()
-}
-
-// attempt runs an instance once, as a suspect of a crash.
-func (r *run) attempt(ctx context.Context, a attempt) (CaseResult, *FaultError) {
-	a.timing = a.patience.Of(r.timing)
-	if r.cfg.For == 0 && r.throttle.BehindSince(r.started) {
-		a.timing.Case = max(a.timing.Case, confirm.ForDoubt.Of(r.timing).Case) // it would else be cut short, only to be repeated
-	}
-	defer r.health.Use(ctx)()
-	defer r.markRunning(a.in.ID())()
-	end := r.health.Suspects.Begin(a.in.ID())
-	res, fault := r.play(ctx, a)
-	end(outcomeOf(res))
-	r.noteFault(fault)
-	r.noteTesteeCrash(res)
-	return r.doubtSkipped(res), fault
-}
-
-// markRunning tells [Config.Running] of a case, until end is called.
-func (r *run) markRunning(id string) (end func()) {
-	change := func(update func([]string) []string) {
-		r.mu.Lock()
-		defer r.mu.Unlock()
-		if r.running = update(r.running); r.cfg.Running != nil {
-			r.cfg.Running(slices.Clone(r.running))
-		}
-	}
-	change(func(ids []string) []string { return append(ids, id) })
-	return func() {
-		change(func(ids []string) []string { return slices.Delete(ids, slices.Index(ids, id), slices.Index(ids, id)+1) })
-	}
 }
 
 // play runs an attempt, and runs it again if this process has stood still meanwhile.
@@ -121,8 +88,8 @@ func (e *environment) share(ctx context.Context, a attempt) (CaseResult, *FaultE
 }
 
 // perform runs what is no case and shares nothing: the probe, a health check, an explanation.
-func (r *run) perform(ctx context.Context, in Instance, timing Timing, n int) (CaseResult, *FaultError) {
+func (e *environment) perform(ctx context.Context, in Instance, timing Timing, n int) (CaseResult, *FaultError) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	return newT(ctx, r.environment, attempt{in: in, timing: timing, number: n}).run(cancel)
+	return newT(ctx, e, attempt{in: in, timing: timing, number: n}).run(cancel)
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/result"
 )
 
@@ -67,8 +68,9 @@ type Case struct {
 	// Run performs the test and reports through t. Methods of t such as [T.Stop] end it early. It must not use t after it has returned.
 	Run func(ctx context.Context, t *T)
 
-	steps       json.RawMessage // of a campaign's finding that is being confirmed
-	input       []byte          // of a Fuzzer
+	steps       json.RawMessage     // of a campaign's finding that is being confirmed
+	input       []byte              // of a Fuzzer
+	earlier     casecontext.Earlier // of a case that comes last
 	healthCheck bool
 	side        Side      // that a case of a watch is about
 	until       time.Time // after which a campaign's round starts no session; zero: no limit

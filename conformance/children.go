@@ -7,7 +7,9 @@ import (
 
 	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/conformance/child"
+	"github.com/assay/assay/conformance/internal/crash"
 	"github.com/assay/assay/conformance/internal/pool"
+	"github.com/assay/assay/conformance/internal/shell"
 )
 
 // children are the [casecontext.Children] of one attempt. Only the case's goroutine uses them.
@@ -82,4 +84,12 @@ func (c *children) releaseAdapter(ctx context.Context, kept *pool.Processes, kee
 		shown.output = a.lastLines()
 	}
 	return err
+}
+
+// crashOf returns the crash of a testee or an adapter; nil if it has had none.
+func crashOf(p *shell.Process) *crash.Report {
+	if p == nil || p.Alive() {
+		return nil
+	}
+	return crash.Of(*p.Exit())
 }

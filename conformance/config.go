@@ -1,7 +1,9 @@
 package conformance
 
 import (
+	"cmp"
 	"context"
+	"crypto/rand"
 	"encoding/json"
 	"fmt"
 	"net"
@@ -105,21 +107,59 @@ func (cfg Config) targetProcess() casecontext.Target {
 
 // Validate reports the first setting that [Run] would reject. It does not contact the target or write to Out.
 func (cfg Config) Validate(suite *Suite) error {
-	r, err := prepare(suite, cfg)
+	e, err := newEnvironment(suite, cfg)
 	if err != nil {
 		return err
 	}
-	if err := r.eachLock(filelock.Check); err != nil {
+	if err := e.eachLock(filelock.Check); err != nil {
 		return err
 	}
 	if info, err := os.Stat(cfg.Out); err == nil && !info.IsDir() {
 		return fmt.Errorf("out %s is a file, not a folder", cfg.Out)
 	}
-	if _, err := r.newMeter(); err != nil {
+	if _, err := e.newMeter(); err != nil {
 		return err
 	}
 	_, err = dial.New(suite.carrier(cfg.Target), cfg.Profile, nil)
 	return err
+}
+
+// completed returns the configuration with its defaults filled in, or the first setting that is invalid.
+func (cfg Config) completed(suite *Suite) (Config, error) {
+	if cfg.Parallel == 0 {
+		cfg.Parallel = cmp.Or(suite.Parallel, 8)
+		if suite.Clients {
+			cfg.Parallel = cmp.Or(suite.Parallel, 4)
+		}
+	}
+	if err := fits(suite, &cfg); err != nil {
+		return cfg, err
+	}
+	if cfg.Listen == "" {
+		cfg.Listen = DefaultListen
+	}
+	if cfg.Parallel < 1 || cfg.Parallel > maxParallel {
+		return cfg, fmt.Errorf("parallel %d, allowed are 1 to %d", cfg.Parallel, maxParallel)
+	}
+	if cfg.Seed == 0 {
+		cfg.Seed = defaultSeed
+	}
+	if cfg.Nonce == "" {
+		cfg.Nonce = rand.Text()[:8]
+	}
+	cfg.Nonce = strings.ToLower(cfg.Nonce)
+	if err := cfg.Profile.Validate(); err != nil {
+		return cfg, fmt.Errorf("profile: %w", err)
+	}
+	if err := suite.Understands(cfg.Profile); err != nil {
+		return cfg, fmt.Errorf("profile: %w", err)
+	}
+	if suite.Check != nil {
+		if err := suite.Check(cfg); err != nil {
+			return cfg, err
+		}
+	}
+	return cfg, nil
 }
 
 // fits reports whether a suite can judge such a target, and settles how many cases run at a time.

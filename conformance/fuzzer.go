@@ -12,7 +12,7 @@ import (
 // A Fuzzer probes a target once and then runs one generated session for each input, so that a coverage-guided fuzzer can choose the
 // sessions. It is not safe for concurrent use.
 type Fuzzer struct {
-	r      *run
+	r      *runner
 	stop   func()
 	played int
 
@@ -46,8 +46,8 @@ func NewFuzzer(ctx context.Context, suite *Suite, cfg Config) (*Fuzzer, error) {
 
 // Generators returns the selected generators that the target supports.
 func (f *Fuzzer) Generators() (usable []Instance) {
-	for i, in := range f.r.instances {
-		if _, unmet := f.r.unmet(in); f.r.selected[i] && !unmet {
+	for i, in := range f.r.cases.all {
+		if _, unmet := f.r.unmet(in); f.r.cases.selected[i] && !unmet {
 			usable = append(usable, in)
 		}
 	}
@@ -103,7 +103,7 @@ func (f *Fuzzer) cleanUpIfDue(ctx context.Context) bool {
 		f.cleaned = make(chan struct{})
 		go func() {
 			defer close(f.cleaned)
-			f.r.cleanUp(ctx, true)
+			f.r.player.cleanUp(ctx, true)
 		}()
 	}
 	select {
@@ -120,8 +120,8 @@ func (f *Fuzzer) checkHealth(ctx context.Context) error {
 	if f.r.suite.Alive == nil {
 		return nil
 	}
-	if alive, _ := f.r.ping(ctx, 1, 1); !alive {
-		if alive, why := f.r.ping(ctx, 2, 2); !alive && ctx.Err() == nil {
+	if alive, _ := f.r.target.ping(ctx, 1, 1); !alive {
+		if alive, why := f.r.target.ping(ctx, 2, 2); !alive && ctx.Err() == nil {
 			return errors.New(f.r.health.Unconfirmed(why))
 		}
 	}
@@ -134,12 +134,12 @@ func (f *Fuzzer) Close(ctx context.Context) error {
 	if f.cleaned != nil {
 		<-f.cleaned
 	}
-	f.r.cleanUp(ctx, true)
+	f.r.player.cleanUp(ctx, true)
 	f.r.health.CheckAtEnd(ctx)
 	if f.r.health.Dead() != "" {
 		return errors.New(f.r.health.Dead())
 	}
-	return errors.Join(f.r.faults...)
+	return errors.Join(f.r.player.faults...)
 }
 
 // Input returns the fuzzer's input, or nil unless a [Fuzzer] runs the case. [T.Rand] is then derived from the input. A generator with an

@@ -20,9 +20,9 @@ import (
 const readingPatience = 10
 
 // readsGauges reports whether a selected case reads the gauges.
-func (r *run) readsGauges() bool {
-	for i, in := range r.instances {
-		if in.Case.Final && r.selected[i] {
+func (e *environment) readsGauges() bool {
+	for i, in := range e.cases.all {
+		if in.Case.Final && e.cases.selected[i] {
 			return true
 		}
 	}
@@ -30,18 +30,18 @@ func (r *run) readsGauges() bool {
 }
 
 // newMeter returns what reads the gauges of the run. It contacts nothing.
-func (r *run) newMeter() (*gauge.Meter, error) {
-	leak, pids := r.cfg.Profile.Leak, r.cfg.Processes
-	m := &gauge.Meter{Named: leak.Gauges, InProcess: r.cfg.InProcess || r.cfg.Target.Reference()}
+func (e *environment) newMeter() (*gauge.Meter, error) {
+	leak, pids := e.cfg.Profile.Leak, e.cfg.Processes
+	m := &gauge.Meter{Named: leak.Gauges, InProcess: e.cfg.InProcess || e.cfg.Target.Reference()}
 	if runtime.GOOS != "linux" {
 		pids = nil
 	}
 	if pids != nil {
 		m.Sources = append(m.Sources, gauge.OfProcesses(pids))
 	}
-	within := readingPatience * r.timing.Reply
+	within := readingPatience * e.timing.Reply
 	if page, _ := leak.Page(); page != nil { // the profile is valid
-		source, err := r.pageSource(page, within)
+		source, err := e.pageSource(page, within)
 		if err != nil {
 			return nil, err
 		}
@@ -53,20 +53,20 @@ func (r *run) newMeter() (*gauge.Meter, error) {
 	return m, nil
 }
 
-func (r *run) pageSource(page *url.URL, within time.Duration) (gauge.Source, error) {
+func (e *environment) pageSource(page *url.URL, within time.Duration) (gauge.Source, error) {
 	host := page.Hostname()
-	own, _, _ := net.SplitHostPort(r.cfg.Target.Address)
-	if host != own && host != "localhost" && !net.ParseIP(host).IsLoopback() && !r.cfg.AllowRemote {
+	own, _, _ := net.SplitHostPort(e.cfg.Target.Address)
+	if host != own && host != "localhost" && !net.ParseIP(host).IsLoopback() && !e.cfg.AllowRemote {
 		return nil, fmt.Errorf("the metrics page is at %s, which is neither the target's host nor this machine: pass --allow-remote if it is yours", host)
 	}
 	origin, err := ParseTarget(page.Scheme + "://" + page.Host)
 	if err != nil {
 		return nil, fmt.Errorf("metrics: %w", err)
 	}
-	header, tls := http.Header{}, r.cfg.Profile.TLS
+	header, tls := http.Header{}, e.cfg.Profile.TLS
 	// The target's credentials go to no other origin.
-	if origin.Scheme == r.cfg.Target.Scheme && origin.Address == r.cfg.Target.Address {
-		for _, section := range r.cfg.Profile.Sections {
+	if origin.Scheme == e.cfg.Target.Scheme && origin.Address == e.cfg.Target.Address {
+		for _, section := range e.cfg.Profile.Sections {
 			if web, ok := section.(interface{ RequestHeader() http.Header }); ok {
 				header = web.RequestHeader()
 			}
@@ -74,31 +74,31 @@ func (r *run) pageSource(page *url.URL, within time.Duration) (gauge.Source, err
 	} else if host != own {
 		tls.ServerName = ""
 	}
-	dialer, err := dial.New(origin, Profile{TLS: tls, File: r.cfg.Profile.File}, nil)
+	dialer, err := dial.New(origin, Profile{TLS: tls, File: e.cfg.Profile.File}, nil)
 	return gauge.OfPage(page, header, dialer, within), err
 }
 
 // readInitialGauges reads them before the first case, so that a wrong URL or command does not show only after the last.
-func (r *run) readInitialGauges(ctx context.Context) (err error) {
-	if r.meter, err = r.newMeter(); err != nil || !r.readsGauges() {
+func (e *environment) readInitialGauges(ctx context.Context) (err error) {
+	if e.meter, err = e.newMeter(); err != nil || !e.readsGauges() {
 		return err
 	}
-	r.meter.Initial, err = r.meter.Read(ctx)
-	if err != nil && r.cfg.Processes != nil {
-		time.Sleep(r.timing.Reply) // a server that has just been started may open its page a moment after its port
-		r.meter.Initial, err = r.meter.Read(ctx)
+	e.meter.Initial, err = e.meter.Read(ctx)
+	if err != nil && e.cfg.Processes != nil {
+		time.Sleep(e.timing.Reply) // a server that has just been started may open its page a moment after its port
+		e.meter.Initial, err = e.meter.Read(ctx)
 	}
 	switch {
 	case errors.Is(err, gauge.ErrEnded), ctx.Err() != nil:
 		return nil // the probe reports both
 	case err != nil:
-		return errors.New(r.masker.With(mask.Found, err.Error()))
+		return errors.New(e.masker.With(mask.Found, err.Error()))
 	}
-	onlyOwn := r.cfg.Profile.Leak.Metrics == "" && !r.meter.InProcess
-	isOwn := func(name string) bool { _, is := r.meter.Initial[name]; return is }
+	onlyOwn := e.cfg.Profile.Leak.Metrics == "" && !e.meter.InProcess
+	isOwn := func(name string) bool { _, is := e.meter.Initial[name]; return is }
 	// A page may list a metric only once it has a value, so its names are checked when clients are connected.
-	if i := slices.IndexFunc(r.meter.Named, func(name string) bool { return !isOwn(name) }); i >= 0 && onlyOwn {
-		return fmt.Errorf("no gauge is named %s: --start gives descriptors, threads and memory, and any other needs --metrics URL", r.meter.Named[i])
+	if i := slices.IndexFunc(e.meter.Named, func(name string) bool { return !isOwn(name) }); i >= 0 && onlyOwn {
+		return fmt.Errorf("no gauge is named %s: --start gives descriptors, threads and memory, and any other needs --metrics URL", e.meter.Named[i])
 	}
 	return nil
 }

@@ -43,7 +43,7 @@ func Launch(ctx context.Context, suite *Suite, cfg *Config, o LaunchOptions) (*L
 	}
 	launched := *cfg
 	launched.launched = l
-	r, err := prepare(suite, launched)
+	e, err := newEnvironment(suite, launched)
 	if err != nil {
 		return nil, err
 	}
@@ -59,9 +59,9 @@ func Launch(ctx context.Context, suite *Suite, cfg *Config, o LaunchOptions) (*L
 	if l.Listening(ctx) {
 		return nil, fmt.Errorf("the target is not started at %s: %w", l.Address, ErrAddressInUse)
 	}
-	l.Masker = r.newMasker()
+	l.Masker = e.newMasker()
 	if suite.Refusal != nil {
-		l.Ask = launch.Admission(l.Ask, r.askForSession)
+		l.Ask = launch.Admission(l.Ask, e.askForSession)
 	}
 	if err := l.Start(ctx); err != nil {
 		return nil, err
@@ -73,14 +73,14 @@ func Launch(ctx context.Context, suite *Suite, cfg *Config, o LaunchOptions) (*L
 }
 
 // askForSession plays [Suite.Refusal] on a run that is only prepared.
-func (r *run) askForSession(ctx context.Context) (granted bool, refusal string) {
-	stop, err := r.connect(ctx)
+func (e *environment) askForSession(ctx context.Context) (granted bool, refusal string) {
+	stop, err := e.connect(ctx)
 	if err != nil {
 		return false, "" // the run reports it
 	}
 	defer stop()
-	ask := func(ctx context.Context, t *T) { refusal = r.suite.Refusal(ctx, t) }
-	res, _ := r.perform(ctx, Instance{Case: &Case{ID: r.suite.Name + "/ready", Run: ask}}, r.timing, 1)
+	ask := func(ctx context.Context, t *T) { refusal = e.suite.Refusal(ctx, t) }
+	res, _ := e.perform(ctx, Instance{Case: &Case{ID: e.suite.Name + "/ready", Run: ask}}, e.timing, 1)
 	return res.Verdict == Pass && refusal == "", refusal
 }
 

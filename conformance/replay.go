@@ -74,7 +74,7 @@ func (r *Replay) Configure(cfg Config) Config {
 }
 
 // writeReplay stores the replay of a result and returns its name relative to the result file.
-func (r *run) writeReplay(res CaseResult) (string, error) {
+func (r *recorder) writeReplay(res CaseResult) (string, error) {
 	laws := []string{}
 	for _, f := range res.Findings {
 		if f.Verdict == res.Verdict && !slices.Contains(laws, f.Law) {

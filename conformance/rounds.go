@@ -4,22 +4,22 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"maps"
 	"time"
 
 	"github.com/assay/assay/conformance/internal/campaign"
 	"github.com/assay/assay/conformance/internal/confirm"
 	"github.com/assay/assay/conformance/internal/crash"
-	"github.com/assay/assay/conformance/internal/pool"
+	"github.com/assay/assay/conformance/internal/plan"
+	"github.com/assay/assay/conformance/internal/schedule"
 )
 
 // rounds plays the rounds of a campaign; it is a [campaign.Runner].
 type rounds struct {
-	*run
+	*runner
 	generators []Instance
 }
 
-func (r *run) campaign(ctx context.Context, generators []Instance) {
+func (r *runner) campaign(ctx context.Context, generators []plan.Generator) {
 	cfg := campaign.Config{
 		For: r.cfg.For, Parallel: r.cfg.Parallel, Patience: r.timing.Case, Corpus: r.corpus, Coverage: &r.coverage, Health: &r.health,
 		BlameCrashes: r.suite.Death != "", Reported: &r.reported, Independent: r.suite.Clients,
@@ -27,14 +27,16 @@ func (r *run) campaign(ctx context.Context, generators []Instance) {
 	if r.cfg.Out != "" {
 		cfg.Replays = r.cfg.Out + "/replays"
 	}
-	for _, in := range generators {
+	played := rounds{runner: r}
+	for _, g := range generators {
+		in := r.cases.all[g.Case]
+		played.generators = append(played.generators, in)
 		cfg.Generators = append(cfg.Generators, campaign.Generator{
-			Case: in.Case.ID, Version: in.Version, Alone: in.Case.Alone, Endless: in.Case.Endless, Idles: in.Case.Idles && !in.Case.Alone,
-			Opens: in.Case.Opens,
+			Case: in.Case.ID, Version: in.Version, Alone: g.Alone, Endless: g.Endless, Idles: g.Idles, Opens: g.Opens,
 		})
 	}
-	if err := campaign.Run(ctx, rounds{r, generators}, cfg); err != nil {
-		r.faults = append(r.faults, err)
+	if err := campaign.Run(ctx, played, cfg); err != nil {
+		r.player.faults = append(r.player.faults, err)
 	}
 }
 
@@ -46,27 +48,63 @@ func (r rounds) instance(round campaign.Round) Instance {
 }
 
 func (r rounds) Attempt(ctx context.Context, round campaign.Round, n int) (CaseResult, bool) {
-	res, fault := r.attempt(ctx, attempt{in: r.instance(round), number: n})
+	res, fault := r.player.attempt(ctx, attempt{in: r.instance(round), number: n})
 	return res, fault == nil
 }
 
-func (r rounds) Confirm(ctx context.Context, round campaign.Round, first CaseResult) CaseResult {
-	if in := r.instance(round); in.Case.Lasts == 0 {
-		return r.settle(ctx, in, first)
+// confirm has the schedule confirm and explain the result of a round. It reports false if that has ended without a result.
+func (r rounds) confirm(ctx context.Context, round campaign.Round, first CaseResult, alone bool) (res CaseResult, done bool) {
+	in := r.instance(round)
+	job := plan.Single(0, flagsOf(in), alone)
+	if job.Once || !confirm.Suspicious(first) {
+		return first, alone
 	}
-	return first
+	d := &driver{runner: r.runner, instances: []Instance{in}, record: func(final CaseResult) { res, done = final, true }}
+	d.drive(ctx, schedule.Confirm(r.scheduleRules(), r.scheduleCases(in)[0], job, first), d.perform)
+	return res, done
+}
+
+func (r rounds) Confirm(ctx context.Context, round campaign.Round, first CaseResult) CaseResult {
+	res, _ := r.confirm(ctx, round, first, true)
+	return res
 }
 
 func (r rounds) ConfirmBeside(ctx context.Context, round campaign.Round, first CaseResult) (CaseResult, bool) {
-	in := r.instance(round)
-	if in.Case.Lasts > 0 {
-		return first, false
-	}
 	began := time.Now()
-	res, done := r.judgeBeside(ctx, &job{in: in, seen: first}, func() {}, make(pool.Slots, 1))
+	res, done := r.confirm(ctx, round, first, false)
 	// The search may have overloaded the target since the confirmation began.
 	overloaded := confirm.Timed(res) && r.throttle.BehindSince(began)
 	return res, done && !overloaded
+}
+
+// Kills has the schedule decide whether a round is to blame. A try of the shrinker differs from an attempt of a case in how long it may
+// take and waits, and it is not explained.
+func (r rounds) Kills(ctx context.Context, round campaign.Round, try *campaign.Try) (res CaseResult, killed bool) {
+	in := r.instance(round)
+	limited, cancel := context.WithDeadline(ctx, try.Until)
+	defer cancel()
+	d := &driver{runner: r.runner, instances: []Instance{in}, record: func(final CaseResult) { res, killed = final, true }}
+	d.drive(limited, schedule.Accuse(r.scheduleRules(), r.scheduleCases(in)[0]), func(_ context.Context, task schedule.Task, _ func()) schedule.Event {
+		switch a := task.Action.(type) {
+		case schedule.Play:
+			played, fault := r.player.attempt(limited, attempt{in: in, number: a.Number})
+			return schedule.Played{Result: played, Faulted: fault != nil}
+		case schedule.Check:
+			if d := r.target.check(ctx, in.ID(), time.Now().Add(try.Wait)); d != nil {
+				if try.DiedAfter(d.Details.(death).after); isSought(d, try.Key) {
+					return schedule.Checked{Death: d}
+				}
+			}
+			return schedule.Checked{}
+		case schedule.Blame:
+			details := a.Death.Details.(death)
+			return schedule.Blamed{Result: r.Crashed(a.Result, details.why, details.report, round.Steps)}
+		case schedule.Explain:
+			return schedule.Explained{Result: a.Result}
+		}
+		return d.perform(ctx, task, nil)
+	})
+	return res, killed
 }
 
 func (r rounds) WithoutRepeat(res CaseResult) CaseResult { return r.withoutRepeat(res) }
@@ -104,7 +142,7 @@ func (rounds) WornOut(res CaseResult) CaseResult {
 
 func (r rounds) Crashed(res CaseResult, why string, report *crash.Report, steps json.RawMessage) CaseResult {
 	res.Findings = nil
-	r.blameForDeath(&res, why, report)
+	r.target.blameForDeath(&res, why, report)
 	res.ReplaySteps = steps
 	return res
 }
@@ -115,19 +153,21 @@ func (r rounds) Untraced(res CaseResult) CaseResult {
 	return res
 }
 
-func (r rounds) Explain(ctx context.Context, res CaseResult) CaseResult { return r.explained(ctx, res) }
+func (r rounds) Explain(ctx context.Context, res CaseResult) CaseResult {
+	return r.explainer.explained(ctx, res)
+}
 
-func (r rounds) Record(res CaseResult) { r.record(res) }
+func (r rounds) Record(res CaseResult) { r.recorder.record(res) }
 
 func (r rounds) RecordSuspect(res CaseResult, reason string) {
-	res.ReplaySteps, res.Findings, res.Suspect, res.Output = crashSteps(res), nil, true, r.keptOutput()
+	res.ReplaySteps, res.Findings, res.Suspect, res.Output = crashSteps(res), nil, true, r.target.keptOutput()
 	res.Verdict, res.Reason, res.OutOfTime = Inconclusive, reason, false
-	r.record(res)
+	r.recorder.record(res)
 }
 
 func (r rounds) RecordRounds(generator int, last CaseResult, note string) {
 	last.ID, last.Notes = r.generators[generator].ID(), append(last.Notes, Note{Key: "rounds", Value: note})
-	r.record(last)
+	r.recorder.record(last)
 }
 
 func (r rounds) NotRun(generator int, reason string) CaseResult {
@@ -136,11 +176,8 @@ func (r rounds) NotRun(generator int, reason string) CaseResult {
 
 func (r rounds) Progress(round int, last CaseResult) {
 	if r.cfg.Progress != nil {
-		r.mu.Lock()
-		counts := maps.Clone(r.counts)
-		r.mu.Unlock()
-		r.cfg.Progress(Progress{Done: round, Counts: counts, Last: last, Search: new(r.coverage.Summary())})
+		r.cfg.Progress(Progress{Done: round, Counts: r.recorder.countsSoFar(), Last: last, Search: new(r.coverage.Summary())})
 	}
 }
 
-func (r rounds) CleanUp(ctx context.Context) { r.cleanUp(ctx, true) }
+func (r rounds) CleanUp(ctx context.Context) { r.player.cleanUp(ctx, true) }

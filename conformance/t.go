@@ -5,25 +5,12 @@ import (
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
-	"slices"
 	"strconv"
-	"strings"
-	"sync/atomic"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/pool"
 	"github.com/assay/assay/conformance/internal/transcript"
 
-	"github.com/assay/assay/conformance/internal/campaign"
 	"github.com/assay/assay/conformance/internal/casecontext"
-	"github.com/assay/assay/conformance/internal/gauge"
-	"github.com/assay/assay/conformance/internal/liveness"
-	"github.com/assay/assay/conformance/internal/mask"
-	"github.com/assay/assay/conformance/internal/stall"
-	"github.com/assay/assay/conformance/internal/syncmap"
-	"github.com/assay/assay/conformance/internal/transport"
-	"github.com/assay/assay/conformance/internal/words"
-	"github.com/assay/assay/spec"
 )
 
 // T is passed to a case to reach the target and report findings. Every wait has a deadline, traffic is recorded in the transcript, and
@@ -50,39 +37,6 @@ type T struct {
 	server      server
 }
 
-// environment is what all cases of a run share. But for the count and the findings it does not change while cases run.
-type environment struct {
-	reported  campaign.Keys // the checks that a campaign has seen fail
-	coverage  campaign.Coverage
-	corpus    *campaign.Corpus
-	shared    syncmap.Map         // by the generators
-	earlier   casecontext.Earlier // set before the cases that come last
-	made      atomic.Uint64       // how many Ts; attempts may repeat their number, names must not
-	health    liveness.Monitor
-	suite     *Suite
-	cfg       Config // nothing is left to a default; on the reference with its address and, unless another is given, its profile
-	dialer    *transport.Dialer
-	webSocket *transport.Dialer // to Reference.WebSocket
-	laws      *spec.Catalogue
-	caps      Capabilities
-	reference *Reference
-	masker    *mask.Masker
-	meter     *gauge.Meter
-	started   time.Time
-	testees   *pool.Processes        // of *Testee; nil unless the target is a testee's command
-	skipped   atomic.Pointer[string] // the first step that the current attempt of a replay has left out
-	atEnd     []func()               // added by the probe
-
-	maskOutput func(string) string // set by the probe; nil: the masker is enough
-	restart    func() bool         // for the probe; nil: the target has not died
-
-	adapters *pool.Processes // of *adapted
-	stalls   *stall.Detector
-	throttle *pool.Throttle
-
-	dictionary *words.Dictionary // nil under a Fuzzer, whose inputs alone decide their sessions
-}
-
 func newT(ctx context.Context, env *environment, a attempt) *T {
 	inst := a.in
 	var source rand.Source = rand.NewPCG(env.cfg.Seed, hash64(inst.ID()))
@@ -104,7 +58,7 @@ func newT(ctx context.Context, env *environment, a attempt) *T {
 	ctx = casecontext.With(ctx, casecontext.Case{ID: inst.ID(), Laws: inst.Case.Laws, Monitored: inst.Case.Monitored, Expected: expected})
 	ctx = casecontext.With(ctx, casecontext.Limits{AllowRemote: env.cfg.AllowRemote, TimeLimit: env.cfg.TimeLimit, Spare: env.cfg.spare(env.started)})
 	ctx = casecontext.With(ctx, casecontext.Search{
-		Coverage: &env.coverage, Corpus: env.corpus, Shared: &env.shared, Until: t.until(), End: inst.Case.end, Earlier: env.earlier,
+		Coverage: &env.coverage, Corpus: env.corpus, Shared: &env.shared, Until: t.until(), End: inst.Case.end, Earlier: inst.Case.earlier,
 		Listed: env.listed, Words: env.dictionary, Parallel: env.cfg.Parallel,
 	})
 	ctx = casecontext.With[casecontext.Pace](ctx, &t.pace)
@@ -214,32 +168,3 @@ func (t *T) Played(steps any) { t.shown.played = steps }
 
 // Rewind clears the transcript. A generator calls it before each session, so that the transcript shows only the session that it reports.
 func (t *T) Rewind() { t.record.Rewind() }
-
-// newMasker returns the masker of a run. The laws and the cases supply the words that evidence is made of.
-func (e *environment) newMasker(more ...string) *mask.Masker {
-	var words []string
-	for _, l := range e.laws.Laws(e.suite.Protocol) {
-		words = append(words, l.Statement)
-	}
-	for _, c := range e.suite.Cases {
-		words = append(words, c.ID, c.Title)
-	}
-	secrets := slices.Concat(e.cfg.Profile.AllSecrets(), e.suite.Secrets, mask.InCommand(e.cfg.Target.Command), more)
-	if e.cfg.Target.Command == "" {
-		secrets = append(secrets, mask.InRequest(e.cfg.Target.Spec, "")...)
-	}
-	if !e.cfg.Target.Reference() {
-		secrets = append(secrets, mask.InEnvironment()...)
-	}
-	secrets = append(secrets, e.cfg.watchedSecrets...)
-	if l := e.cfg.launched; l != nil {
-		secrets, words = append(secrets, mask.InCommand(l.Command)...), append(words, "tcp://"+l.Address)
-	}
-	// A header or a variable may repeat an address, which does not make that a secret.
-	words = append(words, e.cfg.Target.Scheme+"://"+e.cfg.Target.Address+"/", "http://"+e.cfg.Listen+"/")
-	m := mask.New(secrets, strings.Join(words, "\n"))
-	if e.cfg.Target.Address != "" && !e.suite.Clients && !e.cfg.Target.Reference() {
-		m.Server = &mask.Server{Nonce: e.cfg.Nonce}
-	}
-	return m
-}

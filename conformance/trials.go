@@ -32,6 +32,8 @@ func (t *T) TryCase(ctx context.Context, in Instance) CaseResult {
 
 func (t *T) try(ctx context.Context, in Instance) CaseResult {
 	t.children.turn.Started() // the trial may have to wait for it
+	c := *in.Case
+	c.earlier, in.Case = t.inst.Case.earlier, &c
 	res, fault := t.env.play(ctx, attempt{in: in, timing: t.pace.timing, patience: t.pace.patience, number: t.attempt})
 	if fault != nil {
 		t.trials.fault.Store(fault)

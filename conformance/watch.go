@@ -63,13 +63,13 @@ func Watch(ctx context.Context, w *Watcher, cfg Config, o WatchOptions) (*Result
 	suite := *w.Suite
 	suite.Cases, suite.Alive, suite.Death, suite.OwnWebSocket = w.cases(), nil, "", true
 	suite.Crash = cmp.Or(w.Suite.Death, w.Suite.Crash)
-	_, watched, _ := strings.Cut(cfg.Command, " -- ")
-	cfg.watchedSecrets = append(mask.Find(cfg.Command), mask.InCommand(watched)...)
+	_, command, _ := strings.Cut(cfg.Command, " -- ")
+	cfg.watchedSecrets = append(mask.Find(cfg.Command), mask.InCommand(command)...)
 	r, err := prepare(&suite, cfg)
 	if err != nil {
 		return nil, err
 	}
-	r.watched = true
+	r.recorder.watch = &watched{}
 	release, err := r.lock()
 	defer release()
 	if err != nil {
@@ -85,14 +85,14 @@ func Watch(ctx context.Context, w *Watcher, cfg Config, o WatchOptions) (*Result
 		return nil, err
 	}
 	defer listener.Close()
-	closeResult, err := r.createResult()
+	closeResult, err := r.recorder.createResult()
 	if err != nil {
 		return nil, err
 	}
 	defer closeResult()
 
 	log := relay.NewLog(r.laws, r.newMasker, o.Say)
-	x := &watching{run: r, address: listener.Addr(), log: log, folder: o.Record, monitor: w.NewMonitor(MonitorConfig{
+	x := &watching{runner: r, address: listener.Addr(), log: log, folder: o.Record, monitor: w.NewMonitor(MonitorConfig{
 		Timing: r.timing, Bodies: o.Bodies, AllProducers: o.AllProducers, Found: log.Found, Secret: log.Secret, Unread: log.PartNotJudged,
 		Refused: log.Refused, Record: o.Record != "",
 	})}
@@ -116,7 +116,7 @@ func Watch(ctx context.Context, w *Watcher, cfg Config, o WatchOptions) (*Result
 
 // watching is the state of one watch.
 type watching struct {
-	*run
+	*runner
 	address net.Addr
 	relay   *relay.Relay
 	monitor Monitor
@@ -127,8 +127,8 @@ type watching struct {
 	deaths   int
 }
 
-// A recorder is a monitor that keeps the traffic.
-type recorder interface {
+// A recording is a monitor that keeps the traffic.
+type recording interface {
 	SaveRecording(dir string, mask func(string) string) ([]Note, error)
 }
 
@@ -137,7 +137,7 @@ func (r *watching) prepareFolder() error {
 	if r.folder == "" {
 		return nil
 	}
-	if _, records := r.monitor.(recorder); !records {
+	if _, records := r.monitor.(recording); !records {
 		return fmt.Errorf("a watch of %s cannot record", r.suite.Name)
 	}
 	if err := os.MkdirAll(r.folder, 0o755); err != nil {
@@ -163,7 +163,7 @@ func (r *watching) dial(ctx context.Context) (transport.Stream, error) {
 	}
 	r.reviving.Lock()
 	defer r.reviving.Unlock()
-	if r.deaths < maxRevivals && r.refuses(ctx) {
+	if r.deaths < maxRevivals && r.target.refuses(ctx) {
 		r.died()
 		if err := r.cfg.Revive(ctx); err != nil {
 			return nil, err
@@ -174,8 +174,8 @@ func (r *watching) dial(ctx context.Context) (transport.Stream, error) {
 
 func (r *watching) died() {
 	r.deaths++
-	r.awaitExit()
-	r.keepOutput(CaseResult{})
+	r.target.awaitExit()
+	r.target.keepOutput(CaseResult{})
 }
 
 func (w *Watcher) cases() (cases []Case) {
@@ -192,7 +192,7 @@ func (w *Watcher) cases() (cases []Case) {
 }
 
 // listenForClients listens once the target is known to be there, and to be somebody else.
-func (r *run) listenForClients(ctx context.Context, address string) (net.Listener, error) {
+func (r *runner) listenForClients(ctx context.Context, address string) (net.Listener, error) {
 	limited, cancel := context.WithTimeout(ctx, 5*r.timing.Reply)
 	defer cancel()
 	server, err := r.dialer.Dial(limited)
@@ -215,34 +215,34 @@ func (r *watching) conclude(ctx context.Context, commandErr error) (*Result, err
 	accepted, fromClients, fromServer := r.relay.Traffic()
 	// A login that the traffic has shown may also be on the command line, or in what the target printed.
 	r.masker = r.log.Masker()
-	r.cfg.Command, r.lastOutput = r.masker.Text(r.cfg.Command), splitLines(r.masker.Text(strings.Join(r.lastOutput, "\n")))
+	r.cfg.Command, r.target.lastOutput = r.masker.Text(r.cfg.Command), splitLines(r.masker.Text(strings.Join(r.target.lastOutput, "\n")))
 	traffic := fmt.Sprintf("%s; %s from clients, %s from the server",
 		english.Plural(accepted, "connection", ""), humanize.Bytes(fromClients), humanize.Bytes(fromServer))
 	r.caps.Behaviour = append([]Note{{Key: "traffic", Value: traffic}}, r.log.Notes()...)
 	var unsaved error
 	if r.folder != "" {
 		var notes []Note
-		notes, unsaved = r.monitor.(recorder).SaveRecording(r.folder, r.masker.Text)
+		notes, unsaved = r.monitor.(recording).SaveRecording(r.folder, r.masker.Text)
 		r.caps.Behaviour = append(r.caps.Behaviour, notes...)
 	}
 	r.caps.Caveat = r.log.Refusals()
-	r.connections, r.unread = accepted, r.log.Unread
+	r.recorder.watch.connections, r.recorder.watch.unread = accepted, r.log.Unread
 	if m, records := r.monitor.(interface{ Usage() *result.Usage }); records {
-		r.usage = evidence.MaskedUsage(m.Usage(), r.masker)
+		r.recorder.watch.usage = evidence.MaskedUsage(m.Usage(), r.masker)
 	}
-	r.header(ctx, false)
-	if r.cfg.launched != nil && r.refuses(ctx) {
+	r.recorder.header(ctx, false)
+	if r.cfg.launched != nil && r.target.refuses(ctx) {
 		r.died()
 	}
 	r.health.Crashes.Collect(nil)
 	judged := len(r.log.Sightings) > 0
-	for _, in := range r.instances {
+	for _, in := range r.cases.all {
 		judged = judged || r.monitor.Checked(in.Case.side, in.Case.Laws[0]) > 0
-		r.record(r.watchedCase(ctx, in))
+		r.recorder.record(r.watchedCase(ctx, in))
 	}
-	r.recordDeaths()
+	r.recordUnblamed()
 	switch {
-	case r.failsAnew():
+	case r.recorder.failsAnew():
 	case r.deaths > 0:
 		r.health.Stop("the started target died while it was watched")
 	case accepted == 0:
@@ -264,7 +264,7 @@ func withCause(reason string, err error) string {
 }
 
 // failsAnew reports whether a case has failed that the baseline does not excuse.
-func (r *run) failsAnew() bool {
+func (r *recorder) failsAnew() bool {
 	if r.cfg.Baseline == nil || r.cfg.Accept {
 		return r.counts[Fail] > 0
 	}
@@ -293,7 +293,7 @@ func (r *watching) watchedCase(ctx context.Context, in Instance) CaseResult {
 		}
 	}
 	res, fault := r.perform(ctx, Instance{Case: &c}, r.timing, 1)
-	r.noteFault(fault)
+	r.player.noteFault(fault)
 	return res
 }
 

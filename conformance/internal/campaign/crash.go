@@ -138,38 +138,18 @@ func (c *campaign[R]) playEachAlone(ctx context.Context, rounds []*round[R]) (di
 // shrinkCrash reduces the steps of a round to the fewest that kill a target which has just been started. It reports false if even
 // all of them do not within wait. With a key, only that crash counts.
 func (c *campaign[R]) shrinkCrash(ctx context.Context, o *round[R], key string, wait time.Duration) bool {
-	limited, cancel := context.WithTimeout(ctx, c.Health.Triggers.Left(key))
-	defer cancel()
-	settling := c.Health.Suspects.Settling
+	try := &Try{Key: key, Until: time.Now().Add(c.Health.Triggers.Left(key)), Wait: wait, settling: c.Health.Suspects.Settling}
 	least := c.runner.Describe(o.res).Steps
 	kills := func(steps json.RawMessage) bool {
 		o.Steps, o.Until = steps, time.Time{}
-		// The first death may be the late effect of the try before. The second is of a target that has just been started.
-		var crashed R
-		for range 2 {
-			if !c.Health.Going(limited) {
-				return false
-			}
-			res, ok := c.runner.Attempt(limited, o.Round, 2)
-			ended := time.Now()
-			alive, why := c.Health.Survives(ctx, ended.Add(wait))
-			if !ok || alive {
-				return false
-			}
-			// Most tries do not kill, and need not wait much longer than one that did.
-			wait = min(settling, 2*time.Since(ended)+settling/30)
-			c.Health.MarkDead(ctx, why)
-			report := c.Health.LastCrash()
-			if key != "" && key != crash.KeyOf(report) || limited.Err() != nil {
-				return false
-			}
-			crashed = c.runner.Crashed(res, why, report, steps)
+		res, killed := c.runner.Kills(ctx, o.Round, try)
+		if killed {
+			o.res, least = res, steps
 		}
-		o.res, least = crashed, steps
-		return true
+		return killed
 	}
 	// What a generator did beside its sessions, such as shrinking, is only in the whole round.
-	if !kills(least) && (least == nil || !kills(nil)) || c.Health.DiesWhenIdle(ctx) {
+	if !kills(least) && (least == nil || !kills(nil)) {
 		return false
 	}
 	if least != nil {

@@ -48,11 +48,7 @@ func (c *campaign[R]) confirm(ctx context.Context, o *round[R]) R {
 	if c.runner.Describe(o.res).Listed {
 		return c.runner.WithoutRepeat(o.res)
 	}
-	res := c.runner.Confirm(ctx, o.Round, o.res)
-	if c.Health.Dead() != "" {
-		return res
-	}
-	return c.runner.Explain(ctx, res)
+	return c.runner.Confirm(ctx, o.Round, o.res)
 }
 
 // confirmAlone confirms and records the findings of a round, with nothing else running.

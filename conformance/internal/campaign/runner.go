@@ -16,12 +16,14 @@ import (
 type Runner[R any] interface {
 	// Attempt plays a round once. With ok false the runner itself was at fault.
 	Attempt(ctx context.Context, round Round, attempt int) (res R, ok bool)
-	// Confirm repeats a round, with no other on the same target, and returns the result that holds.
+	// Confirm repeats a round, with no other on the same target, and returns the result that holds, with its causes.
 	Confirm(ctx context.Context, round Round, first R) R
-	// ConfirmBeside is Confirm and Explain while other rounds run. Unless done, the round has to be confirmed alone.
+	// ConfirmBeside is Confirm while other rounds run. Unless done, the round has to be confirmed alone.
 	ConfirmBeside(ctx context.Context, round Round, first R) (res R, done bool)
-	// WithoutRepeat stands for Confirm and Explain where the outcome is Listed.
+	// WithoutRepeat stands for Confirm where the outcome is Listed.
 	WithoutRepeat(first R) R
+	// Kills reports whether a round is to blame for killing the target, and returns its result as Crashed does.
+	Kills(ctx context.Context, round Round, try *Try) (res R, killed bool)
 	Describe(R) Outcome
 	// WornOut returns an undecided round as the result of a generator whose earlier rounds were clean.
 	WornOut(res R) R
@@ -65,6 +67,18 @@ type Round struct {
 	End       time.Time       // of the search, as far as it is known; it holds only with Until
 	Alone     bool
 }
+
+// A Try has the limits within which rounds are tried for a crash.
+type Try struct {
+	Key   string        // of the crash; empty: any death counts
+	Until time.Time     // after which nothing is played
+	Wait  time.Duration // for a death after a round
+
+	settling time.Duration
+}
+
+// DiedAfter notes how long after a round the target has died. Most tries do not kill, and need not wait much longer than one that did.
+func (t *Try) DiedAfter(d time.Duration) { t.Wait = min(t.settling, 2*d+t.settling/30) }
 
 // A Class is a verdict, as far as a campaign needs it.
 type Class int

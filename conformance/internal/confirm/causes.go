@@ -1,8 +1,8 @@
 package confirm
 
 import (
+	"maps"
 	"slices"
-	"sync"
 
 	"github.com/assay/assay/conformance/result"
 )
@@ -11,10 +11,7 @@ import (
 const establishedAfter = 2
 
 // Causes counts the cases in which each fault has been confirmed.
-type Causes struct {
-	mu        sync.Mutex
-	confirmed map[Cause]int
-}
+type Causes map[Cause]int
 
 // A Cause is what a finding says of its fault, before or after the experiments that explain it.
 type Cause struct {
@@ -37,21 +34,17 @@ func CausesOf(res result.CaseResult, explained bool) (all []Cause) {
 	return all
 }
 
-// Add counts a case in which they have been confirmed.
-func (c *Causes) Add(found []Cause) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.confirmed == nil {
-		c.confirmed = map[Cause]int{}
-	}
+// With returns the counts with one more case, in which these have been confirmed. It leaves c as it is.
+func (c Causes) With(found []Cause) Causes {
+	more := Causes{}
+	maps.Copy(more, c)
 	for _, one := range found {
-		c.confirmed[one]++
+		more[one]++
 	}
+	return more
 }
 
 // Established reports whether other cases have confirmed each of them often enough.
-func (c *Causes) Established(found []Cause) bool {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return found != nil && !slices.ContainsFunc(found, func(one Cause) bool { return one.headline == "" || c.confirmed[one] < establishedAfter })
+func (c Causes) Established(found []Cause) bool {
+	return found != nil && !slices.ContainsFunc(found, func(one Cause) bool { return one.headline == "" || c[one] < establishedAfter })
 }

@@ -35,69 +35,6 @@ func Timed(c result.CaseResult) bool {
 // Silent reports whether the case ended because something did not come.
 func Silent(c result.CaseResult) bool { return Unsure(c) || c.Verdict == result.Fail && Timed(c) }
 
-// A Repeat plays a case again. With stop, its result is the outcome as it is.
-type Repeat func(Patience) (res result.CaseResult, stop bool)
-
-// maxClaims is how often a repeat may bring another result that needs confirming, as when a doubt turns into a finding.
-const maxClaims = 3
-
-// Outcome returns the outcome of a case whose first result is suspicious. A finding stands if it comes again with the patience that it
-// calls for. moved says that it did not, which is never a fail.
-func Outcome(claim result.CaseResult, again Repeat) (res result.CaseResult, moved bool) {
-	if claim.Reused {
-		// What earlier cases left in the process may have caused it.
-		fresh, stop := again(Usual)
-		if !Suspicious(fresh) {
-			fresh.Notes = append(fresh.Notes, result.Note{Key: "reused process", Value: fmt.Sprintf("%s in a process that had run other cases: %s", claim.Verdict, claim.Reason)})
-		}
-		if stop || !Suspicious(fresh) {
-			return fresh, false
-		}
-		claim = fresh
-	}
-	for n := 1; ; n++ {
-		with := needed(claim)
-		next, stop := again(with)
-		if !stop && Unsure(next) && !Unsure(claim) { // a doubt neither confirms nor refutes
-			with = Patience{degree: utmost}
-			next, stop = again(with)
-		}
-		change := fmt.Sprintf("%s at first, %s at %v", claim.Verdict, next.Verdict, with)
-		switch same := next.Verdict == claim.Verdict; {
-		case stop, Unsure(claim) && !Suspicious(next):
-			return next, false
-		case same && needed(next).degree <= with.degree:
-			if Timed(next) {
-				next.Timing = "steady"
-			}
-			return next, false
-		case n < maxClaims && (same || Unsure(claim) || Suspicious(next) && Timed(claim)):
-			claim = next
-		case Timed(claim) && !Suspicious(next):
-			return afterAStall(claim, next, change, again)
-		default:
-			return Moved(claim, next, change), true
-		}
-	}
-}
-
-// afterAStall settles a finding that more patience has cleared. If it stays away twice at the usual deadlines too, the target stood
-// still once, and the report says so. Otherwise the target is slower than those deadlines allow.
-func afterAStall(claim, last result.CaseResult, change string, again Repeat) (res result.CaseResult, moved bool) {
-	for range 2 {
-		next, stop := again(Usual)
-		if stop {
-			return next, false
-		}
-		if Suspicious(next) {
-			return Moved(claim, next, change), true
-		}
-		last = next
-	}
-	last.Timing, last.Notes = "sensitive", append(last.Notes, result.Note{Key: "stall", Value: change + ", and twice at the usual deadlines"})
-	return last, false
-}
-
 // Moved is the doubt that remains when a verdict did not hold.
 func Moved(first, last result.CaseResult, change string) result.CaseResult {
 	switch {

@@ -1,7 +1,6 @@
 package confirm
 
 import (
-	"github.com/assay/assay/conformance/internal/liveness"
 	"github.com/assay/assay/conformance/profile"
 	"github.com/assay/assay/conformance/result"
 )
@@ -33,6 +32,9 @@ var (
 	ForSlowMachine = Patience{degree: utmost, strict: true}
 )
 
+// UtmostScale multiplies the reply deadline of the last wait for an answer.
+const UtmostScale = 10
+
 // repeatedCase multiplies the deadline of a whole case that is repeated. No verdict rests on it, so it can be generous.
 const repeatedCase = 4
 
@@ -44,7 +46,7 @@ func (p Patience) Of(t profile.Timing) profile.Timing {
 	longer := t.Scaled(2)
 	longer.Case = repeatedCase * t.Case
 	if p.Utmost() {
-		longer.Reply, longer.Case = liveness.Patience*t.Reply, liveness.Patience*t.Case
+		longer.Reply, longer.Case = UtmostScale*t.Reply, UtmostScale*t.Case
 	}
 	if p.strict {
 		longer.Close = t.Close

@@ -10,13 +10,14 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/confirm"
 	"github.com/assay/assay/conformance/internal/crash"
 	"github.com/assay/assay/conformance/internal/longlock"
 	"github.com/assay/assay/conformance/result"
 )
 
 // Patience multiplies the deadlines of the last health check: a target that is busy for a while is not dead.
-const Patience = 10
+const Patience = confirm.UtmostScale
 
 // silentLimit is how many cases in a row may get no answer before the target's health is checked.
 const silentLimit = 4

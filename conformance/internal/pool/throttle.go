@@ -21,6 +21,7 @@ type Throttle struct {
 	answers, slow int
 	lowered       time.Time
 	behind        time.Time // when the target was last seen to be
+	setbacks      int
 }
 
 // NewThrottle returns a throttle that begins at its highest limit.
@@ -61,6 +62,7 @@ func (t *Throttle) FellBehind(began time.Time) {
 
 func (t *Throttle) fellBehind(began time.Time) {
 	t.behind = time.Now()
+	t.setbacks++
 	// What began under a higher limit says nothing about this one.
 	if !began.Before(t.lowered) {
 		t.limit, t.lowered = min(t.most, max(leastLimit, t.limit/2)), t.behind
@@ -72,4 +74,11 @@ func (t *Throttle) BehindSince(then time.Time) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return !t.behind.IsZero() && !t.behind.Before(then)
+}
+
+// Setbacks returns how often the target has been seen to be behind.
+func (t *Throttle) Setbacks() int {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.setbacks
 }
