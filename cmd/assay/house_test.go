@@ -119,7 +119,10 @@ func TestFloors(t *testing.T) {
 // The runner's machinery knows no case, and the test helpers bring no report writer into a user's build.
 func TestPackagesStayApart(t *testing.T) {
 	apart := map[string][]string{}
-	for _, name := range []string{"transport", "campaign", "liveness", "shell", "caseglob", "memo", "userkey", "input", "oneline", "shrink"} {
+	for _, name := range []string{
+		"transport", "campaign", "liveness", "shell", "caseglob", "memo", "userkey", "input", "oneline", "shrink",
+		"plan", "schedule", "confirm",
+	} {
 		apart["conformance/internal/"+name] = []string{"conformance", "conformance/suitetest"}
 	}
 	apart["conformance/internal/transport"] = append(apart["conformance/internal/transport"], "spec", "corpus")
@@ -215,5 +218,28 @@ func TestPropertyTestsAreSeeded(t *testing.T) {
 		if slices.Contains(imports, "pgregory.net/rapid") && !slices.Contains(imports, module+tiers) {
 			t.Errorf("the tests of %s draw a random seed: import %s", p.ImportPath, tiers)
 		}
+	}
+}
+
+// What a run decides can be explored state by state only as long as it has no I/O, clock or lock.
+func TestDecisionsOfTheRunnerArePure(t *testing.T) {
+	pure := []string{"conformance/internal/plan", "conformance/internal/schedule", "conformance/internal/confirm"}
+	// Of json, profile and result they use only types and their methods.
+	allowed := append([]string{"cmp", "fmt", "maps", "path", "slices", "encoding/json", "conformance/profile", "conformance/result"}, pure...)
+	found := 0
+	for _, p := range packages(t) {
+		at := strings.TrimPrefix(p.ImportPath, module)
+		if !slices.Contains(pure, at) {
+			continue
+		}
+		found++
+		for _, imported := range p.Imports {
+			if !slices.Contains(allowed, strings.TrimPrefix(imported, module)) {
+				t.Errorf("%s imports %s", at, imported)
+			}
+		}
+	}
+	if found != len(pure) {
+		t.Errorf("found %d of %v", found, pure)
 	}
 }

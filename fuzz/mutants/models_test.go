@@ -17,7 +17,7 @@ import (
 // The mutants of a model are in its package's testdata/mutants, with one entry for each function that a mutant edits. The package's own
 // tests say which invariant must see each; see model/internal/mutanttest.
 
-var largeModels = []string{"bus.yaml", "reducer.yaml", "cluster.yaml", "pair.yaml"}
+var largeModels = []string{"bus.yaml", "reducer.yaml", "cluster.yaml", "pair.yaml", "schedule.yaml"}
 
 func TestMutantsOfModelsAreCaught(t *testing.T) { catchInModels(t, false) }
 
@@ -35,6 +35,8 @@ func catchInModels(t *testing.T, large bool) {
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no mutants of models: %v", err)
 	}
+	// The runner's schedule is explored like a model.
+	files = append(files, filepath.Join(root, "conformance/internal/schedule/testdata/mutants/schedule.yaml"))
 	byPackage := map[string][]Mutant{}
 	for _, file := range files {
 		if slices.Contains(largeModels, filepath.Base(file)) != large {

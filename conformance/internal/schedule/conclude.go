@@ -70,7 +70,7 @@ func (m *Machine) controlPlayed(j *job, res result.CaseResult) {
 
 func (m *Machine) explainAndRecord(j *job) {
 	if m.now.ended() || !m.rules.Explainable(j.final) {
-		m.explained(j, Explained{Result: j.final})
+		m.explained(j, j.final)
 		return
 	}
 	// The experiments change the findings of the result that they are given.
@@ -79,16 +79,12 @@ func (m *Machine) explainAndRecord(j *job) {
 	j.state, j.due = explaining, &Explain{Result: res}
 }
 
-func (m *Machine) explained(j *job, e Explained) {
-	if j.state == comparing {
-		m.compared(j, e)
-		return
-	}
+func (m *Machine) explained(j *job, res result.CaseResult) {
 	var causes []confirm.Cause
-	if confirm.Accuses(e.Result) {
-		causes = append(confirm.CausesOf(j.final, false), confirm.CausesOf(e.Result, true)...)
+	if confirm.Accuses(res) {
+		causes = append(confirm.CausesOf(j.final, false), confirm.CausesOf(res, true)...)
 	}
-	m.record(j, e.Result, causes)
+	m.record(j, res, causes)
 }
 
 func (m *Machine) record(j *job, res result.CaseResult, causes []confirm.Cause) {

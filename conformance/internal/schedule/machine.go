@@ -103,7 +103,11 @@ func (m *Machine) handle(j *job, e Event) {
 	case Blamed:
 		m.conclude(j, e.Result)
 	case Explained:
-		m.explained(j, e)
+		if j.state == comparing {
+			m.compared(j, e)
+		} else {
+			m.explained(j, e.Result)
+		}
 	case GroupPlayed:
 		m.groupPlayed(j, e.Killed)
 	case Stopped:
