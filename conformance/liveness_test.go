@@ -3,6 +3,7 @@ package conformance_test
 import (
 	"context"
 	"fmt"
+	"io"
 	"math/rand/v2"
 	"net"
 	"os"
@@ -20,8 +21,6 @@ import (
 	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/suitetest"
-	"github.com/assay/assay/conformance/suitetest/peer"
-	"github.com/assay/assay/spec/testtier"
 )
 
 // A lateTarget dies a while after it was poisoned.
@@ -32,7 +31,7 @@ func (l *lateTarget) poison(context.Context, *conformance.T) {
 }
 
 func (l *lateTarget) alive(_ context.Context, t *conformance.T) {
-	if at := l.diesAt.Load(); at != nil && time.Now().After(*at) {
+	if at := l.diesAt.Load(); at != nil && !time.Now().Before(*at) {
 		t.Inconclusive("refused")
 	}
 }
@@ -80,8 +79,7 @@ func withVerdict(res *conformance.Result, v conformance.Verdict) (ids []string) 
 func TestLateDeathIsNotGreen(t *testing.T) {
 	t.Parallel()
 	for _, by := range []string{"the last case", "the cleanup", "the last case, with a baseline"} {
-		t.Run(by, func(t *testing.T) {
-			t.Parallel()
+		virtual.Run(t, by, func(t *testing.T) {
 			l, cfg := new(lateTarget), lateConfig(t)
 			suite, suspect := l.suite(conformance.Case{ID: "first", Run: l.alive}, conformance.Case{ID: "last", Run: l.poison}), "first: last, first"
 			switch by {
@@ -105,26 +103,28 @@ func TestLateDeathIsNotGreen(t *testing.T) {
 
 // As in a replay, and in a load test.
 func TestOnlyCaseIsBlamedForALateDeath(t *testing.T) {
-	t.Parallel()
-	l := new(lateTarget)
-	c := suitetest.One(t, l.suite(conformance.Case{ID: "late/only", Run: l.poison}), lateConfig(t), "late/only")
-	if c.Verdict != conformance.Fail || !strings.Contains(c.Findings[0].Seen, "unconfirmed") {
-		t.Error(suitetest.Told(c))
-	}
+	synctest.Test(t, func(t *testing.T) {
+		l := new(lateTarget)
+		c := suitetest.One(t, l.suite(conformance.Case{ID: "late/only", Run: l.poison}), lateConfig(t), "late/only")
+		if c.Verdict != conformance.Fail || !strings.Contains(c.Findings[0].Seen, "unconfirmed") {
+			t.Error(suitetest.Told(c))
+		}
+	})
 }
 
 func TestProbeThatKillsLateIsAnError(t *testing.T) {
-	t.Parallel()
-	l := new(lateTarget)
-	suite := l.suite(conformance.Case{ID: "none", Run: l.alive})
-	suite.Probe = func(ctx context.Context, t *conformance.T) conformance.Capabilities {
-		t.Event("probe", "asks")
-		l.poison(ctx, t)
-		return conformance.Capabilities{}
-	}
-	if _, err := conformance.Probe(t.Context(), suite, lateConfig(t)); err == nil || !strings.Contains(err.Error(), "no longer answers") {
-		t.Errorf("error %v", err)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		l := new(lateTarget)
+		suite := l.suite(conformance.Case{ID: "none", Run: l.alive})
+		suite.Probe = func(ctx context.Context, t *conformance.T) conformance.Capabilities {
+			t.Event("probe", "asks")
+			l.poison(ctx, t)
+			return conformance.Capabilities{}
+		}
+		if _, err := conformance.Probe(t.Context(), suite, lateConfig(t)); err == nil || !strings.Contains(err.Error(), "no longer answers") {
+			t.Errorf("error %v", err)
+		}
+	})
 }
 
 func TestRestartFindsTheCaseOfALateDeath(t *testing.T) {
@@ -174,81 +174,83 @@ func TestTargetThatDiesByItselfBlamesNobody(t *testing.T) {
 }
 
 func TestCrashByAnExperimentAfterARestartIsNotTheNextCase(t *testing.T) {
-	t.Parallel()
-	l, cfg := new(lateTarget), lateConfig(t)
-	cfg.Revive = l.revive
-	faulty := func(ctx context.Context, t *conformance.T) {
-		t.Explain(func(t *conformance.T, f conformance.Finding) conformance.Explanation {
-			l.diesAt.Store(new(time.Now().Add(-time.Second)))
-			t.Killed()
-			l.poison(ctx, t)
-			return conformance.Explanation{Symptom: f.Symptom}
-		})
-		t.Broken(conformance.Break{Law: "STOMP-SEND-004", Reason: "it is faulty"})
-	}
-	var repeated atomic.Bool
-	innocent := func(ctx context.Context, t *conformance.T) {
-		if !repeated.Swap(true) {
-			t.Inconclusive("a doubt, so that it is judged again")
+	synctest.Test(t, func(t *testing.T) {
+		l, cfg := new(lateTarget), lateConfig(t)
+		cfg.Revive = l.revive
+		faulty := func(ctx context.Context, t *conformance.T) {
+			t.Explain(func(t *conformance.T, f conformance.Finding) conformance.Explanation {
+				l.diesAt.Store(new(time.Now().Add(-time.Second)))
+				t.Killed()
+				l.poison(ctx, t)
+				return conformance.Explanation{Symptom: f.Symptom}
+			})
+			t.Broken(conformance.Break{Law: "STOMP-SEND-004", Reason: "it is faulty"})
 		}
-		l.outlast(ctx, t)
-	}
-	suite := l.suite(conformance.Case{ID: "faulty", Run: faulty, Alone: true}, conformance.Case{ID: "innocent", Run: innocent, Alone: true})
-	if failed := withVerdict(suitetest.Whole(t, suite, cfg, time.Minute), conformance.Fail); !slices.Equal(failed, []string{"faulty"}) {
-		t.Errorf("failed: %v", failed)
-	}
+		var repeated atomic.Bool
+		innocent := func(ctx context.Context, t *conformance.T) {
+			if !repeated.Swap(true) {
+				t.Inconclusive("a doubt, so that it is judged again")
+			}
+			l.outlast(ctx, t)
+		}
+		suite := l.suite(conformance.Case{ID: "faulty", Run: faulty, Alone: true}, conformance.Case{ID: "innocent", Run: innocent, Alone: true})
+		if failed := withVerdict(suitetest.Whole(t, suite, cfg, time.Minute), conformance.Fail); !slices.Equal(failed, []string{"faulty"}) {
+			t.Errorf("failed: %v", failed)
+		}
+	})
 }
 
 func TestCloseByACrashIsNoPass(t *testing.T) {
-	testtier.Slow(t)
-	t.Parallel()
 	for _, restarts := range []bool{true, false} {
-		l, cfg := new(lateTarget), lateConfig(t)
-		connected, crashed := make(chan struct{}), make(chan struct{})
-		cfg.Parallel, cfg.Target = 2, suitetest.Target(t, "tcp://"+peer.Serve(t, peer.Nth(func(n int64) peer.Handler {
-			if n > 1 {
-				return peer.Silent
-			}
-			return func(*net.TCPConn, <-chan struct{}) {
+		virtual.Run(t, fmt.Sprint("restarts ", restarts), func(t *testing.T) {
+			l, cfg := new(lateTarget), lateConfig(t)
+			connected, crashed := make(chan struct{}), make(chan struct{})
+			var served atomic.Bool
+			cfg.Parallel, cfg.Target = 2, suitetest.Target(t, "tcp://"+virtual.Serve(t, func(c network.Conn) {
+				if served.Swap(true) {
+					_, _ = io.Copy(io.Discard, c)
+					return
+				}
 				close(connected)
 				<-crashed
+			}))
+			if restarts {
+				cfg.Revive = l.revive
 			}
-		})))
-		if restarts {
-			cfg.Revive = l.revive
-		}
-		crash := sync.OnceFunc(func() { close(crashed) })
-		crashes := func(context.Context, *conformance.T) {
-			<-connected
-			l.diesAt.Store(new(time.Now()))
-			crash()
-		}
-		expectsClose := func(ctx context.Context, t *conformance.T) {
-			c := t.Dial("a")
-			c.Next(ctx, time.Now().Add(time.Second))
-			if how, _ := c.Ending(); how == conformance.Open {
-				t.Broken(conformance.Break{Law: "STOMP-SEND-004", Reason: "it must close"})
+			crash := sync.OnceFunc(func() { close(crashed) })
+			crashes := func(context.Context, *conformance.T) {
+				<-connected
+				l.diesAt.Store(new(time.Now()))
+				crash()
 			}
-		}
-		suite := l.suite(conformance.Case{ID: "crashes", Run: crashes}, conformance.Case{ID: "expects-close", Run: expectsClose})
-		if res := suitetest.Whole(t, suite, cfg, time.Minute); slices.Contains(withVerdict(res, conformance.Pass), "expects-close") {
-			t.Errorf("with restarts %v, it passes", restarts)
-		}
+			expectsClose := func(ctx context.Context, t *conformance.T) {
+				c := t.Dial("a")
+				c.Next(ctx, time.Now().Add(time.Second))
+				if how, _ := c.Ending(); how == conformance.Open {
+					t.Broken(conformance.Break{Law: "STOMP-SEND-004", Reason: "it must close"})
+				}
+			}
+			suite := l.suite(conformance.Case{ID: "crashes", Run: crashes}, conformance.Case{ID: "expects-close", Run: expectsClose})
+			if res := suitetest.Whole(t, suite, cfg, time.Minute); slices.Contains(withVerdict(res, conformance.Pass), "expects-close") {
+				t.Error("it passes")
+			}
+		})
 	}
 }
 
 func TestCloseByTheCasesOwnCrashIsNoPass(t *testing.T) {
-	t.Parallel()
-	l, cfg := new(lateTarget), lateConfig(t)
-	crashes := func(*net.TCPConn, <-chan struct{}) { l.diesAt.Store(new(time.Now())) }
-	cfg.Parallel, cfg.Revive, cfg.Target = 2, l.revive, suitetest.Target(t, "tcp://"+peer.Serve(t, crashes))
-	expectsClose := func(ctx context.Context, t *conformance.T) {
-		t.Dial("a").Next(ctx, time.Now().Add(time.Minute))
-	}
-	suite := l.suite(conformance.Case{ID: "other", Run: l.alive}, conformance.Case{ID: "expects-close", Run: expectsClose})
-	if failed := withVerdict(suitetest.Whole(t, suite, cfg, time.Minute), conformance.Fail); !slices.Equal(failed, []string{"expects-close"}) {
-		t.Errorf("failed: %v", failed)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		l, cfg := new(lateTarget), lateConfig(t)
+		crashes := func(network.Conn) { l.diesAt.Store(new(time.Now())) }
+		cfg.Parallel, cfg.Revive, cfg.Target = 2, l.revive, suitetest.Target(t, "tcp://"+virtual.Serve(t, crashes))
+		expectsClose := func(ctx context.Context, t *conformance.T) {
+			t.Dial("a").Next(ctx, time.Now().Add(time.Minute))
+		}
+		suite := l.suite(conformance.Case{ID: "other", Run: l.alive}, conformance.Case{ID: "expects-close", Run: expectsClose})
+		if failed := withVerdict(suitetest.Whole(t, suite, cfg, time.Minute), conformance.Fail); !slices.Equal(failed, []string{"expects-close"}) {
+			t.Errorf("failed: %v", failed)
+		}
+	})
 }
 
 // fuzz plays one round of a generator that poisons with a 7, and with next one of an innocent generator behind it.
@@ -258,6 +260,7 @@ func (l *lateTarget) fuzz(t *testing.T, cfg conformance.Config, next bool) *conf
 		Runs: 8, AtOnce: 1, Draw: func(r *rand.Rand) []int { return generate.UpTo(r, 2, 1, 7) },
 		Check: func(digits []int) func(context.Context, *conformance.T) {
 			return func(ctx context.Context, t *conformance.T) {
+				time.Sleep(time.Millisecond) // or the campaign would never use up its time
 				if slices.Contains(digits, 7) {
 					l.poison(ctx, t)
 				}
@@ -273,55 +276,57 @@ func (l *lateTarget) fuzz(t *testing.T, cfg conformance.Config, next bool) *conf
 }
 
 func TestRestartFindsTheGeneratorOfALateCrash(t *testing.T) {
-	testtier.Slow(t)
-	t.Parallel()
-	for _, next := range []bool{true, false} {
-		l, cfg := new(lateTarget), lateConfig(t)
-		cfg.Revive = l.revive
-		if res := l.fuzz(t, cfg, next); !slices.Equal(withVerdict(res, conformance.Fail), []string{"guilty/round-1"}) {
-			t.Errorf("with a generator behind it %v: %v fail; %s", next, withVerdict(res, conformance.Fail), res.Footer.Stopped)
+	synctest.Test(t, func(t *testing.T) {
+		for _, next := range []bool{true, false} {
+			l, cfg := new(lateTarget), lateConfig(t)
+			cfg.Revive = l.revive
+			if res := l.fuzz(t, cfg, next); !slices.Equal(withVerdict(res, conformance.Fail), []string{"guilty/round-1"}) {
+				t.Errorf("with a generator behind it %v: %v fail; %s", next, withVerdict(res, conformance.Fail), res.Footer.Stopped)
+			}
 		}
-	}
+	})
 }
 
 func TestUnconfirmedCrashBlamesNobodyAndIsNotSaved(t *testing.T) {
-	t.Parallel()
-	l, cfg := new(lateTarget), lateConfig(t)
-	cfg.Corpus = t.TempDir()
-	res := l.fuzz(t, cfg, true)
-	if got := withVerdict(res, conformance.Inconclusive); !slices.Equal(got, []string{"innocent/round-1", "guilty/round-1"}) ||
-		res.Footer.Exit != conformance.ExitInconclusive || !strings.Contains(res.Footer.Stopped, "unconfirmed") {
-		t.Errorf("suspects %v, exit %d: %s", got, res.Footer.Exit, res.Footer.Stopped)
-	}
-	if corpus, err := os.ReadFile(filepath.Join(cfg.Corpus, "late-seed-1-shard-1-of-1.json")); err != nil || strings.Contains(string(corpus), "round-1") {
-		t.Errorf("corpus %s, %v", corpus, err)
-	}
-	if replay, err := conformance.ReadReplay(filepath.Join(res.Dir, "replays", "guilty_round-1.json")); err != nil || !strings.Contains(string(replay.Steps), "7") {
-		t.Errorf("replay %+v, %v", replay, err)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		l, cfg := new(lateTarget), lateConfig(t)
+		cfg.Corpus = t.TempDir()
+		res := l.fuzz(t, cfg, true)
+		if got := withVerdict(res, conformance.Inconclusive); !slices.Equal(got, []string{"innocent/round-1", "guilty/round-1"}) ||
+			res.Footer.Exit != conformance.ExitInconclusive || !strings.Contains(res.Footer.Stopped, "unconfirmed") {
+			t.Errorf("suspects %v, exit %d: %s", got, res.Footer.Exit, res.Footer.Stopped)
+		}
+		if corpus, err := os.ReadFile(filepath.Join(cfg.Corpus, "late-seed-1-shard-1-of-1.json")); err != nil || strings.Contains(string(corpus), "round-1") {
+			t.Errorf("corpus %s, %v", corpus, err)
+		}
+		if replay, err := conformance.ReadReplay(filepath.Join(res.Dir, "replays", "guilty_round-1.json")); err != nil || !strings.Contains(string(replay.Steps), "7") {
+			t.Errorf("replay %+v, %v", replay, err)
+		}
+	})
 }
 
 // An interrupt makes every health check fail, which must not be held against the target.
 func TestInterruptBlamesNobody(t *testing.T) {
-	t.Parallel()
-	for _, parallel := range []int{1, 4} {
-		ctx, interrupt := context.WithCancel(t.Context())
-		l, cfg := new(lateTarget), lateConfig(t)
-		deviates := func(_ context.Context, t *conformance.T) {
-			t.Broken(conformance.Break{Law: "STOMP-SEND-004", Reason: "it must", Timed: true})
-			interrupt()
+	synctest.Test(t, func(t *testing.T) {
+		for _, parallel := range []int{1, 4} {
+			ctx, interrupt := context.WithCancel(t.Context())
+			l, cfg := new(lateTarget), lateConfig(t)
+			deviates := func(_ context.Context, t *conformance.T) {
+				t.Broken(conformance.Break{Law: "STOMP-SEND-004", Reason: "it must", Timed: true})
+				interrupt()
+			}
+			suite := l.suite(conformance.Case{ID: "deviates", Run: deviates}, conformance.Case{ID: "later", Run: l.alive, Alone: true})
+			cfg.Parallel = parallel
+			res, err := conformance.Run(ctx, suite, cfg)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if c := res.Cases; len(c) != 2 || c[0].Verdict != conformance.Inconclusive || !strings.Contains(c[0].Reason, "interrupted before it could be confirmed") ||
+				c[1].Verdict != conformance.NotRun {
+				t.Errorf("%d at a time: %+v", parallel, c)
+			}
 		}
-		suite := l.suite(conformance.Case{ID: "deviates", Run: deviates}, conformance.Case{ID: "later", Run: l.alive, Alone: true})
-		cfg.Parallel = parallel
-		res, err := conformance.Run(ctx, suite, cfg)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if c := res.Cases; len(c) != 2 || c[0].Verdict != conformance.Inconclusive || !strings.Contains(c[0].Reason, "interrupted before it could be confirmed") ||
-			c[1].Verdict != conformance.NotRun {
-			t.Errorf("%d at a time: %+v", parallel, c)
-		}
-	}
+	})
 }
 
 func TestAStallDoesNotHideThatTheProbeKilledTheTarget(t *testing.T) {
@@ -386,4 +391,13 @@ func TestATargetThatRefusesForAMomentIsNotDead(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestCaseThatHangsEndsAtItsDeadline(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		suite := new(lateTarget).suite(conformance.Case{ID: "hangs", Run: func(ctx context.Context, _ *conformance.T) { <-ctx.Done() }})
+		if c := suitetest.Whole(t, suite, lateConfig(t), time.Hour).Cases[0]; c.Verdict != conformance.Inconclusive || !strings.Contains(c.Reason, "did not end within") {
+			t.Errorf("%s: %s", c.Verdict, c.Reason)
+		}
+	})
 }

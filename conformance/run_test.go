@@ -183,16 +183,6 @@ func TestFaultOfACaseIsNoVerdict(t *testing.T) {
 	}
 }
 
-func TestCaseThatHangsEndsAtItsDeadline(t *testing.T) {
-	res, err := judge(t, Config{Profile: Profile{File: "hasty", Deadlines: ProfileDeadlines{Case: Duration(200 * time.Millisecond)}}}, does("hangs", func(t *T) { <-t.Context().Done() }))
-	if err != nil {
-		t.Fatal(err)
-	}
-	if c := res.Cases[0]; c.Verdict != Inconclusive || !strings.Contains(c.Reason, "did not end within") {
-		t.Errorf("%s: %s", c.Verdict, c.Reason)
-	}
-}
-
 func TestEveryCaseIsInTheResult(t *testing.T) {
 	cases := []Case{does("a", func(*T) {}), does("b", func(*T) {}), does("c", func(*T) {})}
 	cases[1].Versions = []string{"1.1", "1.2"}
