@@ -9,6 +9,7 @@ import (
 
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/dial"
+	"github.com/assay/assay/conformance/internal/liveness"
 	"github.com/assay/assay/conformance/internal/neterr"
 	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/transcript"
@@ -107,9 +108,20 @@ func (c *connections) wrap(name string, s transport.Stream, record *Transcript) 
 		conn.tap = new(func(p []byte) { tap(name, c.env.masker.Text(wholeLines(p))) })
 	}
 	conn.log.Event(transport.EventConnected)
-	conn.reader = transport.NewReader(s, conn.log)
+	conn.reader = transport.NewReader(s, heardLog{conn.log, &c.env.health})
 	c.add(conn)
 	return conn
+}
+
+// A heardLog also tells the health monitor of all that a connection reads.
+type heardLog struct {
+	transport.Log
+	health *liveness.Monitor
+}
+
+func (l heardLog) Bytes(direction string, p []byte) {
+	l.health.Heard()
+	l.Log.Bytes(direction, p)
 }
 
 func (c *connections) add(conn *Conn) {

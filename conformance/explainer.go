@@ -25,7 +25,7 @@ func explainable(res CaseResult) bool {
 
 // explained returns res with the explanations that its case offers.
 func (x *explainer) explained(ctx context.Context, res CaseResult) CaseResult {
-	if !explainable(res) {
+	if !explainable(res) || x.health.HangsForGood() {
 		return res
 	}
 	from := originOf(res)

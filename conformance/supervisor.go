@@ -47,7 +47,7 @@ func newSupervisor(e *environment) *supervisor {
 
 // probed completes the health checks with the deadlines that the probe has measured.
 func (s *supervisor) probed() {
-	s.health.Suspects.Settling, s.health.Recovery = s.settlingTime(), recoveryReplies*s.timing.Reply
+	s.health.Suspects.Settling, s.health.Reply = s.settlingTime(), s.timing.Reply
 	s.health.Answered()
 	if s.suite.Death != "" && s.settlingTime() > 0 {
 		s.health.Unanswered = s.unanswered
@@ -62,10 +62,6 @@ func (s *supervisor) settlingTime() time.Duration {
 	}
 	return s.timing.Close / 2
 }
-
-// recoveryReplies is for how many reply deadlines a target that has worn out or hangs may recover: by default a little over a minute, which
-// covers the window of a rate limit and two of the usual keep-alives.
-const recoveryReplies = 32
 
 // observe learns about the target from an attempt that began then. watched says that a check follows in any case.
 func (s *supervisor) observe(ctx context.Context, res CaseResult, began time.Time, watched bool) {

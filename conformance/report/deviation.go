@@ -127,6 +127,9 @@ func (t *Target) Reasons(v conformance.Verdict) []Reason {
 			continue
 		}
 		text := firstOf(c.plainReason(), "(no reason given)")
+		if before, isOfEnd := strings.CutSuffix(text, t.Stopped); isOfEnd && t.Stopped != "" {
+			text = before + "the run ended early" // every report says why in a place of its own
+		}
 		i, ok := index[text]
 		if !ok {
 			i = len(out)

@@ -149,7 +149,7 @@ func hostile() *conformance.Result {
 		})
 	}
 	r := result(h, cases...)
-	r.Footer.Stopped = attack
+	r.Footer.Stopped = attack + " (the end)"
 	r.Footer.Baseline = &conformance.BaselineDelta{New: []string{attack}, Changed: []string{attack}, Fixed: []string{attack}, Expired: []string{attack}, Known: 1}
 	return r
 }

@@ -37,6 +37,7 @@ func (m *Monitor) Started() {
 	m.life.started, m.life.over = time.Now(), false
 	m.life.answered.Store(false)
 	m.wear.opened.Store(0)
+	m.Heard()
 }
 
 // Answered notes that the present process has passed a probe or a health check.

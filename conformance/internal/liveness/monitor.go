@@ -36,8 +36,8 @@ type Monitor struct {
 	Suspects    Suspects
 	Crashes     crash.Log
 	Triggers    crash.Budget
-	// Recovery is how long a target that has worn out or hangs gets to recover. It is set before cases run.
-	Recovery time.Duration
+	// Reply is the reply deadline, in which the long waits for the target are measured. It is set before cases run.
+	Reply time.Duration
 	// RateLimited says that the latest health check was turned away for making too many requests.
 	RateLimited atomic.Bool
 	// NamesSuspects says that a case can kill the target, so that the reader wants to know which ones ran.
@@ -113,7 +113,7 @@ func (m *Monitor) Answers(ctx context.Context) (alive bool, why string) {
 	if ask(1, 1) || ask(1, 2) {
 		// A health check may only connect, or reach a thread of the target that still works.
 		if m.hang.doubt.Swap(false) {
-			hangs, why := m.hangs(ctx, false)
+			hangs, why := m.hangs(ctx, asked, false)
 			return !hangs, why
 		}
 		return true, ""
@@ -124,7 +124,7 @@ func (m *Monitor) Answers(ctx context.Context) (alive bool, why string) {
 		return true, ""
 	}
 	// What has looked like a hang may have been a long pause.
-	if hangs, _ := m.hangs(ctx, true); !hangs && (ctx.Err() != nil || m.Restart == nil && m.mayHang(ctx) && ask(1, 6)) {
+	if hangs, _ := m.hangs(ctx, asked, true); !hangs && (ctx.Err() != nil || m.Restart == nil && m.mayHang(ctx) && ask(1, 6)) {
 		return true, ""
 	}
 	return false, why
@@ -246,6 +246,7 @@ func (m *Monitor) markDead(ctx context.Context, why string) {
 	_, m.crash = m.Crashes.Collect(suspects)
 	if m.Restart == nil || m.MaxRestarts > 0 && m.restarts >= m.MaxRestarts || ctx.Err() != nil {
 		m.dead = death
+		m.hang.forGood.Store(hung && m.hang.total.Load())
 		return
 	}
 	served := m.wear.opened.Load()

@@ -2,6 +2,7 @@ package liveness
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"sync"
 	"sync/atomic"
@@ -22,6 +23,10 @@ const mostPlainConnections = 2000
 // leastLasting is how many connections a process has to last for a run to get anywhere.
 const leastLasting = 20
 
+// recoveryReplies is for how many reply deadlines a target that has worn out may recover: by default a little over a minute, which
+// covers the window of a rate limit and two of the usual keep-alives.
+const recoveryReplies = 32
+
 // wear counts the connections of the present process.
 type wear struct {
 	turn   longlock.Mutex // held from the decision to restart until that is done
@@ -34,13 +39,18 @@ type wear struct {
 	proven atomic.Bool
 }
 
-// Connect counts a connection. It returns an error if that one might be the last of the process. A health check is always let through.
+// Connect counts a connection. It returns an error if that one might be the last of the process, or would only wait for a target
+// that hangs for good. A health check is always let through.
 func (m *Monitor) Connect(healthCheck bool) error {
+	if m.HangsForGood() && !healthCheck {
+		return errors.New("the target hangs")
+	}
 	if lasts := m.wear.lasts.Load(); lasts > 0 && !healthCheck && m.wear.opened.Load() >= lasts*9/10-2 {
 		m.wear.denied.Add(1)
 		return fmt.Errorf("the target would wear out: it lasts about %d connections", lasts)
 	}
 	m.wear.opened.Add(1)
+	m.hang.waiting.CompareAndSwap(nil, new(time.Now()))
 	return nil
 }
 
@@ -138,7 +148,7 @@ func (m *Monitor) staysDead(ctx context.Context, exit *child.ExitError, report *
 		return false
 	}
 	for _, part := range []time.Duration{16, 16, 8, 4, 2} {
-		if !sleep(ctx, m.Recovery/part) {
+		if !sleep(ctx, recoveryReplies*m.Reply/part) {
 			return false
 		}
 		if alive, _ := m.Ping(ctx, 1, 1); alive {

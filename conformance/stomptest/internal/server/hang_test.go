@@ -95,6 +95,9 @@ func TestABrokerThatHangsOnceHasADefect(t *testing.T) {
 			if f := res.Footer; f.Exit != c.exit || c.hangs && !named || !c.hangs && len(defects) > 0 || c.hangs && c.restarts && f.Stopped != "" {
 				t.Errorf("exit %d, %v, stopped %q:%s", f.Exit, f.Counts, f.Stopped, headlines(defects))
 			}
+			if silence := time.Since(time.Unix(0, b.until.Load()).Add(-c.lasts)); c.lasts == forGood && c.commands == nil && !c.restarts && silence > 90*time.Second {
+				t.Errorf("the run went on for %v after the broker fell silent", silence)
+			}
 		})
 	}
 }
