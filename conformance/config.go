@@ -60,6 +60,8 @@ type Config struct {
 	InProcess bool
 	// Progress, if not nil, is called after every case. It must not block.
 	Progress func(Progress)
+	// Phase, if not nil, is called whenever a campaign enters one, with the search so far. It must not block.
+	Phase func(Phase, Search)
 	// Running, if not nil, is called with the ids of the cases that are running, oldest first, whenever those change. It must not block.
 	Running func(ids []string)
 	// Steps are the steps of a replay. A generator repeats them instead of generating new ones.

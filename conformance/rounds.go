@@ -180,4 +180,10 @@ func (r rounds) Progress(round int, last CaseResult) {
 	}
 }
 
+func (r rounds) Enter(phase campaign.Phase) {
+	if r.cfg.Phase != nil {
+		r.cfg.Phase(phase, r.coverage.Summary())
+	}
+}
+
 func (r rounds) CleanUp(ctx context.Context) { r.player.cleanUp(ctx, true) }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/assay/assay/conformance/internal/campaign"
 	"github.com/assay/assay/conformance/internal/confirm"
 	"github.com/assay/assay/conformance/internal/evidence"
 	"github.com/assay/assay/conformance/internal/plan"
@@ -17,6 +18,17 @@ type Progress struct {
 	Last        CaseResult
 	Search      *Search // set after each round of a campaign
 }
+
+// A Phase is what a campaign spends its time on, in words for a line of progress. Only [Searching] counts toward [Config.For].
+type Phase = campaign.Phase
+
+// The phases of a campaign. The cases that measure the target, such as those for leaks, run before the first and in the last.
+const (
+	Rechecking  = campaign.Rechecking
+	Searching   = campaign.Searching
+	Confirming  = campaign.Confirming
+	AfterSearch = campaign.Over
+)
 
 // Scope is the statement of a result's limits that every report includes (STOMP-INTEROP-003).
 const Scope = "A bounded result: these cases, on this target with this profile, at this time. " +

@@ -10,7 +10,6 @@ import (
 	"github.com/assay/assay/cmd/assay/internal/exit"
 	"github.com/assay/assay/cmd/assay/internal/labrun"
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/report"
 )
 
 type fuzzCommand struct {
@@ -112,11 +111,7 @@ func (c *fuzzCommand) Run(ctx context.Context, s streams) error {
 	}
 	bar := newProgress(s, "fuzz")
 	cfg.Calibrate = conformance.Calibrator{Suite: whole, Dir: conformance.CacheDir()}.Calibrate
-	cfg.Progress = func(p conformance.Progress) {
-		if p.Search != nil {
-			bar.line(fmt.Sprintf("%.0fs of %v: %s; fail %d, lax %d", p.Search.Seconds, c.For, report.Explored(*p.Search), p.Counts[conformance.Fail], p.Counts[conformance.Lax]))
-		}
-	}
+	followCampaign(&cfg, bar.line)
 	res, fault := conformance.Run(ctx, suite, cfg)
 	bar.done()
 	return t.concludeWithBaseline(s, cfg, res, fault)

@@ -67,7 +67,7 @@ func (c *campaign[R]) awaitBackground(ctx context.Context) {
 	if c.background == nil {
 		return
 	}
-	defer c.Coverage.suspend(time.Now())()
+	defer c.pause(time.Now())()
 	c.awaitOver()
 	for _, one := range c.background {
 		if !one.stands {

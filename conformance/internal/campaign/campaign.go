@@ -83,6 +83,7 @@ func Run[R any](ctx context.Context, runner Runner[R], cfg Config) error {
 	c.recheck(ctx)
 	c.awaitBackground(ctx)
 	c.Coverage.begin()
+	runner.Enter(Searching)
 	if c.Independent && c.Parallel > 1 {
 		c.playIndependently(ctx, all)
 	} else {
@@ -90,6 +91,7 @@ func Run[R any](ctx context.Context, runner Runner[R], cfg Config) error {
 	}
 	c.awaitBackground(ctx)
 	c.Coverage.end()
+	runner.Enter(Over)
 	c.awaitCrash(ctx)
 	for _, u := range c.unconfirmed {
 		c.recordFinding(u.res, u.steps)
@@ -192,6 +194,9 @@ func (c *campaign[R]) until(g *generator[R]) time.Time {
 
 // recheck plays the findings of earlier campaigns, so that every run reports a defect that is still there.
 func (c *campaign[R]) recheck(ctx context.Context) {
+	if len(c.Corpus.Findings) > 0 {
+		c.runner.Enter(Rechecking)
+	}
 	for _, saved := range c.Corpus.Findings {
 		for i, g := range c.Generators {
 			if g.ID() == WithoutRound(saved.Case) {

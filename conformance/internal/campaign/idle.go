@@ -48,7 +48,7 @@ func (idle *idleRounds[R]) await(ctx context.Context) {
 		idle.cancel()
 	}
 	if now := time.Now(); idle.running > 0 && !now.Before(idle.end()) {
-		defer idle.Coverage.suspend(now)() // only a round that shrinks a finding outlasts the search
+		defer idle.pause(now)() // only a round that shrinks a finding outlasts the search
 	}
 	for idle.running > 0 {
 		idle.take(ctx, <-idle.ended)

@@ -43,6 +43,8 @@ type Runner[R any] interface {
 	NotRun(generator int, reason string) R
 
 	Progress(round int, last R)
+	// Enter is told of each change of the phase.
+	Enter(Phase)
 	CleanUp(ctx context.Context)
 }
 

@@ -39,7 +39,7 @@ func (c *campaign[R]) play(ctx context.Context, rounds ...*round[R]) {
 		alive = false
 	}
 	if overdue || !alive || slices.ContainsFunc(rounds, c.needsConfirming) {
-		defer c.Coverage.suspend(searchedUntil)()
+		defer c.pause(searchedUntil)()
 	}
 	switch {
 	case !alive && !c.BlameCrashes:
