@@ -18,6 +18,7 @@ entries:
 - case: eventbus/server/evict/comes-back@bounded
   verdict: blocked
   fingerprint: 7db90662e7e4
+  intermittent: true
   reason: "eventbus/server/evict/last-frame: client_evicted did not arrive"
 - case: eventbus/server/evict/dropped-after@bounded
   verdict: blocked
