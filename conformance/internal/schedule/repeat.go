@@ -121,11 +121,11 @@ func (m *Machine) cutShort(j *job) {
 	case j.mayGiveUp:
 		j.end()
 	case m.now.ended() && confirm.Suspicious(claim) && !j.void:
-		why := "interrupted"
+		why := "interrupted before it could be confirmed: "
 		if m.now.Ended == TimeUp {
-			why = "the time limit was reached"
+			why = "the time limit was reached before it could be confirmed: "
 		}
-		m.conclude(j, confirm.Left(claim, why+" before it could be confirmed: "))
+		m.conclude(j, confirm.Left(claim, why))
 	case m.now.ended() || m.now.Dead == "":
 		m.record(j, confirm.Interrupted(m.cases[j.Case].Blank), nil)
 	case !confirm.Suspicious(claim):

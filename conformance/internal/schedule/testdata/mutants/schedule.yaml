@@ -20,7 +20,7 @@
 
 - name: keeps-a-fail-at-an-interrupt
   file: conformance/internal/schedule/repeat.go
-  find: "confirm.Left(claim, why+\" before it could be confirmed: \"))"
+  find: "confirm.Left(claim, why))"
   replace: "claim); _ = why"
 
 - name: believes-a-dead-target
