@@ -18,6 +18,15 @@ type Explanation struct {
 // new T. It cannot change the verdict.
 func (t *T) Explain(explain func(*T, Finding) Explanation) { t.shown.explain = explain }
 
+// Diagnose hands what the case has seen to [Suite.Diagnose], and reports whether the suite has that.
+func (t *T) Diagnose(attempt any) bool {
+	diagnose := t.env.suite.Diagnose
+	if diagnose != nil {
+		diagnose(t, attempt)
+	}
+	return diagnose != nil
+}
+
 // CanRevive reports whether the target can be restarted, so that a function passed to [T.Explain] may crash it. It turns false when the
 // run's time for finding the triggers of crashes is used up.
 func (t *T) CanRevive() bool { return t.server.canRevive() }

@@ -62,6 +62,9 @@ type Suite struct {
 	// Refusal, if not nil, asks for a session before the probe has run. It returns the words with which the target turns that down, as
 	// one may while it loads its data, and reports any other failure through t. [Launch] waits for the refusals to end.
 	Refusal func(ctx context.Context, t *T) string
+	// Diagnose, if not nil, gets what a case hands over with [T.Diagnose], so that no case has to know the experiments that name a cause.
+	// It may play them at once and report what they show, or leave them to [T.Explain].
+	Diagnose func(t *T, attempt any)
 	// Generators are cases that run only in a campaign; see [Suite.Campaign].
 	Generators []Case
 	// SelfTest selects, as [Selection.Only] does, the quick cases that a [Calibrator] runs on the reference; nil: all.

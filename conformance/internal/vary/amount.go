@@ -7,6 +7,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/triage"
+	"github.com/assay/assay/conformance/internal/variation"
 )
 
 // An Amount is a dimension whose values are counts or sizes.
@@ -22,7 +23,7 @@ type Amount struct {
 
 // Of returns the amount for a case; 0 if none is chosen. See [Choice].
 func (a Amount) Of(ctx context.Context) (n int, chosen bool) {
-	n, err := strconv.Atoi(Choice(ctx, a.Name))
+	n, err := strconv.Atoi(variation.Choice(ctx, a.Name))
 	if err != nil {
 		return 0, false
 	}

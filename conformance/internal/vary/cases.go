@@ -12,6 +12,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/triage"
+	"github.com/assay/assay/conformance/internal/variation"
 )
 
 // Cases are those of a suite with the ways to vary them.
@@ -175,15 +176,18 @@ func (s *search) play(ctx context.Context, in input) outcome {
 	if instance.Case == nil {
 		return outcome{input: in, CaseResult: conformance.CaseResult{Verdict: conformance.Inconclusive, Reason: "there is no case " + in.Case}}
 	}
-	v := &variation{choices: in.Choices, used: map[string]bool{}}
-	o := outcome{input: in, CaseResult: s.t.TryCase(context.WithValue(ctx, variationKey{}, v), instance)}
-	v.mu.Lock()
-	defer v.mu.Unlock()
-	o.Choices = map[string]Text{}
-	for name := range v.used {
-		o.Choices[name] = in.Choices[name]
+	choices := map[string]string{}
+	for name, value := range in.Choices {
+		choices[name] = string(value)
 	}
-	if v.spoiled || ctx.Err() != nil {
+	varied, play := variation.With(ctx, choices)
+	o := outcome{input: in, CaseResult: s.t.TryCase(varied, instance)}
+	used, spoiled := play.Outcome()
+	o.Choices = map[string]Text{}
+	for name, value := range used {
+		o.Choices[name] = Text(value)
+	}
+	if spoiled || ctx.Err() != nil {
 		o.Verdict, o.Reason = conformance.Unsupported, "the choices do not fit the case"
 		return o
 	}

@@ -6,7 +6,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
-	"github.com/assay/assay/conformance/internal/vary"
+	"github.com/assay/assay/conformance/internal/variation"
 )
 
 // reportMonitored adds what the monitor has found to a case that has found nothing itself. A case knows best what its own streams
@@ -44,7 +44,7 @@ func (c *client) reportFinding(f monitor.Finding) {
 		return
 	}
 	// A varied case is reported only if its values are read correctly without the choices.
-	if c.kind != nil && f.Law == lawEvents && !vary.Active(c.Context()) {
+	if c.kind != nil && f.Law == lawEvents && !variation.Active(c.Context()) {
 		f.Symptom = c.kind.Name(f.Symptom)
 	}
 	for _, s := range c.sources {

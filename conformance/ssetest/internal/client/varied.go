@@ -7,6 +7,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
+	"github.com/assay/assay/conformance/internal/variation"
 	"github.com/assay/assay/conformance/internal/vary"
 )
 
@@ -104,7 +105,7 @@ func (r *clientRequest) writeChunks(text string) {
 // requireFit ends a varied case whose stream has to begin with what it sends first.
 func (r *clientRequest) requireFit(reads []string) {
 	if r.hasHistory && r.sent == nil && strings.HasPrefix(strings.Join(reads, ""), bom[:1]) {
-		vary.Spoil(r.client.Context())
+		variation.Spoil(r.client.Context())
 		r.client.Unsupported("a byte order mark is one only at the start of a stream")
 	}
 }

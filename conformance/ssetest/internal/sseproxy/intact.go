@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/vary"
+	"github.com/assay/assay/conformance/internal/variation"
 	"github.com/assay/assay/model/eventbusmodel"
 )
 
@@ -72,7 +72,7 @@ func intactCases() (cases []conformance.Case) {
 		}
 		cases = append(cases, newCase("intact/"+s.id, strings.TrimSpace("events arrive unchanged "+s.with.when), lawIntact, func(t *T) {
 			stream := s.script(t.format)
-			if vary.Active(t.Context()) {
+			if variation.Active(t.Context()) {
 				t.checkVaried(stream)
 				return
 			}

@@ -17,7 +17,7 @@ import (
 	"github.com/assay/assay/conformance/internal/sse/monitor"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/conformance/internal/suitedef"
-	"github.com/assay/assay/conformance/internal/vary"
+	"github.com/assay/assay/conformance/internal/variation"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver"
 )
 
@@ -120,7 +120,7 @@ type T struct {
 func newT(t *conformance.T) *T {
 	c := newTWith(t, t.Capabilities().State.(*known))
 	c.Diagnose = c.explainCrash
-	if !vary.Active(t.Context()) { // a program shows one stream, without those before it
+	if !variation.Active(t.Context()) { // a program shows one stream, without those before it
 		c.OfferProgram(c.program)
 	}
 	return c

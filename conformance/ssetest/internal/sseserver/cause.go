@@ -12,7 +12,7 @@ import (
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
 	"github.com/assay/assay/conformance/internal/triage"
-	"github.com/assay/assay/conformance/internal/vary"
+	"github.com/assay/assay/conformance/internal/variation"
 )
 
 // Before a case reports a failure, it runs simpler experiments as controls. It blames its own subject only if they pass.
@@ -125,7 +125,7 @@ func (h *history) undelivered(b conformance.Break) {
 
 func (h *history) report(b conformance.Break) {
 	b.Symptom = h.noteDisorder(b.Symptom)
-	if !b.Timed && !h.isControl && !h.generated && !vary.InSearch(h.Context()) {
+	if !b.Timed && !h.isControl && !h.generated && !variation.InSearch(h.Context()) {
 		h.memory().races.Store(casecontext.CaseOf(h.Context()).ID, b.Symptom)
 	}
 	if h.attaches {

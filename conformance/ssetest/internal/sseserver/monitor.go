@@ -8,7 +8,7 @@ import (
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
 	"github.com/assay/assay/conformance/internal/sse/wire"
-	"github.com/assay/assay/conformance/internal/vary"
+	"github.com/assay/assay/conformance/internal/variation"
 	"github.com/assay/assay/conformance/ssetest/internal/crossed"
 )
 
@@ -16,7 +16,7 @@ import (
 func monitored(run func(*history)) func(context.Context, *conformance.T) {
 	begin := func(t *conformance.T) *history {
 		h := newHistory(wire.NewT(t))
-		if !vary.Active(t.Context()) { // a program knows nothing of the choices
+		if !variation.Active(t.Context()) { // a program knows nothing of the choices
 			h.OfferProgram(h.program)
 			t.Cleanup(func() {
 				if !t.Verdict().Deviation() {

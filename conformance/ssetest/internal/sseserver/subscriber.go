@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
 	"github.com/assay/assay/conformance/internal/sse/wire"
-	"github.com/assay/assay/conformance/internal/vary"
+	"github.com/assay/assay/conformance/internal/variation"
 )
 
 // A subscriber is one stream and the events of a history that it has brought.
@@ -181,7 +181,7 @@ func (s *subscriber) sync() bool {
 
 // subscribe returns a stream that is known to be live.
 func (h *history) subscribe(name string) *subscriber {
-	if len(h.subscribers) == 0 && vary.Active(h.Context()) {
+	if len(h.subscribers) == 0 && variation.Active(h.Context()) {
 		return h.subscribeVaried(name)
 	}
 	return h.subscribePlain(name)

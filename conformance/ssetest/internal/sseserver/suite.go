@@ -8,7 +8,7 @@ import (
 	"github.com/assay/assay/conformance/internal/sse/monitor"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/conformance/internal/suitedef"
-	"github.com/assay/assay/conformance/internal/vary"
+	"github.com/assay/assay/conformance/internal/variation"
 )
 
 const (
@@ -93,7 +93,7 @@ func newCase(id, title, law string, run func(*history), needs ...string) conform
 			}
 			run(h)
 			// A generator that plays this case has its own way to repeat a finding.
-			if casecontext.CaseOf(h.Context()).ID == "eventbus/sse/"+id && !vary.InSearch(h.Context()) {
+			if casecontext.CaseOf(h.Context()).ID == "eventbus/sse/"+id && !variation.InSearch(h.Context()) {
 				h.seekRace(run)
 			}
 		}),

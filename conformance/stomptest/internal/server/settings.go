@@ -12,6 +12,7 @@ import (
 	"github.com/assay/assay/conformance/internal/longlock"
 	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/internal/triage"
+	"github.com/assay/assay/conformance/internal/variation"
 	"github.com/assay/assay/conformance/internal/vary"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/scripted"
@@ -118,7 +119,7 @@ func (f spelledFeature) withoutSettings(t *conformance.T) scripted.Observation {
 	plain.playing.Lock()
 	defer plain.playing.Unlock()
 	if plain.seen.Course == scripted.Undecided {
-		plain.seen, _ = f.play(vary.Without(t.Context()), t)
+		plain.seen, _ = f.play(variation.Without(t.Context()), t)
 	}
 	return plain.seen
 }

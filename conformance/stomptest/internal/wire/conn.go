@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/vary"
+	"github.com/assay/assay/conformance/internal/variation"
 )
 
 // A Conn is one connection of the suite to the target: the client's side of a STOMP session. Its
@@ -156,7 +156,7 @@ func (p *Conn) OctetByOctet(frame []byte) {
 // Unmonitored returns the socket, for writes that the monitor cannot follow. No refusal in the case is then held against the target.
 func (p *Conn) Unmonitored() *conformance.Conn {
 	if p.T.varying != nil {
-		vary.Spoil(p.T.Context())
+		variation.Spoil(p.T.Context())
 	}
 	if p.traffic != nil {
 		p.traffic.heavy, p.traffic.unseen = true, true

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/vary"
+	"github.com/assay/assay/conformance/internal/variation"
 	"github.com/assay/assay/conformance/stomptest/internal/grammar"
 )
 
@@ -44,7 +44,7 @@ func (s *T) PlaceOfLength(length int) string {
 
 // variedSuffix is empty in a plain run. The letter keeps a digit from making the name that of another destination.
 func (s *T) variedSuffix() string {
-	if suffix := vary.Choice(s.Context(), byDestination); suffix != "" && grammar.IsSuffix(suffix) {
+	if suffix := variation.Choice(s.Context(), byDestination); suffix != "" && grammar.IsSuffix(suffix) {
 		return "z" + suffix
 	}
 	return ""

@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/shrink"
 	"github.com/assay/assay/conformance/internal/triage"
-	"github.com/assay/assay/conformance/internal/vary"
+	"github.com/assay/assay/conformance/internal/variation"
 )
 
 // An episode is something legal that a connection does before the case gets it. It leaves nothing behind that the case could meet.
@@ -125,14 +125,14 @@ func (p *Conn) liveHistory(connected *Frame) {
 	version, eols, crs := p.Version, p.Reader.EOLs, p.Reader.CR
 	defer func() { v.paused, p.Version, p.Reader.EOLs, p.Reader.CR = false, version, eols, crs }()
 	p.Version = cmp.Or(connected.Get("version"), "1.0")
-	names := strings.Fields(vary.Choice(p.T.Context(), byHistory))
+	names := strings.Fields(variation.Choice(p.T.Context(), byHistory))
 	for _, e := range episodes() {
 		if slices.Contains(names, e.name) && !e.play(p) {
-			vary.Spoil(p.T.Context())
+			variation.Spoil(p.T.Context())
 			return
 		}
 	}
 	if len(p.Inbox) > 0 {
-		vary.Spoil(p.T.Context()) // the case would take what is left for its own
+		variation.Spoil(p.T.Context()) // the case would take what is left for its own
 	}
 }

@@ -11,15 +11,15 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"github.com/assay/assay/conformance/internal/vary"
+	"github.com/assay/assay/conformance/internal/variation"
 	"github.com/assay/assay/conformance/stomptest/internal/grammar"
 )
 
 // Cases spell their ids and bodies themselves. A variation changes them on the way out, and back on the way in, so that a case sees
 // its own. The monitor, the journal and the transcript see what is on the wire.
 
-// A variation is what the choices of a varied case have done so far.
-type variation struct {
+// A respelling is what the choices of a varied case have done so far.
+type respelling struct {
 	s          *T
 	paused     bool // the frames that pass now are not the case's
 	spellings  map[string]*spelling
@@ -36,11 +36,11 @@ type variation struct {
 type spelling struct{ out, in map[string]string }
 
 // newVariation returns nil for a case that is played as it is written.
-func newVariation(s *T) *variation {
-	if !vary.Active(s.Context()) {
+func newVariation(s *T) *respelling {
+	if !variation.Active(s.Context()) {
 		return nil
 	}
-	v := &variation{
+	v := &respelling{
 		s: s, spellings: map[string]*spelling{}, originals: map[*Frame]*Frame{}, bystanders: bystanders{}, wrote: map[*Conn]int{}, byHand: map[*Conn][]byte{},
 	}
 	for _, kind := range []string{bySubscriptionID, byTransactionID, byReceipt, byBody} {
@@ -50,7 +50,7 @@ func newVariation(s *T) *variation {
 }
 
 // outgoing returns what is written in place of a case's bytes. Only whole frames in the usual spelling can be changed.
-func (v *variation) outgoing(p *Conn, octets []byte) []byte {
+func (v *respelling) outgoing(p *Conn, octets []byte) []byte {
 	if v == nil || v.paused {
 		return octets
 	}
@@ -78,7 +78,7 @@ func (v *variation) outgoing(p *Conn, octets []byte) []byte {
 	}
 	for other := range v.wrote {
 		if other.Version != v.s.Version() && slices.ContainsFunc(texts, func(text string) bool { return !grammar.Carries(other.Version, text) }) {
-			vary.Spoil(v.s.Context())
+			variation.Spoil(v.s.Context())
 		}
 	}
 	return out
@@ -103,12 +103,12 @@ func usualFrames(octets []byte, version string) []*Frame {
 }
 
 // checkByHand spoils the variation if bytes that it could not change may name what it has renamed.
-func (v *variation) checkByHand() {
+func (v *respelling) checkByHand() {
 	for kind, headers := range map[string][]string{bySubscriptionID: {"id", "subscription"}, byTransactionID: {"transaction"}} {
 		for _, octets := range v.byHand {
 			mentions := func(name string) bool { return bytes.Contains(octets, []byte(name+":")) }
 			if len(v.spellings[kind].out) > 0 && slices.ContainsFunc(headers, mentions) {
-				vary.Spoil(v.s.Context())
+				variation.Spoil(v.s.Context())
 			}
 		}
 	}
@@ -117,7 +117,7 @@ func (v *variation) checkByHand() {
 // plainText matches the ids and bodies that a case has no reason to care about.
 var plainText = regexp.MustCompile(`^[[:alnum:]][[:alnum:] .-]{0,62}$`)
 
-func (v *variation) change(f *Frame) {
+func (v *respelling) change(f *Frame) {
 	for i, h := range f.Headers {
 		switch {
 		case h.Name == "receipt":
@@ -136,25 +136,25 @@ func (v *variation) change(f *Frame) {
 		return
 	}
 	v.added = nil
-	if name := vary.Choice(v.s.Context(), byHeaderName); name != "" {
+	if name := variation.Choice(v.s.Context(), byHeaderName); name != "" {
 		v.added = append(v.added, Header{Name: name, Value: "b"})
 	}
-	if value := vary.Choice(v.s.Context(), byHeaderValue); value != "" {
+	if value := variation.Choice(v.s.Context(), byHeaderValue); value != "" {
 		v.added = append(v.added, Header{Name: "assayvalue", Value: value})
 	}
 	for _, h := range v.added {
 		if _, own := f.Lookup(h.Name); own {
-			vary.Spoil(v.s.Context())
+			variation.Spoil(v.s.Context())
 		}
 		f.With(h.Name, h.Value)
 	}
 }
 
 // rename returns an id as it is on the wire. introduces says that the frame may be the first to have it.
-func (v *variation) rename(kind, id string, introduces bool) string {
+func (v *respelling) rename(kind, id string, introduces bool) string {
 	sp := v.spellings[kind]
 	if _, known := sp.out[id]; !known && introduces && plainText.MatchString(id) {
-		if chosen := vary.Choice(v.s.Context(), kind); chosen != "" {
+		if chosen := variation.Choice(v.s.Context(), kind); chosen != "" {
 			// A number stays one, and a text keeps its ends.
 			first, size := utf8.DecodeRuneInString(chosen)
 			if n := len(sp.out); n > 0 {
@@ -167,7 +167,7 @@ func (v *variation) rename(kind, id string, introduces bool) string {
 		return renamed
 	}
 	if _, clashes := sp.in[id]; clashes {
-		vary.Spoil(v.s.Context())
+		variation.Spoil(v.s.Context())
 	}
 	return id
 }
@@ -175,15 +175,15 @@ func (v *variation) rename(kind, id string, introduces bool) string {
 // mostPadding keeps a case with many messages below what a server may refuse as a load.
 const mostPadding = heavyTraffic / 2
 
-func (v *variation) changeBody(f *Frame) {
+func (v *respelling) changeBody(f *Frame) {
 	sp, body := v.spellings[byBody], string(f.Body)
 	if _, known := sp.out[body]; !known && plainText.MatchString(body) {
-		changed := body + vary.Choice(v.s.Context(), byBody)
-		if size, _ := strconv.Atoi(vary.Choice(v.s.Context(), byBodySize)); size > len(changed) && v.padding+size <= mostPadding {
+		changed := body + variation.Choice(v.s.Context(), byBody)
+		if size, _ := strconv.Atoi(variation.Choice(v.s.Context(), byBodySize)); size > len(changed) && v.padding+size <= mostPadding {
 			changed, v.padding = changed+strings.Repeat("b", size-len(changed)), v.padding+size
 		}
 		if _, clashes := sp.in[changed]; clashes {
-			vary.Spoil(v.s.Context())
+			variation.Spoil(v.s.Context())
 		}
 		sp.out[body], sp.in[changed] = changed, body
 	}
@@ -201,7 +201,7 @@ func setBody(f *Frame, body string) {
 }
 
 // incoming returns a frame of the target in the case's own spelling. What the target has changed stays as it came.
-func (v *variation) incoming(f *Frame) *Frame {
+func (v *respelling) incoming(f *Frame) *Frame {
 	if v == nil {
 		return f
 	}
@@ -220,7 +220,7 @@ func (v *variation) incoming(f *Frame) *Frame {
 }
 
 // onWire is the reverse of incoming.
-func (v *variation) onWire(f *Frame) *Frame {
+func (v *respelling) onWire(f *Frame) *Frame {
 	if v == nil {
 		return f
 	}

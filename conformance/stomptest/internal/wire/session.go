@@ -25,9 +25,9 @@ type T struct {
 
 	pauseCheck *pauseCheck // only in the probe
 
-	recorder   *recorder  // nil: the suite plays the broker
-	varying    *variation // nil: the case is played as it is written
-	settings   *settings  // nil: it has none
+	recorder   *recorder   // nil: the suite plays the broker
+	varying    *respelling // nil: the case is played as it is written
+	settings   *settings   // nil: it has none
 	markers    *markers
 	lease      *lease // nil unless the profile lists destinations
 	controls   []control

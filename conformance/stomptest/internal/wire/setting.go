@@ -10,7 +10,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/scenario"
-	"github.com/assay/assay/conformance/internal/vary"
+	"github.com/assay/assay/conformance/internal/variation"
 )
 
 // A setting that cannot matter in a session must not change its outcome. So a session gets the headers of its settings on the way out,
@@ -95,10 +95,10 @@ func (s *T) unfitKey(setting scenario.Setting) unfitKey {
 // useChosenSettings is for a varied case. It does not get a setting again whose condition it has broken.
 func (s *T) useChosenSettings() {
 	var all []scenario.Setting
-	for _, text := range vary.Offered(s.Context(), settingFamily) {
+	for _, text := range variation.Offered(s.Context(), settingFamily) {
 		setting, err := scenario.ParseSetting(text)
 		if err != nil || s.whyUnusable(s.Version(), setting) != "" {
-			vary.Spoil(s.Context()) // only a replay offers such a one
+			variation.Spoil(s.Context()) // only a replay offers such a one
 			continue
 		}
 		if _, unfit := s.Known.unfit.Load(s.unfitKey(setting)); !unfit {
@@ -106,7 +106,7 @@ func (s *T) useChosenSettings() {
 		}
 	}
 	if s.useSettings(all); all != nil {
-		s.settings.used = func(setting scenario.Setting) { vary.Choice(s.Context(), settingFamily+setting.Kind) }
+		s.settings.used = func(setting scenario.Setting) { variation.Choice(s.Context(), settingFamily+setting.Kind) }
 	}
 }
 
@@ -114,7 +114,7 @@ func (x *settings) breaks(setting scenario.Setting, why string) {
 	x.broken = cmp.Or(x.broken, "it may matter that "+setting.Name()+": "+why)
 	if x.used != nil {
 		x.s.Known.unfit.LoadOrStore(x.s.unfitKey(setting), true)
-		vary.Spoil(x.s.Context())
+		variation.Spoil(x.s.Context())
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/assay/assay/conformance/internal/longlock"
 	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/internal/triage"
+	"github.com/assay/assay/conformance/internal/variation"
 	"github.com/assay/assay/conformance/internal/vary"
 )
 
@@ -90,7 +91,7 @@ func (s *T) whyUnusable(version string, setting scenario.Setting) string {
 		return a.why
 	}
 	try := func(play func(*T)) {
-		s.TryCase(vary.Without(s.Context()), conformance.Instance{Case: &conformance.Case{ID: casecontext.CaseOf(s.Context()).ID, Run: Run(play)}, Version: version})
+		s.TryCase(variation.Without(s.Context()), conformance.Instance{Case: &conformance.Case{ID: casecontext.CaseOf(s.Context()).ID, Run: Run(play)}, Version: version})
 	}
 	restarts := casecontext.ServerOf(s.Context()).Restarts()
 	a.why = Unanswered

@@ -13,6 +13,7 @@ import (
 	"github.com/assay/assay/conformance/generate"
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/triage"
+	"github.com/assay/assay/conformance/internal/variation"
 	"github.com/assay/assay/conformance/internal/vary"
 	"github.com/assay/assay/conformance/stomptest/internal/grammar"
 )
@@ -137,7 +138,7 @@ func (b bystanders) meet(s *T, version string, f *Frame) {
 	if f.Command != "SUBSCRIBE" && (f.Command != "SEND" || !known) || f.Command == "SUBSCRIBE" && known || known && other == nil {
 		return
 	}
-	comes, goes, _ := strings.Cut(vary.Choice(s.Context(), byBystander), " ")
+	comes, goes, _ := strings.Cut(variation.Choice(s.Context(), byBystander), " ")
 	if departures[goes] == "" {
 		return
 	}
@@ -160,7 +161,7 @@ func (b bystanders) meet(s *T, version string, f *Frame) {
 func (s *T) bystander(version string) *Conn {
 	p := s.trySessionIn(version, "bystander")
 	if p == nil {
-		vary.Spoil(s.Context())
+		variation.Spoil(s.Context())
 	}
 	return p
 }
@@ -168,7 +169,7 @@ func (s *T) bystander(version string) *Conn {
 // aside sends a frame that the case does not know of, and reports whether the target has taken it. If not, the case shows nothing.
 func (p *Conn) aside(f *Frame) bool {
 	if p.Ask(f).Frame == nil {
-		vary.Spoil(p.T.Context())
+		variation.Spoil(p.T.Context())
 		return false
 	}
 	return true

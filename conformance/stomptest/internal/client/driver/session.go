@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/vary"
+	"github.com/assay/assay/conformance/internal/variation"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -205,7 +205,7 @@ func (c *T) SubscribeAs(p *wire.Conn, id, ack string) *Subscription {
 
 // SubscribeUnder is SubscribeAs for a case about subscribing, where a failure breaks law.
 func (c *T) SubscribeUnder(law string, p *wire.Conn, id, ack string) *Subscription {
-	dest := "/queue/" + c.Unique("q") + vary.Choice(c.Context(), destinationEnd)
+	dest := "/queue/" + c.Unique("q") + variation.Choice(c.Context(), destinationEnd)
 	o := c.Order("subscribe", Fields{"id": id, "destination": dest, "ack": ack})
 	// The report comes first: it may say that the testee cannot ask its library for this, and then no frame is due.
 	o.DoneUnder(law)

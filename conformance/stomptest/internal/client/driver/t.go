@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/vary"
+	"github.com/assay/assay/conformance/internal/variation"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -22,7 +22,7 @@ type T struct {
 	Subjects []*wire.Conn
 	Messages int // MESSAGE frames made
 	traffic  traffic
-	varied   variation
+	varied   varying
 
 	Spent       bool // the process is not kept for a later case
 	Limited     bool // the testee has set the time limits of its library for the latest session
@@ -55,7 +55,7 @@ func Run(run func(*T)) CaseFunc {
 
 func Of(t *conformance.T) *T {
 	known, _ := t.Capabilities().State.(traits)
-	return &T{T: wire.NewT(t), Traits: known, Fed: &input{}, Spent: true, varied: variation{active: vary.Active(t.Context())}}
+	return &T{T: wire.NewT(t), Traits: known, Fed: &input{}, Spent: true, varied: varying{active: variation.Active(t.Context())}}
 }
 
 // Options of a client: what hello lists (spec/testee.md). Receipts, Nack, Transactions and HeartBeats are

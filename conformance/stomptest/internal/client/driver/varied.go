@@ -12,6 +12,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/variation"
 	"github.com/assay/assay/conformance/internal/vary"
 	"github.com/assay/assay/conformance/stomptest/internal/grammar"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -74,7 +75,7 @@ func withWords(source grammar.WordSource, d vary.Dimension) vary.Dimension {
 }
 
 // variation is what a varied case has done so far.
-type variation struct {
+type varying struct {
 	active  bool                // false also where frames are made outside a case
 	ids     map[string][]string // by dimension: those of the case, in the order of their first use
 	header  string              // the name that it has added to a MESSAGE
@@ -89,7 +90,7 @@ func (c *T) spelled(dimension, id string) string {
 	if !c.varied.active || !arbitraryID.MatchString(id) {
 		return id
 	}
-	chosen := vary.Choice(c.Context(), dimension)
+	chosen := variation.Choice(c.Context(), dimension)
 	if chosen == "" {
 		return id
 	}
@@ -122,11 +123,11 @@ func (c *T) addChosenHeader(f *wire.Frame) {
 	if !c.varied.active {
 		return
 	}
-	if name := vary.Choice(c.Context(), headerName); name != "" {
+	if name := variation.Choice(c.Context(), headerName); name != "" {
 		f.With(name, "v")
 		c.varied.header = name
 	}
-	if value := vary.Choice(c.Context(), headerValue); value != "" {
+	if value := variation.Choice(c.Context(), headerValue); value != "" {
 		f.With("x-varied", value)
 	}
 }
@@ -153,7 +154,7 @@ func (c *T) watchChosenHeader() func(octets []byte) {
 				}
 			}
 			if count > 1 {
-				vary.Spoil(c.Context())
+				variation.Spoil(c.Context())
 				return
 			}
 		}

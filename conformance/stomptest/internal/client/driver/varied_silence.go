@@ -8,6 +8,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/triage"
+	"github.com/assay/assay/conformance/internal/variation"
 	"github.com/assay/assay/conformance/internal/vary"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
@@ -69,7 +70,7 @@ func (b blockingCall) dimension() vary.Dimension {
 
 // unanswered returns the call that the broker is not to answer, if one is chosen.
 func (c *T) unanswered() (call blockingCall, chosen bool) {
-	i := slices.IndexFunc(blockingCalls, func(b blockingCall) bool { return vary.Choice(c.Context(), b.name()) != "" })
+	i := slices.IndexFunc(blockingCalls, func(b blockingCall) bool { return variation.Choice(c.Context(), b.name()) != "" })
 	if i < 0 {
 		return call, false
 	}
