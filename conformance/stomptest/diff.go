@@ -8,8 +8,9 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/property"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 )
 
 // A SessionDifference is a shrunk session on which two brokers behave differently, with the behaviour of each.
@@ -62,10 +63,10 @@ func (o DiffOptions) within(ctx context.Context, cfg conformance.Config, use fun
 	cfg.Out, cfg.Selection, cfg.Progress, cfg.Revive = "", conformance.Selection{}, nil, nil
 	res, err := conformance.Run(ctx, Server().WithCases(conformance.Case{
 		ID: "stomp/server/diff/sessions", Laws: []string{"STOMP-SEND-009"}, Versions: []string{o.Version}, Lasts: o.For + time.Hour,
-		Alone: true, Needs: conformance.Needs{Options: []string{wire.Delivery}},
+		Alone: true, Needs: conformance.Needs{Options: []string{traits.Delivery}},
 		Run: func(ctx context.Context, t *conformance.T) {
 			use(t)
-			wire.Alive(ctx, t)
+			check.Alive(ctx, t)
 		},
 	}), cfg)
 	if err == nil && res.Cases[0].Verdict != conformance.Pass {

@@ -8,7 +8,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/stress"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 )
 
 // StressOptions configures [Stress].
@@ -42,8 +42,8 @@ func Stress(o StressOptions) (*conformance.Suite, error) {
 			return nil, fmt.Errorf("guarantee %q is none of %s", name, strings.Join(stress.Guarantees(), ", "))
 		}
 	}
-	if o.Version != "" && !slices.Contains(wire.AllVersions, o.Version) {
-		return nil, fmt.Errorf("version %q is none of %s", o.Version, strings.Join(wire.AllVersions, ", "))
+	if o.Version != "" && !slices.Contains(traits.AllVersions, o.Version) {
+		return nil, fmt.Errorf("version %q is none of %s", o.Version, strings.Join(traits.AllVersions, ", "))
 	}
 	if o.For <= 0 {
 		return nil, fmt.Errorf("a load test cannot last %v", o.For)

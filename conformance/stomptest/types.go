@@ -1,8 +1,6 @@
 package stomptest
 
-import (
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
-)
+import "github.com/assay/assay/conformance/stomptest/internal/traits"
 
 // A Section is the STOMP part of a profile. The zero value suits a server that needs no credentials and names destinations /queue/NAME
 // and /topic/NAME.
@@ -25,7 +23,7 @@ import (
 //		// No file sets it, since a profile may be somebody else's.
 //		RealNames bool `yaml:"-"`
 //	}
-type Section = wire.Section
+type Section = traits.Section
 
 // Headers are extra headers for every frame of a command. The fields Connect, Send and Subscribe map names to values.
 //
@@ -36,7 +34,7 @@ type Section = wire.Section
 //		Send      map[string]string `yaml:"send"`
 //		Subscribe map[string]string `yaml:"subscribe"`
 //	}
-type Headers = wire.Headers
+type Headers = traits.Headers
 
 // Destinations are existing queues and topics, for a server that creates none on demand. A run consumes any messages in them.
 //
@@ -46,4 +44,4 @@ type Headers = wire.Headers
 //		Queues []string `yaml:"queues"`
 //		Topics []string `yaml:"topics"`
 //	}
-type Destinations = wire.Destinations
+type Destinations = traits.Destinations

@@ -17,6 +17,7 @@ import (
 	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/stomptest/internal/server"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/impl/stomp/broker"
 	"github.com/assay/assay/spec/testtier"
@@ -98,7 +99,7 @@ func serve(t *testing.T, name string, limits broker.Limits, change edit) (confor
 	if err != nil {
 		t.Fatal(err)
 	}
-	return conformance.Config{Target: target, Profile: conformance.Profile{Sections: []conformance.Section{wire.Section{Login: "alice", Passcode: "s3cret-passcode", Host: "h"}}}}, b
+	return conformance.Config{Target: target, Profile: conformance.Profile{Sections: []conformance.Section{traits.Section{Login: "alice", Passcode: "s3cret-passcode", Host: "h"}}}}, b
 }
 
 func brokerWith(t *testing.T, name string, change edit) conformance.Config {
@@ -354,7 +355,7 @@ func TestAReplayTakesNoMessageOfOthersAndLeavesNothing(t *testing.T) {
 		if time.Sleep(time.Minute); b.Stats().Destinations > 0 {
 			t.Errorf("%d queues are not empty", b.Stats().Destinations)
 		}
-		section := conformance.SectionOf[wire.Section](target.Profile)
+		section := conformance.SectionOf[traits.Section](target.Profile)
 		section.RealNames = true
 		target.Profile.Sections = []conformance.Section{section}
 		if p = play(ctx, t, dir, target)[0]; !holds(p) || subscribed.Load() == 0 {

@@ -16,6 +16,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/application"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/recording"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -119,7 +120,7 @@ func (w *world) open(watched bool, headers []string) *client {
 	}
 	w.mu.Unlock()
 	go c.read()
-	p := conformance.SectionOf[wire.Section](w.broker.Profile)
+	p := conformance.SectionOf[traits.Section](w.broker.Profile)
 	c.write(wire.NewFrame("CONNECT", append([]string{"accept-version", "1.2", "host", p.Host, "login", p.Login, "passcode", p.Passcode}, headers...)...))
 	c.awaitAnswer()
 	return c

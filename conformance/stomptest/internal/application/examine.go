@@ -11,6 +11,7 @@ import (
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/result"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/scripted"
 	"github.com/assay/assay/conformance/stomptest/internal/usage"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -18,7 +19,7 @@ import (
 
 // An examiner finds the differences of one broker from one recording.
 type examiner struct {
-	*wire.T
+	*check.T
 	features []*scenario.Scenario
 	board    *board
 	seat     *seat

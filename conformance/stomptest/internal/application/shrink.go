@@ -10,6 +10,7 @@ import (
 	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/result"
+	"github.com/assay/assay/conformance/stomptest/internal/diagnosis"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/scripted"
 )
@@ -66,7 +67,7 @@ func (e *examiner) explain(sc *scenario.Scenario, d *scripted.Difference, advise
 // what cannot have decided the outcome there is dropped.
 func (e *examiner) shrink(sc, own *scenario.Scenario, d *scripted.Difference) (*scenario.Scenario, *scripted.Difference) {
 	shown := d
-	s := scenario.Shrinker{Tidy: (*scenario.Scenario).Tidied, Shrinker: &triage.Shrinker[*scenario.Scenario]{
+	s := diagnosis.Shrinker{Tidy: (*scenario.Scenario).Tidied, Shrinker: &triage.Shrinker[*scenario.Scenario]{
 		Least: sc, Key: (*scenario.Scenario).Format, Deadline: time.Now().Add(e.patient()),
 	}}
 	s.Play = func(less *scenario.Scenario) triage.Outcome {
@@ -108,7 +109,7 @@ func bodyOf(st scenario.Step) (body string, is bool) {
 }
 
 // dropMessages first tries the message at fault alone, and then with the one before it, since most differences need no more.
-func dropMessages(s scenario.Shrinker, d *scripted.Difference) {
+func dropMessages(s diagnosis.Shrinker, d *scripted.Difference) {
 	var bodies []string
 	atFault := -1
 	for _, st := range s.Least.Steps {

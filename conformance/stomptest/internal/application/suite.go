@@ -15,9 +15,10 @@ import (
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/result"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/probe"
 	"github.com/assay/assay/conformance/stomptest/internal/scripted"
 	"github.com/assay/assay/conformance/stomptest/internal/server"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 // Prefix begins the id of a recording's case.
@@ -88,13 +89,13 @@ func (a *Application) suite(boards []*board, at int) *conformance.Suite {
 			Feature: &result.Feature{ID: sc.Name, Title: title, Recording: sc.File, Place: i},
 			Run: func(ctx context.Context, t *conformance.T) {
 				casecontext.PaceOf(ctx).Unrepeatable() // each play sees to stalls itself
-				e := &examiner{T: wire.NewT(t), features: a.features, board: boards[i], seat: boards[i].seats[at]}
+				e := &examiner{T: check.NewT(t), features: a.features, board: boards[i], seat: boards[i].seats[at]}
 				e.answer(sc)
 			},
 		})
 	}
 	suite := server.Suite().WithCases(cases...)
 	suite.Laws, suite.Secrets = append(slices.Clip(suite.Laws), scripted.UserLaw), secrets
-	suite.Probe, suite.Generators, suite.SelfTest = wire.ProbeSessions, nil, nil
+	suite.Probe, suite.Generators, suite.SelfTest = probe.Sessions, nil, nil
 	return suite
 }

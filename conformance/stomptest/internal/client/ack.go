@@ -7,6 +7,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -17,7 +18,7 @@ func clientAckCases() []conformance.Case {
 			ID:       "stomp/client/ack/names-the-message",
 			Title:    "ACK names the message by the header that the version has for it",
 			Laws:     driver.AckLaws,
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    modes,
 			Run: driver.Run(func(c *driver.T) {
 				sub := c.SubscribeAs(c.Connect(), "s-1", "client")
@@ -29,7 +30,7 @@ func clientAckCases() []conformance.Case {
 			ID:       "stomp/client/ack/names-the-message-individually",
 			Title:    "ACK of an individual message names it",
 			Laws:     driver.AckLaws,
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Needs:    modes,
 			Run: driver.Run(func(c *driver.T) {
 				sub := c.SubscribeAs(c.Connect(), "s-1", "client-individual")
@@ -41,7 +42,7 @@ func clientAckCases() []conformance.Case {
 			ID:       "stomp/client/ack/second-of-three",
 			Title:    "of three messages the second alone is acknowledged",
 			Laws:     driver.AckLaws,
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Needs:    modes,
 			Run: driver.Run(func(c *driver.T) {
 				sub := c.SubscribeAs(c.Connect(), "s-1", "client-individual")
@@ -55,7 +56,7 @@ func clientAckCases() []conformance.Case {
 			ID:       "stomp/client/ack/cumulative",
 			Title:    "an ACK of the last of three messages names the last",
 			Laws:     driver.AckLaws,
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    modes,
 			Run: driver.Run(func(c *driver.T) {
 				sub := c.SubscribeAs(c.Connect(), "s-1", "client")
@@ -67,7 +68,7 @@ func clientAckCases() []conformance.Case {
 			ID:       "stomp/client/ack/every-one",
 			Title:    "each of five messages that the user acknowledges has its ACK",
 			Laws:     append([]string{"STOMP-ACK-004"}, driver.AckLaws...),
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Needs:    modes,
 			Run: driver.Run(func(c *driver.T) {
 				sub := c.SubscribeAs(c.Connect(), "s-1", "client-individual")
@@ -84,7 +85,7 @@ func clientAckCases() []conformance.Case {
 			ID:       "stomp/client/ack/in-any-order",
 			Title:    "individual messages acknowledged out of order are each named",
 			Laws:     driver.AckLaws,
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Needs:    modes,
 			Run: driver.Run(func(c *driver.T) {
 				sub := c.SubscribeAs(c.Connect(), "s-1", "client-individual")
@@ -98,7 +99,7 @@ func clientAckCases() []conformance.Case {
 			ID:       "stomp/client/ack/of-two-subscriptions",
 			Title:    "messages of two subscriptions with one message-id are told apart",
 			Laws:     driver.AckLaws,
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Needs:    modes,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
@@ -122,8 +123,8 @@ func clientAckCases() []conformance.Case {
 			ID:       "stomp/client/ack/nack-names-the-message",
 			Title:    "NACK names the message as ACK does",
 			Laws:     driver.AckLaws,
-			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{driver.ChoiceOfAck, wire.Nack}},
+			Versions: traits.Since11,
+			Needs:    conformance.Needs{Options: []string{driver.ChoiceOfAck, traits.Nack}},
 			Run: driver.Run(func(c *driver.T) {
 				sub := c.SubscribeAs(c.Connect(), "s-1", "client-individual")
 				sent, shown := deliversAll(c, sub, 2)
@@ -137,8 +138,8 @@ func clientAckCases() []conformance.Case {
 			ID:       "stomp/client/ack/no-nack-in-1.0",
 			Title:    "no NACK is sent in 1.0, which does not have it",
 			Laws:     []string{"STOMP-NACK-001"},
-			Versions: wire.Only10,
-			Needs:    conformance.Needs{Options: []string{driver.ChoiceOfAck, wire.Nack}},
+			Versions: traits.Only10,
+			Needs:    conformance.Needs{Options: []string{driver.ChoiceOfAck, traits.Nack}},
 			Run: driver.Run(func(c *driver.T) {
 				sub := c.SubscribeAs(c.Connect(), "s-1", "client")
 				sub.Deliver("one")
@@ -157,8 +158,8 @@ func clientAckCases() []conformance.Case {
 			ID:       "stomp/client/ack/in-transaction",
 			Title:    "an ACK inside a transaction carries its name",
 			Laws:     append([]string{driver.JoinsTransaction}, driver.AckLaws...),
-			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{driver.ChoiceOfAck, wire.Transactions, driver.TransactionAcks}},
+			Versions: traits.AllVersions,
+			Needs:    conformance.Needs{Options: []string{driver.ChoiceOfAck, traits.Transactions, driver.TransactionAcks}},
 			Run: driver.Run(func(c *driver.T) {
 				sub := c.SubscribeAs(c.Connect(), "s-1", "client")
 				sent, shown := deliversAll(c, sub, 2)
@@ -174,8 +175,8 @@ func clientAckCases() []conformance.Case {
 			ID:       "stomp/client/ack/nack-in-transaction",
 			Title:    "a NACK inside a transaction carries its name",
 			Laws:     append([]string{driver.JoinsTransaction}, driver.AckLaws...),
-			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{driver.ChoiceOfAck, wire.Nack, wire.Transactions, driver.TransactionAcks}},
+			Versions: traits.Since11,
+			Needs:    conformance.Needs{Options: []string{driver.ChoiceOfAck, traits.Nack, traits.Transactions, driver.TransactionAcks}},
 			Run: driver.Run(func(c *driver.T) {
 				sub := c.SubscribeAs(c.Connect(), "s-1", "client-individual")
 				sent, shown := deliversAll(c, sub, 1)
@@ -191,8 +192,8 @@ func clientAckCases() []conformance.Case {
 			ID:       "stomp/client/ack/outside-transaction",
 			Title:    "an ACK that is not in the open transaction does not carry its name",
 			Laws:     append([]string{driver.JoinsTransaction}, driver.AckLaws...),
-			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{driver.ChoiceOfAck, wire.Transactions}},
+			Versions: traits.AllVersions,
+			Needs:    conformance.Needs{Options: []string{driver.ChoiceOfAck, traits.Transactions}},
 			Run: driver.Run(func(c *driver.T) {
 				sub := c.SubscribeAs(c.Connect(), "s-1", "client")
 				sent, shown := deliversAll(c, sub, 1)
@@ -210,7 +211,7 @@ func clientAckCases() []conformance.Case {
 			ID:       "stomp/client/ambiguity/ack-after-unsubscribe",
 			Title:    "a message that is acknowledged after its subscription has ended",
 			Laws:     []string{"STOMP-UNSUBSCRIBE-008"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    modes,
 			Run: driver.Run(func(c *driver.T) {
 				sub := c.SubscribeAs(c.Connect(), "s-1", "client")
@@ -230,7 +231,7 @@ func clientAckCases() []conformance.Case {
 // ackChoice records whether a library acknowledges messages that its user has been shown.
 func ackChoice(id, title string, needs conformance.Needs, mode, reason string) conformance.Case {
 	const law = "STOMP-ACK-004"
-	return conformance.Case{ID: id, Title: title, Laws: []string{law}, Versions: wire.AllVersions, Needs: needs, Run: driver.Run(func(c *driver.T) {
+	return conformance.Case{ID: id, Title: title, Laws: []string{law}, Versions: traits.AllVersions, Needs: needs, Run: driver.Run(func(c *driver.T) {
 		sub := c.SubscribeAs(c.Connect(), "s-1", mode)
 		deliversAll(c, sub, 2)
 		seen := "no ACK"

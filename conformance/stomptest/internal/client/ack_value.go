@@ -7,6 +7,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -19,7 +20,7 @@ func clientAckValueCases() []conformance.Case {
 			ID:       "stomp/client/ack/value-with-colon-and-backslash",
 			Title:    "a name with colons and backslashes comes back as the version writes it",
 			Laws:     escaped,
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    modes,
 			Run:      acksValue(`ID:host-1:2\q\`),
 		},
@@ -27,7 +28,7 @@ func clientAckValueCases() []conformance.Case {
 			ID:       "stomp/client/ack/value-like-an-escape",
 			Title:    "a name that reads like an escape is decoded once and encoded once",
 			Laws:     escaped,
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    modes,
 			Run:      acksValue(`a\cb\\n\n`),
 		},
@@ -35,7 +36,7 @@ func clientAckValueCases() []conformance.Case {
 			ID:       "stomp/client/ack/value-with-line-end",
 			Title:    "a name with an LF comes back escaped",
 			Laws:     escaped,
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Needs:    modes,
 			Run:      acksValue("a\nb"),
 		},
@@ -43,7 +44,7 @@ func clientAckValueCases() []conformance.Case {
 			ID:       "stomp/client/ack/value-in-utf8",
 			Title:    "a name of letters beyond ASCII comes back octet for octet",
 			Laws:     escaped,
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Needs:    modes,
 			Run:      acksValue("nachricht-größe-漢-😀"),
 		},
@@ -51,7 +52,7 @@ func clientAckValueCases() []conformance.Case {
 			ID:       "stomp/client/ack/value-with-spaces",
 			Title:    "spaces around a name are part of it",
 			Laws:     append([]string{"STOMP-HDR-007"}, escaped...),
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Needs:    modes,
 			Run: driver.Run(func(c *driver.T) {
 				sub := c.SubscribeAs(c.Connect(), "s-1", "client")
@@ -67,7 +68,7 @@ func clientAckValueCases() []conformance.Case {
 			ID:       "stomp/client/ack/value-of-digits",
 			Title:    "a name of digits is no number",
 			Laws:     escaped,
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    modes,
 			Run: driver.Run(func(c *driver.T) {
 				sub := c.SubscribeAs(c.Connect(), "s-1", "client")
@@ -81,7 +82,7 @@ func clientAckValueCases() []conformance.Case {
 			ID:       "stomp/client/ack/long-value",
 			Title:    "a name of a thousand letters comes back whole",
 			Laws:     escaped,
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    modes,
 			Run:      acksValue(strings.Repeat("0123456789", 100)),
 		},
@@ -89,7 +90,7 @@ func clientAckValueCases() []conformance.Case {
 			ID:       "stomp/client/ack/first-of-repeated-headers",
 			Title:    "of a repeated header the first names the message",
 			Laws:     append([]string{"STOMP-HDR-009"}, driver.AckLaws...),
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Needs:    modes,
 			Run: driver.Run(func(c *driver.T) {
 				sub := c.SubscribeAs(c.Connect(), "s-1", "client")
@@ -115,7 +116,7 @@ func clientAckValueCases() []conformance.Case {
 			ID:       "stomp/client/ack/takes-nothing-from-the-message",
 			Title:    "what a MESSAGE says of its own body does not stand in its ACK",
 			Laws:     append([]string{"STOMP-BODY-001", "STOMP-BODY-008"}, driver.AckLaws...),
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    modes,
 			Run: driver.Run(func(c *driver.T) {
 				sub := c.SubscribeAs(c.Connect(), "s-1", "client")
@@ -138,7 +139,7 @@ func clientAckValueCases() []conformance.Case {
 			ID:       "stomp/client/ambiguity/ack-takes-headers-of-the-message",
 			Title:    "whether headers of a MESSAGE find their way into its ACK",
 			Laws:     []string{"STOMP-ACK-005"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    modes,
 			Run: driver.Run(func(c *driver.T) {
 				sub := c.SubscribeAs(c.Connect(), "s-1", "client")

@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/generate"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 )
 
 // applicationGenerators vary what the application does with its library, while the broker stays correct.
@@ -28,7 +28,7 @@ func applicationGenerators() []conformance.Case {
 		}, 4, drawEnded),
 		scenarios(conformance.Case{
 			ID: "stomp/client/fuzz/heart-beats", Title: "a client sends its heart-beats whatever the broker sends meanwhile",
-			Laws: []string{"STOMP-HEARTBEAT-005"}, Needs: conformance.Needs{Options: []string{wire.HeartBeats}},
+			Laws: []string{"STOMP-HEARTBEAT-005"}, Needs: conformance.Needs{Options: []string{traits.HeartBeats}},
 		}, 1, drawBusyBroker),
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/generate"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
@@ -154,7 +155,7 @@ func (x callback) feed(own, other *driver.Subscription, label string) (due []str
 }
 
 // goesOn reports whether all events have come. It ends the case if the library had no right to keep one back.
-func (x callback) goesOn(c *driver.T, p *wire.Conn, got awaited) bool {
+func (x callback) goesOn(c *driver.T, p *check.Conn, got awaited) bool {
 	if len(got.missing) == 0 {
 		return true
 	}

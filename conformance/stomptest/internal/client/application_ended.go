@@ -11,6 +11,7 @@ import (
 	"github.com/assay/assay/conformance/generate"
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -123,11 +124,11 @@ func (s endedSession) open(c *driver.T) map[string]driver.Fields {
 			c.Blocked("prerequisite", "a plain message is not delivered: %s", e)
 		}
 		orders["ack"] = driver.Fields{"message": e.Message}
-		if c.Has(wire.Nack) && p.Version != "1.0" {
+		if c.Has(traits.Nack) && p.Version != "1.0" {
 			orders["nack"] = orders["ack"]
 		}
 	}
-	if c.Has(wire.Transactions) {
+	if c.Has(traits.Transactions) {
 		orders["begin"] = driver.Fields{"transaction": "late"}
 		if calls("commit", "abort") {
 			c.Begins(p, "open")

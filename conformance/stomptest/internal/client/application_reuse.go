@@ -7,6 +7,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/generate"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
@@ -75,7 +76,7 @@ func (x reuse) end(s *driver.Subscription) {
 }
 
 // reconnect answers the next CONNECT, and waits until the application knows of its session.
-func (x reuse) reconnect(c *driver.T) *wire.Conn {
+func (x reuse) reconnect(c *driver.T) *check.Conn {
 	const headline, expected = "Opens no session", "a new session"
 	var order *driver.Order
 	if !x.InCallback {
@@ -110,7 +111,7 @@ func (x reuse) reconnect(c *driver.T) *wire.Conn {
 }
 
 // subscribe passes over the SUBSCRIBE frames with which a library may restore its earlier subscriptions.
-func (x reuse) subscribe(c *driver.T, p *wire.Conn, id string) *driver.Subscription {
+func (x reuse) subscribe(c *driver.T, p *check.Conn, id string) *driver.Subscription {
 	destination := "/queue/" + id
 	report := c.Order("subscribe", driver.Fields{"id": id, "destination": destination, "ack": "auto"}).Survived(reuseLaw)
 	got := p.Await(wire.Is("SUBSCRIBE", "destination", destination), c.Patience())

@@ -15,7 +15,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/virtual"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/testees/gotestee"
 	stomp "github.com/assay/assay/impl/stomp/client"
@@ -154,7 +154,7 @@ func TestApplicationsFindTheFaultsThatTheyProvoke(t *testing.T) {
 			suite := Suite()
 			suite.Reference = func(context.Context) (*conformance.Reference, error) {
 				run := func(ctx context.Context, address string) error { return serveCallbackClient(ctx, address, c.fault) }
-				return &conformance.Reference{Testee: run, Profile: conformance.Profile{Versions: wire.Only12}, Stop: func() {}}, nil
+				return &conformance.Reference{Testee: run, Profile: conformance.Profile{Versions: traits.Only12}, Stop: func() {}}, nil
 			}
 			cfg := conformance.Config{Target: suitetest.Target(t, "ref"), Steps: []byte("[[" + c.scenario + "]]")}
 			got := suitetest.One(t, suite.Campaign(), cfg, "stomp/client/fuzz/"+c.generator)

@@ -7,7 +7,9 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -21,7 +23,7 @@ func clientSplitCases() []conformance.Case {
 			ID:       "stomp/client/chunk/line-end-first",
 			Title:    "a packet may begin with the line end of a header",
 			Laws:     []string{"STOMP-FRAME-012"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				k := chunk(c, fixed(shortFrame))
 				lines := strings.Count(k.frame(k.Subscription), "\n") - 1 // the last one is the blank line
@@ -39,42 +41,42 @@ func clientSplitCases() []conformance.Case {
 			ID:       "stomp/client/chunk/short-message-in-two",
 			Title:    "a MESSAGE in two packets is read the same, wherever it is cut",
 			Laws:     []string{"STOMP-FRAME-012"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run:      driver.Run(func(c *driver.T) { chunk(c, fixed(shortFrame)).inTwo() }),
 		},
 		{
 			ID:       "stomp/client/chunk/full-message-in-two",
 			Title:    "a MESSAGE with escapes, UTF-8 and a counted NUL is read the same, wherever it is cut",
 			Laws:     []string{"STOMP-FRAME-012"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run:      driver.Run(func(c *driver.T) { chunk(c, fixed(fullFrame)).inTwo() }),
 		},
 		{
 			ID:       "stomp/client/chunk/crlf-message-in-two",
 			Title:    "a MESSAGE whose lines end with CR LF is read the same, also cut between CR and LF",
 			Laws:     []string{"STOMP-FRAME-012"},
-			Versions: wire.Only12,
+			Versions: traits.Only12,
 			Run:      driver.Run(func(c *driver.T) { chunk(c, fixed(crlfFrame)).inTwo() }),
 		},
 		{
 			ID:       "stomp/client/chunk/crlf-octet-by-octet",
 			Title:    "a MESSAGE whose lines end with CR LF and that comes octet by octet is read the same",
 			Laws:     []string{"STOMP-FRAME-012"},
-			Versions: wire.Only12,
+			Versions: traits.Only12,
 			Run:      driver.Run(func(c *driver.T) { chunk(c, fixed(crlfFrame)).octetwise() }),
 		},
 		{
 			ID:       "stomp/client/chunk/octet-by-octet",
 			Title:    "a MESSAGE that comes octet by octet is read the same",
 			Laws:     []string{"STOMP-FRAME-012"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run:      driver.Run(func(c *driver.T) { chunk(c, fixed(fullFrame)).octetwise() }),
 		},
 		{
 			ID:       "stomp/client/chunk/nul-alone",
 			Title:    "a NUL that comes alone ends its frame, and the next frame may stand in its packet",
 			Laws:     []string{"STOMP-FRAME-012"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				k := chunk(c, fixed(fullFrame))
 				for range 2 {
@@ -89,7 +91,7 @@ func clientSplitCases() []conformance.Case {
 			ID:       "stomp/client/chunk/body-in-many-packets",
 			Title:    "a body is put together however its packets cut it, also inside a character",
 			Laws:     []string{"STOMP-FRAME-012"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				for _, parts := range [][]string{{"BO", "DY"}, {"\xe6", "\x97", "\xa5\xe6\x9c", "\xac"}, {"a\r", "\nb"}, {"\n", "\n\n"}} {
 					body := strings.Join(parts, "")
@@ -103,7 +105,7 @@ func clientSplitCases() []conformance.Case {
 			ID:       "stomp/client/chunk/long-body-in-packets",
 			Title:    "a long body is put together from many packets",
 			Laws:     []string{"STOMP-FRAME-012"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				body := c.Repeated("0123456789abcdef日", 1000)
 				k := chunk(c, func(s *driver.Subscription) string { return string(s.MessageFrame(body).Encode(s.Conn.Version)) })
@@ -125,14 +127,14 @@ func clientPackedCases() []conformance.Case {
 			ID:       "stomp/client/chunk/200-frames-in-one-packet",
 			Title:    "every MESSAGE of a packet is delivered, in order",
 			Laws:     []string{"STOMP-FRAME-012"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run:      driver.Run(func(c *driver.T) { packed(c, 200, 1<<20, "") }),
 		},
 		{
 			ID:       "stomp/client/chunk/packets-across-frames",
 			Title:    "packets that begin and end inside of frames",
 			Laws:     []string{"STOMP-FRAME-012"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				packed(c, 30, 61, "")
 				packed(c, 30, 200, "\n")
@@ -142,7 +144,7 @@ func clientPackedCases() []conformance.Case {
 			ID:       "stomp/client/chunk/beats-in-packets-of-their-own",
 			Title:    "EOLs between frames, alone in a packet, before a frame and behind one",
 			Laws:     []string{"STOMP-FRAME-012"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				k := chunk(c, fixed(fullFrame))
 				f := func() string { return k.frame(k.Subscription) }
@@ -158,7 +160,7 @@ func clientPackedCases() []conformance.Case {
 			ID:       "stomp/client/chunk/crlf-beats-in-packets",
 			Title:    "a CR LF between frames, also in two packets",
 			Laws:     []string{"STOMP-FRAME-012"},
-			Versions: wire.Only12,
+			Versions: traits.Only12,
 			Run: driver.Run(func(c *driver.T) {
 				k := chunk(c, fixed(func(s *driver.Subscription) string { return "\r\n" + shortFrame(s) }))
 				f := func() string { return k.frame(k.Subscription)[2:] }
@@ -171,8 +173,8 @@ func clientPackedCases() []conformance.Case {
 			ID:       "stomp/client/chunk/message-and-receipt-in-one-packet",
 			Title:    "a MESSAGE and a RECEIPT in one packet",
 			Laws:     []string{"STOMP-FRAME-012"},
-			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
+			Versions: traits.AllVersions,
+			Needs:    conformance.Needs{Options: []string{traits.Receipts}},
 			Run: driver.Run(func(c *driver.T) {
 				s := c.Listening()
 				for _, packed := range []bool{false, true} {
@@ -215,7 +217,7 @@ func clientPackedCases() []conformance.Case {
 			ID:       "stomp/client/chunk/message-and-error-in-one-packet",
 			Title:    "a MESSAGE is delivered whether or not an ERROR follows in its packet",
 			Laws:     []string{"STOMP-FRAME-012"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				apart := c.Listening()
 				apart.Deliver("before an ERROR")
@@ -276,8 +278,8 @@ func clientOtherSplitCases() []conformance.Case {
 			ID:       "stomp/client/chunk/receipt-in-two",
 			Title:    "a RECEIPT in two packets is read the same, wherever it is cut",
 			Laws:     []string{"STOMP-FRAME-012"},
-			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
+			Versions: traits.AllVersions,
+			Needs:    conformance.Needs{Options: []string{traits.Receipts}},
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				w := sendsForReceipt(c, p, nil)
@@ -304,7 +306,7 @@ func clientOtherSplitCases() []conformance.Case {
 			ID:       "stomp/client/chunk/connected-in-two",
 			Title:    "CONNECTED in two packets is read the same, wherever it is cut",
 			Laws:     []string{"STOMP-FRAME-012"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				c.Connect() // in one piece, as the yardstick
 				began := time.Now()
@@ -322,7 +324,7 @@ func clientOtherSplitCases() []conformance.Case {
 			ID:       "stomp/client/chunk/error-in-pieces",
 			Title:    "an ERROR in several packets is read the same",
 			Laws:     []string{"STOMP-FRAME-012"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    conformance.Needs{Options: []string{driver.ErrorEvents}},
 			Run: driver.Run(func(c *driver.T) {
 				whole := ""
@@ -351,7 +353,7 @@ func clientOtherSplitCases() []conformance.Case {
 }
 
 // inPieces sends octets in several packets, with a breath between them in which the client may read.
-func inPieces(p *wire.Conn, pieces ...[]byte) {
+func inPieces(p *check.Conn, pieces ...[]byte) {
 	for i, piece := range pieces {
 		p.Raw(piece)
 		if i < len(pieces)-1 {
@@ -361,7 +363,7 @@ func inPieces(p *wire.Conn, pieces ...[]byte) {
 }
 
 // again orders another SEND with a receipt from a library of which it is known whether it waits for one by itself.
-func (w *waiting) again(p *wire.Conn) *waiting {
+func (w *waiting) again(p *check.Conn) *waiting {
 	c := w.c
 	next := &waiting{c: c, o: c.Order("send", driver.Fields{"destination": "/queue/a", "body": driver.Octets("x"), "text": true, "receipt": true}), waits: w.waits}
 	next.frame = next.o.LeadsTo(p, "SEND")

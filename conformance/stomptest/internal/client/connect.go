@@ -6,8 +6,10 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -22,7 +24,7 @@ func clientConnectCases() []conformance.Case {
 			ID:       "stomp/client/connect/opens-a-session",
 			Title:    "CONNECT, answered with CONNECTED, is a session to the user",
 			Laws:     []string{"STOMP-CONNECT-018"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				p, f, o := c.Dial(nil)
 				c.NeedsOffer(f)
@@ -34,7 +36,7 @@ func clientConnectCases() []conformance.Case {
 			ID:       "stomp/client/connect/carries-version-and-host",
 			Title:    "the first frame is CONNECT with accept-version and host",
 			Laws:     []string{"STOMP-CONNECT-001"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Run: driver.Run(func(c *driver.T) {
 				_, f, _ := c.Dial(nil)
 				c.NeedsOffer(f)
@@ -59,7 +61,7 @@ func clientConnectCases() []conformance.Case {
 			ID:       "stomp/client/connect/no-receipt",
 			Title:    "CONNECT asks for no receipt",
 			Laws:     []string{"STOMP-CONNECT-003"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				_, f, _ := c.Dial(nil)
 				c.NeedsOffer(f)
@@ -92,7 +94,7 @@ func clientConnectCases() []conformance.Case {
 			ID:       "stomp/client/connect/offers-the-chosen-version",
 			Title:    "a client whose user chooses a version offers that one",
 			Laws:     []string{"STOMP-NEGOTIATE-001"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Needs:    conformance.Needs{Options: []string{driver.ChoiceOfVersion}},
 			Run: driver.Run(func(c *driver.T) {
 				_, f, _ := c.Dial(nil)
@@ -106,7 +108,7 @@ func clientConnectCases() []conformance.Case {
 			ID:       "stomp/client/connect/credentials",
 			Title:    "login and passcode are sent when the user gives them, as they are",
 			Laws:     []string{"STOMP-CONNECT-002", "STOMP-ESC-007"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				// A colon and a backslash stay as they are: the headers of CONNECT are not escaped.
 				_, f, _ := c.Dial(driver.Fields{"login": `user:one`, "passcode": `p\:c`})
@@ -135,7 +137,7 @@ func clientConnectCases() []conformance.Case {
 			ID:       "stomp/client/connect/heart-beat-syntax",
 			Title:    "a heart-beat header is two numbers and a comma",
 			Laws:     []string{"STOMP-HEARTBEAT-001"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Run: driver.Run(func(c *driver.T) {
 				_, f, _ := c.Dial(driver.Fields{"beats": []int{1000, 2000}})
 				c.NeedsOffer(f)
@@ -148,7 +150,7 @@ func clientConnectCases() []conformance.Case {
 			ID:       "stomp/client/connect/lower-version-is-taken",
 			Title:    "a client that offers several versions speaks the one that the broker chose",
 			Laws:     []string{"STOMP-NEGOTIATE-009"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    conformance.Needs{Options: []string{driver.OwnHeaders}},
 			Run: driver.Run(func(c *driver.T) {
 				p, f, o := c.Dial(driver.Fields{"version": "default"})
@@ -176,7 +178,7 @@ func clientConnectCases() []conformance.Case {
 			ID:       "stomp/client/connect/error-is-told",
 			Title:    "CONNECT answered with ERROR is no session",
 			Laws:     []string{"STOMP-CONNECT-018", driver.EndLaw},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				p, f, o := c.Dial(nil)
 				c.NeedsOffer(f)
@@ -189,7 +191,7 @@ func clientConnectCases() []conformance.Case {
 			ID:       "stomp/client/connect/close-is-told",
 			Title:    "a connection that ends before CONNECTED is no session",
 			Laws:     []string{"STOMP-CONNECT-018", driver.EndLaw},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				p, f, o := c.Dial(nil)
 				c.NeedsOffer(f)
@@ -201,7 +203,7 @@ func clientConnectCases() []conformance.Case {
 			ID:       "stomp/client/connect/nothing-before-connected",
 			Title:    "no frame is sent before CONNECTED has come",
 			Laws:     []string{"STOMP-CONNECT-019"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				p, f, _ := c.Dial(nil)
 				c.NeedsOffer(f)
@@ -212,9 +214,9 @@ func clientConnectCases() []conformance.Case {
 			ID:       "stomp/client/connect/extra-headers-on-connected",
 			Title:    "headers of CONNECTED that the client does not know are passed over",
 			Laws:     []string{"STOMP-HDR-012"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Run: driver.Run(func(c *driver.T) {
-				opens(c, "STOMP-HDR-012", "a server may add headers of its own to CONNECTED", "a session whose CONNECTED had more headers works", func(p *wire.Conn, f *wire.Frame) {
+				opens(c, "STOMP-HDR-012", "a server may add headers of its own to CONNECTED", "a session whose CONNECTED had more headers works", func(p *check.Conn, f *wire.Frame) {
 					p.Send(driver.ConnectedFrame(p, f, "x-server", "1", "x-empty", "", "user-name", "assay"))
 				})
 			}),
@@ -223,10 +225,10 @@ func clientConnectCases() []conformance.Case {
 			ID:       "stomp/client/connect/bare-connected",
 			Title:    "CONNECTED with a version, or in 1.0 a session, and nothing else is enough",
 			Laws:     []string{"STOMP-CONNECT-018"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				c.Meets(driver.BareConnected)
-				opens(c, "STOMP-CONNECT-018", "the version is all that CONNECTED must have, and in 1.0 a session", "a session with a bare CONNECTED works", func(p *wire.Conn, f *wire.Frame) {
+				opens(c, "STOMP-CONNECT-018", "the version is all that CONNECTED must have, and in 1.0 a session", "a session with a bare CONNECTED works", func(p *check.Conn, f *wire.Frame) {
 					// The 1.0 text shows a session header and does not say that it may be left out.
 					bare := wire.NewFrame("CONNECTED", "session", "s")
 					if c.Version() != "1.0" {
@@ -240,10 +242,10 @@ func clientConnectCases() []conformance.Case {
 			ID:       "stomp/client/connect/connected-verbatim",
 			Title:    "header values of CONNECTED may hold colons and backslashes as they are",
 			Laws:     []string{"STOMP-ESC-007"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				c.Meets("a CONNECTED with a colon and a backslash in a header")
-				opens(c, "STOMP-ESC-007", "CONNECTED is not escaped: a backslash and a colon in it are data", "a session with such a CONNECTED works", func(p *wire.Conn, f *wire.Frame) {
+				opens(c, "STOMP-ESC-007", "CONNECTED is not escaped: a backslash and a colon in it are data", "a session with such a CONNECTED works", func(p *check.Conn, f *wire.Frame) {
 					p.Send(driver.ConnectedFrame(p, f, "session", `ID:host-1:2\q`))
 				})
 			}),
@@ -252,9 +254,9 @@ func clientConnectCases() []conformance.Case {
 			ID:       "stomp/client/connect/eols-after-connected",
 			Title:    "EOLs after CONNECTED are no frames",
 			Laws:     []string{"STOMP-FRAME-010"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
-				opens(c, "STOMP-FRAME-010", "any number of EOLs may follow the NUL of a frame", "a session with EOLs behind CONNECTED works", func(p *wire.Conn, f *wire.Frame) {
+				opens(c, "STOMP-FRAME-010", "any number of EOLs may follow the NUL of a frame", "a session with EOLs behind CONNECTED works", func(p *check.Conn, f *wire.Frame) {
 					p.Raw(append(driver.ConnectedFrame(p, f).Encode(p.Version), "\n\n\n\n"...))
 				})
 			}),
@@ -263,7 +265,7 @@ func clientConnectCases() []conformance.Case {
 			ID:       "stomp/client/ambiguity/eols-before-connected",
 			Title:    "EOLs before the first frame of the broker",
 			Laws:     []string{"STOMP-FRAME-010"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				p, f, o := c.Dial(nil)
 				c.NeedsOffer(f)
@@ -281,9 +283,9 @@ func clientConnectCases() []conformance.Case {
 			ID:       "stomp/client/connect/connected-in-pieces",
 			Title:    "CONNECTED that comes octet by octet is CONNECTED",
 			Laws:     []string{"STOMP-FRAME-012"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
-				opens(c, "STOMP-FRAME-012", "where a stream is cut into packets makes no difference", "a session whose CONNECTED came in pieces works", func(p *wire.Conn, f *wire.Frame) {
+				opens(c, "STOMP-FRAME-012", "where a stream is cut into packets makes no difference", "a session whose CONNECTED came in pieces works", func(p *check.Conn, f *wire.Frame) {
 					for _, b := range driver.ConnectedFrame(p, f).Encode(p.Version) {
 						p.Raw([]byte{b})
 					}
@@ -304,7 +306,7 @@ func strictlyIncreasing(versions []string) bool {
 }
 
 // opens answers a CONNECT in a way of its own; the session must be one, and work.
-func opens(c *driver.T, law, reason, works string, answer func(p *wire.Conn, connect *wire.Frame)) {
+func opens(c *driver.T, law, reason, works string, answer func(p *check.Conn, connect *wire.Frame)) {
 	p, f, o := c.Dial(nil)
 	c.NeedsOffer(f)
 	p.Receipts = true
@@ -344,13 +346,13 @@ func fails(c *driver.T, o *driver.Order, s driver.Symptom, law, reason string) {
 }
 
 // sessionWorks checks that a session carries a message in each direction.
-func sessionWorks(c *driver.T, p *wire.Conn, law, reason string) {
+func sessionWorks(c *driver.T, p *check.Conn, law, reason string) {
 	works(c.Subscribe(p, "auto"), law, reason)
 }
 
 // worksFromTheStart is sessionWorks for a new session, in which a failure to subscribe breaks law too. With heart-beats it could be a
 // timeout that this machine caused.
-func worksFromTheStart(c *driver.T, p *wire.Conn, law, reason string) {
+func worksFromTheStart(c *driver.T, p *check.Conn, law, reason string) {
 	works(c.SubscribeUnder(law, p, fmt.Sprintf("s%d", c.Numbered), "auto"), law, reason)
 }
 

@@ -5,7 +5,10 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
+	"github.com/assay/assay/conformance/stomptest/internal/grammar"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -16,7 +19,7 @@ func clientCrossedCases() []conformance.Case {
 	for _, p := range slices.Concat(valuePaths, bodyPaths) {
 		cases = append(cases, crossedCase(p.name, p.title, p.versions, p.laws, p.needs, p.takeAll))
 	}
-	return append(cases, crossedCase("values-of-error", "every kind of header value is shown with an ERROR", wire.AllVersions,
+	return append(cases, crossedCase("values-of-error", "every kind of header value is shown with an ERROR", traits.AllVersions,
 		readingLaws, []string{driver.ErrorEvents}, showsValuesOfError))
 }
 
@@ -31,7 +34,7 @@ func crossedCase(name, title string, versions, laws, needs []string, run func(*d
 // A path is one way in which a text passes through a client.
 type path struct {
 	name, title string
-	kinds       []wire.Kind
+	kinds       []grammar.Kind
 	versions    []string
 	laws, needs []string
 	// open opens a session, and returns what takes one text along the path and checks it.
@@ -44,43 +47,43 @@ var (
 	namingLaws  = slices.Concat(driver.AckLaws, driver.EncodingLaws, []string{driver.HandsOn, "STOMP-ESC-012"})
 
 	// No law makes a library send an empty value, and an empty id names nothing.
-	givenValues = slices.DeleteFunc(slices.Clone(wire.HeaderKinds), func(k wire.Kind) bool { return k.Text == "" })
+	givenValues = slices.DeleteFunc(slices.Clone(grammar.HeaderKinds), func(k grammar.Kind) bool { return k.Text == "" })
 )
 
 var valuePaths = []path{
 	{
 		name: "values-sent", title: "every kind of header value is sent as it is",
-		kinds: givenValues, versions: wire.AllVersions, laws: writingLaws, needs: []string{driver.OwnHeaders},
+		kinds: givenValues, versions: traits.AllVersions, laws: writingLaws, needs: []string{driver.OwnHeaders},
 		open: func(c *driver.T) func(string) { return newSender(c, false).value },
 	},
 	{
 		name: "values-sent-in-transaction", title: "every kind of header value is sent as it is in a transaction",
-		kinds: givenValues, versions: wire.AllVersions, laws: writingLaws, needs: []string{driver.OwnHeaders, wire.Transactions},
+		kinds: givenValues, versions: traits.AllVersions, laws: writingLaws, needs: []string{driver.OwnHeaders, traits.Transactions},
 		open: func(c *driver.T) func(string) { return newSender(c, true).value },
 	},
 	{
 		name: "values-received", title: "every kind of header value is shown as it was sent",
-		kinds: wire.HeaderKinds, versions: wire.AllVersions, laws: readingLaws,
+		kinds: grammar.HeaderKinds, versions: traits.AllVersions, laws: readingLaws,
 		open: received(showsValue),
 	},
 	{
 		name: "values-acknowledged", title: "ACK repeats every kind of message id",
-		kinds: givenValues, versions: wire.AllVersions, laws: namingLaws, needs: []string{driver.ChoiceOfAck},
+		kinds: givenValues, versions: traits.AllVersions, laws: namingLaws, needs: []string{driver.ChoiceOfAck},
 		open: func(c *driver.T) func(string) { return settler(c, "ack") },
 	},
 	{
 		name: "values-refused", title: "NACK repeats every kind of message id",
-		kinds: givenValues, versions: wire.Since11, laws: namingLaws, needs: []string{driver.ChoiceOfAck, wire.Nack},
+		kinds: givenValues, versions: traits.Since11, laws: namingLaws, needs: []string{driver.ChoiceOfAck, traits.Nack},
 		open: func(c *driver.T) func(string) { return settler(c, "nack") },
 	},
 	{
 		name: "values-of-receipts", title: "every kind of receipt id is written and told as it is",
-		kinds: givenValues, versions: wire.AllVersions, laws: append([]string{receiptLaw}, writingLaws...), needs: []string{wire.Receipts, driver.OwnHeaders},
+		kinds: givenValues, versions: traits.AllVersions, laws: append([]string{receiptLaw}, writingLaws...), needs: []string{traits.Receipts, driver.OwnHeaders},
 		open: func(c *driver.T) func(string) { return newSender(c, false).receiptID },
 	},
 	{
 		name: "values-of-subscriptions", title: "a subscription with any kind of id gets its messages and can be ended",
-		kinds: givenValues, versions: wire.Since11, laws: append([]string{driver.HandsOn, "STOMP-UNSUBSCRIBE-001"}, writingLaws...), needs: []string{driver.ChoiceOfID},
+		kinds: givenValues, versions: traits.Since11, laws: append([]string{driver.HandsOn, "STOMP-UNSUBSCRIBE-001"}, writingLaws...), needs: []string{driver.ChoiceOfID},
 		open: func(c *driver.T) func(string) { return newSender(c, false).subscriptionID },
 	},
 }
@@ -88,17 +91,17 @@ var valuePaths = []path{
 var bodyPaths = []path{
 	{
 		name: "bodies-sent", title: "every kind of body is sent as it is",
-		kinds: wire.BodyKinds, versions: wire.AllVersions, laws: writingLaws,
+		kinds: grammar.BodyKinds, versions: traits.AllVersions, laws: writingLaws,
 		open: func(c *driver.T) func(string) { return newSender(c, false).body },
 	},
 	{
 		name: "bodies-sent-in-transaction", title: "every kind of body is sent as it is in a transaction",
-		kinds: wire.BodyKinds, versions: wire.AllVersions, laws: writingLaws, needs: []string{wire.Transactions},
+		kinds: grammar.BodyKinds, versions: traits.AllVersions, laws: writingLaws, needs: []string{traits.Transactions},
 		open: func(c *driver.T) func(string) { return newSender(c, true).body },
 	},
 	{
 		name: "bodies-received", title: "every kind of body is shown as it was sent, with and without content-length",
-		kinds: wire.BodyKinds, versions: wire.AllVersions, laws: []string{"STOMP-BODY-014", "STOMP-BODY-003", "STOMP-BODY-005"},
+		kinds: grammar.BodyKinds, versions: traits.AllVersions, laws: []string{"STOMP-BODY-014", "STOMP-BODY-003", "STOMP-BODY-005"},
 		open: received(showsBody),
 	},
 }
@@ -113,7 +116,7 @@ func received(show func(*driver.Subscription, string)) func(*driver.T) func(stri
 
 func (p path) takeAll(c *driver.T) {
 	take := p.open(c)
-	for i, k := range wire.KindsOf(p.kinds, c.Version(), c.Has(driver.Binary)) {
+	for i, k := range grammar.KindsOf(p.kinds, c.Version(), c.Has(driver.Binary)) {
 		before := c.Breaks
 		c.Situation, c.Condition, c.Suspects = "", "", nil
 		take(k.Text)
@@ -130,7 +133,7 @@ func (p path) takeAll(c *driver.T) {
 
 // meetsText names the input if no feature of the frame would, and text is not the plainest of its table.
 func meetsText(c *driver.T, text, input string) {
-	if driver.Reinterpretable(text) && text != wire.HeaderKinds[0].Text {
+	if driver.Reinterpretable(text) && text != grammar.HeaderKinds[0].Text {
 		c.Meets(input)
 	}
 }
@@ -163,7 +166,7 @@ func showsValue(s *driver.Subscription, value string) {
 
 // showsValuesOfError has all kinds in one frame, since an ERROR ends its session.
 func showsValuesOfError(c *driver.T) {
-	kinds := wire.KindsOf(wire.HeaderKinds, c.Version(), false)
+	kinds := grammar.KindsOf(grammar.HeaderKinds, c.Version(), false)
 	f := wire.NewFrame("ERROR", "message", "over", driver.Plain, "1")
 	for _, k := range kinds {
 		f.With("x-kind-"+k.Name, k.Text)
@@ -216,7 +219,7 @@ func settler(c *driver.T, do string) func(id string) {
 // A sender orders frames in one session, and perhaps in a transaction.
 type sender struct {
 	*driver.T
-	p    *wire.Conn
+	p    *check.Conn
 	tx   driver.OpenTransaction
 	sent int
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -19,14 +20,14 @@ type sign struct {
 }
 
 var signs = []sign{
-	{"eol", "EOLs", wire.Since11, ignoresBeats, beatsWith("\n")},
-	{"crlf", "CR LF", wire.Only12, ignoresCRLF, beatsWith("\r\n")},
-	{"message", "MESSAGE frames", wire.Since11, ignoresFrames, func(s *driver.Subscription, _ int) func(int) {
+	{"eol", "EOLs", traits.Since11, ignoresBeats, beatsWith("\n")},
+	{"crlf", "CR LF", traits.Only12, ignoresCRLF, beatsWith("\r\n")},
+	{"message", "MESSAGE frames", traits.Since11, ignoresFrames, func(s *driver.Subscription, _ int) func(int) {
 		return func(i int) { s.Deliver(fmt.Sprintf("in place of beat %d", i)) }
 	}},
-	{"receipt", "RECEIPT frames", wire.Since11, ignoresLife("RECEIPT frames").After(ignoresBeats, ignoresFrames), confirmsSends},
-	{"part-of-head", "parts of a frame's headers", wire.Since11, ignoresParts, trickles(func(frame string) int { return 0 })},
-	{"part-of-body", "parts of a frame's body", wire.Since11, ignoresParts, trickles(func(frame string) int { return len(frame) - len(trickledBody) })},
+	{"receipt", "RECEIPT frames", traits.Since11, ignoresLife("RECEIPT frames").After(ignoresBeats, ignoresFrames), confirmsSends},
+	{"part-of-head", "parts of a frame's headers", traits.Since11, ignoresParts, trickles(func(frame string) int { return 0 })},
+	{"part-of-body", "parts of a frame's body", traits.Since11, ignoresParts, trickles(func(frame string) int { return len(frame) - len(trickledBody) })},
 }
 
 const trickledBody = "a-body-with-more-octets-than-there-are-signs"
@@ -60,12 +61,12 @@ func trickles(from func(frame string) int) func(*driver.Subscription, int) func(
 // confirmsSends returns what has the client ask for a RECEIPT, which the broker gives at once.
 func confirmsSends(s *driver.Subscription, _ int) func(int) {
 	c := s.Client
-	if !c.Has(wire.Receipts) && !c.Has(driver.OwnHeaders) {
+	if !c.Has(traits.Receipts) && !c.Has(driver.OwnHeaders) {
 		c.Unsupported("a user can ask for a receipt neither by the library's call nor by a header")
 	}
 	ask := func(i int) (confirmed bool) {
 		order := driver.Fields{"destination": "/queue/a", "body": driver.Octets("x"), "text": true, "receipt": true}
-		if !c.Has(wire.Receipts) {
+		if !c.Has(traits.Receipts) {
 			order["receipt"], order["headers"] = false, map[string]string{"receipt": fmt.Sprint("sign-", i)}
 		}
 		r, err := c.Order("send", order).Try()
@@ -89,7 +90,7 @@ func confirmsSends(s *driver.Subscription, _ int) func(int) {
 func crossedLifeCases() (cases []conformance.Case) {
 	for _, s := range signs {
 		cases = append(cases, crossedCase("life-by-"+s.name, "a server that sends only "+s.what+" is not given up", s.versions,
-			[]string{lifeLaw}, []string{wire.HeartBeats}, s.keepsAlive))
+			[]string{lifeLaw}, []string{traits.HeartBeats}, s.keepsAlive))
 	}
 	return cases
 }

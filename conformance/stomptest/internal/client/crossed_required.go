@@ -6,6 +6,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -19,16 +20,16 @@ const (
 
 func crossedRequiredCases() []conformance.Case {
 	return []conformance.Case{
-		crossedCase("message-headers-repeated", "of each required header of a MESSAGE the first holds", wire.Since11,
+		crossedCase("message-headers-repeated", "of each required header of a MESSAGE the first holds", traits.Since11,
 			[]string{repeatLaw}, nil, takesFirstOfMessage),
-		crossedCase("message-headers-empty", "a MESSAGE with an empty destination, message-id or subscription", wire.Since11,
+		crossedCase("message-headers-empty", "a MESSAGE with an empty destination, message-id or subscription", traits.Since11,
 			[]string{"STOMP-SUBSCRIBE-014"}, nil, func(c *driver.T) {
 				tries(c, takesIncomplete, "STOMP-SUBSCRIBE-014", "a MESSAGE has destination, message-id and subscription", c.Broken,
 					emptied("destination"), emptied("message-id"), emptied("subscription"))
 			}),
-		crossedCase("receipt-id-absent-empty-repeated", "a RECEIPT whose first receipt-id is not the frame's confirms nothing", wire.AllVersions,
-			[]string{receiptLaw, repeatLaw}, []string{wire.Receipts}, needsReceiptID),
-		crossedCase("connected-headers-repeated", "of each header of a CONNECTED the first holds", wire.Since11,
+		crossedCase("receipt-id-absent-empty-repeated", "a RECEIPT whose first receipt-id is not the frame's confirms nothing", traits.AllVersions,
+			[]string{receiptLaw, repeatLaw}, []string{traits.Receipts}, needsReceiptID),
+		crossedCase("connected-headers-repeated", "of each header of a CONNECTED the first holds", traits.Since11,
 			[]string{repeatLaw}, nil, takesFirstOfConnected),
 	}
 }
@@ -72,7 +73,7 @@ func takesFirstOfConnected(c *driver.T) {
 	p, connect, o := c.Dial(nil)
 	c.NeedsOffer(connect)
 	p.Receipts = true
-	other := wire.Since11[1-slices.Index(wire.Since11, p.Version)]
+	other := traits.Since11[1-slices.Index(traits.Since11, p.Version)]
 	p.Send(driver.ConnectedFrame(p, connect).With("version", other).With("session", "older").With("heart-beat", "1,1"))
 	if r := succeeds(c, o, repeatLaw, firstHolds); r.Release != "" {
 		c.Matches(c.Unread(driver.Event{Kind: "message"}), repeatLaw, firstHolds, p.Version, r.Release)

@@ -6,7 +6,9 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -27,9 +29,9 @@ func clientCutCases() []conformance.Case {
 			ID:       "stomp/client/cut/connected",
 			Title:    "a connection that ends inside CONNECTED is no session",
 			Laws:     []string{"STOMP-FRAME-001", driver.EndLaw},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
-				everyCut(c, 1, func(cut int, end func(*wire.Conn)) (of int, going bool) {
+				everyCut(c, 1, func(cut int, end func(*check.Conn)) (of int, going bool) {
 					p, connect, o := c.Dial(driver.Fields{"wait": c.Timing().Reply / 2})
 					c.NeedsOffer(connect)
 					f := driver.ConnectedFrame(p, connect).Encode(p.Version)
@@ -52,7 +54,7 @@ func clientCutCases() []conformance.Case {
 			ID:       "stomp/client/cut/connected-stalls",
 			Title:    "a CONNECTED that never ends is no session",
 			Laws:     []string{"STOMP-FRAME-001"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				for i, cut := range []int{1, 2} {
 					p, connect, o := c.Dial(driver.Fields{"wait": c.Timing().Quiet * 2})
@@ -73,14 +75,14 @@ func clientCutCases() []conformance.Case {
 			ID:       "stomp/client/cut/message",
 			Title:    "a connection that ends inside a MESSAGE without content-length",
 			Laws:     []string{"STOMP-FRAME-001"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run:      driver.Run(func(c *driver.T) { cutMessages(c, shortFrame) }),
 		},
 		{
 			ID:       "stomp/client/cut/counted-message",
 			Title:    "a connection that ends inside a MESSAGE with content-length",
 			Laws:     []string{"STOMP-FRAME-001"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				cutMessages(c, func(s *driver.Subscription) string {
 					return string(s.MessageFrame("counted\nbody").Encode(s.Conn.Version))
@@ -91,10 +93,10 @@ func clientCutCases() []conformance.Case {
 			ID:       "stomp/client/cut/receipt",
 			Title:    "a connection that ends inside a RECEIPT confirms nothing",
 			Laws:     []string{"STOMP-FRAME-001", driver.EndLaw},
-			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
+			Versions: traits.AllVersions,
+			Needs:    conformance.Needs{Options: []string{traits.Receipts}},
 			Run: driver.Run(func(c *driver.T) {
-				everyCut(c, 3, func(cut int, end func(*wire.Conn)) (of int, going bool) {
+				everyCut(c, 3, func(cut int, end func(*check.Conn)) (of int, going bool) {
 					p := c.Connect()
 					w := sendsForReceipt(c, p, nil)
 					f := w.receipt().Encode(p.Version)
@@ -116,11 +118,11 @@ func clientCutCases() []conformance.Case {
 			ID:       "stomp/client/cut/error",
 			Title:    "a connection that ends inside an ERROR",
 			Laws:     []string{"STOMP-FRAME-001"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    shownErrors,
 			Run: driver.Run(func(c *driver.T) {
 				f := wire.NewFrame("ERROR", "message", "over").Carrying("it is over").Encode(c.Version())
-				everyCut(c, 4, func(cut int, end func(*wire.Conn)) (of int, going bool) {
+				everyCut(c, 4, func(cut int, end func(*check.Conn)) (of int, going bool) {
 					s := c.Listening()
 					s.Conn.Raw(f[:cut])
 					end(s.Conn)
@@ -135,13 +137,13 @@ func clientCutCases() []conformance.Case {
 // everyCut tries places to cut, stride octets apart and the last octet always, over sessions of one process: an
 // orderly end and a reset by turns. A slow client is tried at fewer. try tells how many octets there are, and whether
 // the client can go on.
-func everyCut(c *driver.T, stride int, try func(cut int, end func(*wire.Conn)) (of int, going bool)) {
+func everyCut(c *driver.T, stride int, try func(cut int, end func(*check.Conn)) (of int, going bool)) {
 	began := time.Now()
 	for n, cut := 0, 1; ; n++ {
 		c.Step()
-		end := (*wire.Conn).Close
+		end := (*check.Conn).Close
 		if n%2 == 1 {
-			end = (*wire.Conn).Reset
+			end = (*check.Conn).Reset
 		}
 		of, going := try(cut, end)
 		if !going {
@@ -158,7 +160,7 @@ func everyCut(c *driver.T, stride int, try func(cut int, end func(*wire.Conn)) (
 		if time.Since(began) > c.Deadline()/2 {
 			c.Note("cuts", "tried up to octet %d in the time there was, and the last", cut)
 			c.Step()
-			if _, going := try(of-1, (*wire.Conn).Close); !going {
+			if _, going := try(of-1, (*check.Conn).Close); !going {
 				c.Stop()
 			}
 			return
@@ -168,7 +170,7 @@ func everyCut(c *driver.T, stride int, try func(cut int, end func(*wire.Conn)) (
 
 // cutMessages cuts a MESSAGE at every other octet, and before the last one.
 func cutMessages(c *driver.T, frame func(s *driver.Subscription) string) {
-	everyCut(c, 2, func(cut int, end func(*wire.Conn)) (of int, going bool) {
+	everyCut(c, 2, func(cut int, end func(*check.Conn)) (of int, going bool) {
 		s := c.Listening()
 		f := fixed(frame)(s)
 		s.Conn.RawString(f[:cut])

@@ -6,7 +6,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 )
 
 func clientDecodeCases() []conformance.Case {
@@ -32,7 +32,7 @@ func clientDecodeBodyCases() []conformance.Case {
 			ID:       "stomp/client/decode/text",
 			Title:    "text bodies, also in UTF-8, are delivered as they are",
 			Laws:     []string{"STOMP-BODY-014"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				conveys(c, "STOMP-BODY-014", opaque, "text/plain", "hello", "größe 日本語 😀", "e\u0301", "\ufeffa", "\U0010ffff", c.Repeated("long ", 4000))
 			}),
@@ -41,7 +41,7 @@ func clientDecodeBodyCases() []conformance.Case {
 			ID:       "stomp/client/decode/binary",
 			Title:    "bodies of any octets are delivered as they are",
 			Laws:     []string{"STOMP-BODY-014"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    conformance.Needs{Options: []string{driver.Binary}},
 			Run: driver.Run(func(c *driver.T) {
 				up, down := octetRange(1)
@@ -52,7 +52,7 @@ func clientDecodeBodyCases() []conformance.Case {
 			ID:       "stomp/client/decode/no-content-type",
 			Title:    "a body without content-type is a binary blob",
 			Laws:     []string{"STOMP-HDR-015"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Needs:    conformance.Needs{Options: []string{driver.Binary}},
 			Run: driver.Run(func(c *driver.T) {
 				s := c.Listening()
@@ -66,7 +66,7 @@ func clientDecodeBodyCases() []conformance.Case {
 			ID:       "stomp/client/decode/line-ends-in-body",
 			Title:    "line ends and spaces of a body are data",
 			Laws:     []string{"STOMP-BODY-014"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				conveys(c, "STOMP-BODY-014", "EOLs and spaces of a body are neither converted nor trimmed", "text/plain",
 					"a\r\n\r\nb", "a\r\nb", "\na", "\n\na", "\r\na", "a\n", "a\r\n", "\n", "\n\n\n", "a\rb", "\r", " a ", "\ta\t", "a\n\n")
@@ -76,7 +76,7 @@ func clientDecodeBodyCases() []conformance.Case {
 			ID:       "stomp/client/decode/backslashes-in-body",
 			Title:    "a body holds no escapes",
 			Laws:     []string{"STOMP-BODY-014"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				conveys(c, "STOMP-BODY-014", "a body is not unescaped", "text/plain", `a\cb\n\\ \t:\`, `\`, `\r\n`, `{"a":"\\n"}`)
 			}),
@@ -85,7 +85,7 @@ func clientDecodeBodyCases() []conformance.Case {
 			ID:       "stomp/client/decode/body-like-a-frame",
 			Title:    "a body that looks like a frame is a body",
 			Laws:     []string{"STOMP-BODY-014"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				c.Meets("a MESSAGE whose body looks like a frame")
 				conveys(c, "STOMP-BODY-014", "what looks like a frame in a body is data", "text/plain",
@@ -96,7 +96,7 @@ func clientDecodeBodyCases() []conformance.Case {
 			ID:       "stomp/client/decode/frame-in-counted-body",
 			Title:    "a counted body may hold whole frames",
 			Laws:     []string{"STOMP-BODY-003"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Run: driver.Run(func(c *driver.T) {
 				const reason = "exactly the counted octets are the body, whatever they look like"
 				s := c.Listening()
@@ -111,7 +111,7 @@ func clientDecodeBodyCases() []conformance.Case {
 			ID:       "stomp/client/decode/one-mebibyte",
 			Title:    "a body of 1 MiB is delivered whole",
 			Laws:     []string{"STOMP-BODY-014"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				s := c.Listening()
 				body := strings.Repeat("0123456789abcde\n", 1<<16)
@@ -129,7 +129,7 @@ func clientDecodeLengthCases() []conformance.Case {
 			ID:       "stomp/client/decode/counted-nuls",
 			Title:    "a counted body may hold NULs",
 			Laws:     []string{"STOMP-BODY-003"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Run: driver.Run(func(c *driver.T) {
 				conveys(c, "STOMP-BODY-003", "exactly the counted octets are the body, NULs included", "text/plain", "a\x00b", "\x00a", "a\x00", "\x00", "\x00\x00\n\x00", "a\x00\nMESSAGE\n")
 			}),
@@ -138,7 +138,7 @@ func clientDecodeLengthCases() []conformance.Case {
 			ID:       "stomp/client/decode/counted-nuls-in-1.0",
 			Title:    "a counted 1.0 body may hold NULs",
 			Laws:     []string{"STOMP-BODY-014"},
-			Versions: wire.Only10,
+			Versions: traits.Only10,
 			Run: driver.Run(func(c *driver.T) {
 				// 1.0 words it as should: a content-length should be read, and if so, the octets counted.
 				s := c.Listening()
@@ -159,7 +159,7 @@ func clientDecodeLengthCases() []conformance.Case {
 			ID:       "stomp/client/decode/uncounted",
 			Title:    "a body without content-length ends at the first NUL",
 			Laws:     []string{"STOMP-BODY-005"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				s := c.Listening()
 				for _, body := range []string{"ab", "cd\n", "\n", "größe"} {
@@ -172,7 +172,7 @@ func clientDecodeLengthCases() []conformance.Case {
 			ID:       "stomp/client/decode/empty-body",
 			Title:    "a message without octets is a message, counted or not",
 			Laws:     []string{"STOMP-FRAME-001"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				const reason = "a frame has zero or more body octets: a NUL may stand directly behind the blank line"
 				s := c.Listening()
@@ -188,7 +188,7 @@ func clientDecodeLengthCases() []conformance.Case {
 			ID:       "stomp/client/decode/length-is-in-octets",
 			Title:    "content-length counts octets, not characters",
 			Laws:     []string{"STOMP-BODY-008"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				const reason = "content-length is the number of octets of the body, without the NUL behind it"
 				s := c.Listening()
@@ -202,7 +202,7 @@ func clientDecodeLengthCases() []conformance.Case {
 			ID:       "stomp/client/decode/length-with-leading-zeros",
 			Title:    "leading zeros of a content-length do not matter to the reference",
 			Laws:     []string{"STOMP-BODY-010"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				s := c.Listening()
 				for _, v := range []string{"04", "0004", strings.Repeat("0", 29) + "4"} {
@@ -215,7 +215,7 @@ func clientDecodeLengthCases() []conformance.Case {
 			ID:       "stomp/client/decode/content-length-in-other-letters",
 			Title:    "Content-Length is not content-length",
 			Laws:     []string{"STOMP-HDR-006"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				s := c.Listening()
 				write(s, "Content-Length:1\nCONTENT-LENGTH:2\n", "longer")

@@ -6,6 +6,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -15,7 +16,7 @@ func clientDecodeLineCases() []conformance.Case {
 			ID:       "stomp/client/decode/crlf-lines",
 			Title:    "1.2 lines may end with CR LF",
 			Laws:     []string{"STOMP-FRAME-006"},
-			Versions: wire.Only12,
+			Versions: traits.Only12,
 			Run: driver.Run(func(c *driver.T) {
 				linesEnd(c, "a frame with CR LF ends its lines as one with LF", func(int) string { return "\r\n" })
 			}),
@@ -24,7 +25,7 @@ func clientDecodeLineCases() []conformance.Case {
 			ID:       "stomp/client/decode/mixed-line-ends",
 			Title:    "1.2 lines may end with LF and CR LF inside one frame",
 			Laws:     []string{"STOMP-FRAME-006"},
-			Versions: wire.Only12,
+			Versions: traits.Only12,
 			Run: driver.Run(func(c *driver.T) {
 				linesEnd(c, "LF and CR LF may alternate",
 					func(i int) string { return []string{"\n", "\r\n"}[i%2] }, func(i int) string { return []string{"\r\n", "\n"}[i%2] })
@@ -34,7 +35,7 @@ func clientDecodeLineCases() []conformance.Case {
 			ID:       "stomp/client/decode/crlf-between-frames",
 			Title:    "1.2 EOLs between frames may be CR LF",
 			Laws:     []string{"STOMP-FRAME-006"},
-			Versions: wire.Only12,
+			Versions: traits.Only12,
 			Run: driver.Run(func(c *driver.T) {
 				const reason = "an EOL between frames may be CR LF"
 				s := c.Listening()
@@ -74,7 +75,7 @@ func clientDecodeLineCases() []conformance.Case {
 			ID:       "stomp/client/decode/eols-between-frames",
 			Title:    "any number of EOLs may follow a frame",
 			Laws:     []string{"STOMP-FRAME-010"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				s := c.Listening()
 				for _, n := range []int{0, 1, 2, 1000} {
@@ -90,7 +91,7 @@ func clientDecodeLineCases() []conformance.Case {
 			ID:       "stomp/client/decode/no-eol-needed",
 			Title:    "a frame is whole at its NUL and needs no EOL behind it",
 			Laws:     []string{"STOMP-FRAME-001"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				s := c.Listening()
 				write(s, "", "no EOL behind")
@@ -122,7 +123,7 @@ func clientDecodeOrderCases() []conformance.Case {
 			ID:       "stomp/client/decode/message-right-behind-subscribe",
 			Title:    "a MESSAGE may come as soon as the broker has read SUBSCRIBE",
 			Laws:     []string{"STOMP-SUBSCRIBE-016"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Run: driver.Run(func(c *driver.T) {
 				c.Meets("a MESSAGE that arrives right after SUBSCRIBE")
 				p := c.Connect()
@@ -138,7 +139,7 @@ func clientDecodeOrderCases() []conformance.Case {
 			ID:       "stomp/client/decode/message-id-of-another-subscription",
 			Title:    "two subscriptions may get messages with the same message-id",
 			Laws:     []string{"STOMP-SUBSCRIBE-016"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Run: driver.Run(func(c *driver.T) {
 				c.Meets("a MESSAGE whose message-id another subscription has had")
 				const reason = "a message-id identifies a message within its subscription"

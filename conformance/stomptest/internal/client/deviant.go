@@ -7,7 +7,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 )
 
 func clientDeviantCases() []conformance.Case {
@@ -158,36 +158,36 @@ func deviantCase(id, title string, versions []string, s driver.Symptom, law stri
 func clientDeviantHeaderCases() []conformance.Case {
 	return []conformance.Case{
 		deviantCase("stomp/client/deviant/undefined-escape", "a MESSAGE with an undefined escape is not delivered",
-			wire.Since11, takesUndefined,
+			traits.Since11, takesUndefined,
 			"STOMP-ESC-003", (*driver.T).Broken, "an undefined escape is a fatal protocol error",
 			lined(`\t`, `x:a\tb`+"\n"), lined(`\0`, `x:a\0b`+"\n"), lined(`\N`, `x:a\Nb`+"\n"), lined(`\C`, `x:a\Cb`+"\n"), lined(`\:`, `x:a\:b`+"\n"),
 			lined(`\ and a space`, `x:a\ b`+"\n"), lined(`\u`, `x:a\u0041b`+"\n"), lined(`\t in a name`, `x\ty:v`+"\n")),
 		deviantCase("stomp/client/deviant/dangling-backslash", "a backslash at the end of a name or value is no escape",
-			wire.Since11, takesEscape("Delivers a MESSAGE with a header that ends in a lone backslash").After(takesUndefined),
+			traits.Since11, takesEscape("Delivers a MESSAGE with a header that ends in a lone backslash").After(takesUndefined),
 			"STOMP-ESC-003", (*driver.T).Broken, "a backslash is followed by an octet of the version's table",
 			lined(`x:v\`, `x:v\`+"\n"), lined(`x:\`, `x:\`+"\n"), lined(`x\:v`, `x\:v`+"\n")),
 		deviantCase("stomp/client/deviant/r-in-1.1", `1.1 does not define \r`,
-			wire.Only11, takesEscape(`Accepts the 1.2 escape \r in a STOMP 1.1 session`),
+			traits.Only11, takesEscape(`Accepts the 1.2 escape \r in a STOMP 1.1 session`),
 			"STOMP-ESC-002", (*driver.T).Broken, `the table of 1.1 has no escape for CR, so that \r is undefined and fatal`,
 			lined(`\r in a value`, `x:a\rb`+"\n"), lined(`\r in a name`, `x\ry:a`+"\n")),
 		deviantCase("stomp/client/deviant/missing-colon", "a header line without a colon is invalid",
-			wire.AllVersions, takesNoColon,
+			traits.AllVersions, takesNoColon,
 			"STOMP-HDR-001", (*driver.T).Tolerated, "a header line has a colon",
 			lined("a line without colon", "abc\n"), lined("a line of one octet", "a\n")),
 		deviantCase("stomp/client/deviant/empty-name", "a header line without a name is invalid",
-			wire.AllVersions, driver.Accepts("Delivers a MESSAGE with an empty header name"),
+			traits.AllVersions, driver.Accepts("Delivers a MESSAGE with an empty header name"),
 			"STOMP-HDR-001", (*driver.T).Tolerated, "a header line has a name",
 			lined("a value without name", ":v\n"), lined("a colon alone", ":\n")),
 		deviantCase("stomp/client/deviant/raw-colon-in-value", "a second raw colon in a header line is refused by the reference",
-			wire.Since11, driver.Accepts("Accepts an unescaped colon in a header value"),
+			traits.Since11, driver.Accepts("Accepts an unescaped colon in a header value"),
 			"STOMP-HDR-005", (*driver.T).Broken, "the grammar of a value has no raw colon",
 			lined("x:a:b", "x:a:b\n"), lined("x::", "x::\n")),
 		deviantCase("stomp/client/deviant/invalid-utf-8", "header octets that are not UTF-8",
-			wire.Since11, driver.Accepts("Delivers a MESSAGE with headers that are not UTF-8"),
+			traits.Since11, driver.Accepts("Delivers a MESSAGE with headers that are not UTF-8"),
 			"STOMP-FRAME-014", (*driver.T).Tolerated, "commands and headers are UTF-8",
 			lined("C0 AF", "x:a\xc0\xaf\n"), lined("ED A0 80", "x:\xed\xa0\x80\n"), lined("E4 B8", "x:\xe4\xb8\n"), lined("FF", "x:\xff\n"), lined("80 in a name", "x\x80:v\n")),
 		deviantCase("stomp/client/deviant/nul-in-header", "a NUL in a header line is refused by the reference",
-			wire.AllVersions, driver.Accepts("Accepts a NUL in a header"),
+			traits.AllVersions, driver.Accepts("Accepts a NUL in a header"),
 			"STOMP-FRAME-009", (*driver.T).Broken, "a NUL ends a frame and is no part of a line",
 			lined("in a value", "x:a\x00b\n"), lined("in a name", "x\x00y:a\n")),
 	}
@@ -196,7 +196,7 @@ func clientDeviantHeaderCases() []conformance.Case {
 func clientDeviantFrameCases() []conformance.Case {
 	return []conformance.Case{
 		deviantCase("stomp/client/deviant/bare-cr", "a CR inside a 1.2 line is illegal",
-			wire.Only12, driver.Accepts("Accepts an unescaped CR inside a STOMP 1.2 line"),
+			traits.Only12, driver.Accepts("Accepts an unescaped CR inside a STOMP 1.2 line"),
 			"STOMP-FRAME-008", (*driver.T).Tolerated, "no raw CR stands in a line, other than the one before its LF",
 			lined("in a value", "x:a\rb\n"), lined("in a name", "x\ry:a\n"), lined("CR CR LF", "x:a\r\r\n"), lined("before a name", "\rx:a\n"), commanded("CR CR LF behind the command", "MESSAGE\r\r")),
 		deviantCase("stomp/client/deviant/crlf-before-1.2", "before 1.2 a frame whose lines end with CR LF is none",
@@ -207,23 +207,23 @@ func clientDeviantFrameCases() []conformance.Case {
 				return strings.ReplaceAll(strings.TrimSuffix(raw(s, "", ""), "\x00"), "\n", "\r\n") + "bad\x00"
 			}}),
 		deviantCase("stomp/client/deviant/unknown-command", "a frame under a command that servers do not have is no message",
-			wire.AllVersions, takesUnknown,
+			traits.AllVersions, takesUnknown,
 			"STOMP-FRAME-004", (*driver.T).Tolerated, "the commands of servers are CONNECTED, MESSAGE, RECEIPT and ERROR",
 			commanded("BOGUS", "BOGUS"), commanded("MESSAGES", "MESSAGES"), commanded("MESSAG", "MESSAG"), commanded("no command", "")),
 		deviantCase("stomp/client/deviant/client-command", "a frame of clients from the broker is no message",
-			wire.AllVersions, driver.Accepts("Delivers a frame with a client command as a MESSAGE").After(takesUnknown),
+			traits.AllVersions, driver.Accepts("Delivers a frame with a client command as a MESSAGE").After(takesUnknown),
 			"STOMP-FRAME-004", (*driver.T).Tolerated, "the commands of servers are CONNECTED, MESSAGE, RECEIPT and ERROR",
 			commanded("SEND", "SEND"), commanded("ACK", "ACK"), commanded("SUBSCRIBE", "SUBSCRIBE")),
 		deviantCase("stomp/client/deviant/lower-case-command", "a command in another letter case is another command",
-			wire.AllVersions, driver.Accepts("Ignores the letter case of commands").After(takesUnknown),
+			traits.AllVersions, driver.Accepts("Ignores the letter case of commands").After(takesUnknown),
 			"STOMP-FRAME-005", (*driver.T).Broken, "a command is matched octet for octet",
 			commanded("message", "message"), commanded("Message", "Message"), commanded("MESSAGe", "MESSAGe")),
 		deviantCase("stomp/client/deviant/padded-command", "a command with something beside it is refused by the reference",
-			wire.AllVersions, driver.Accepts("Accepts whitespace around a command").After(takesUnknown),
+			traits.AllVersions, driver.Accepts("Accepts whitespace around a command").After(takesUnknown),
 			"STOMP-FRAME-013", (*driver.T).Broken, "a command line holds the command and nothing else",
 			commanded("space behind", "MESSAGE "), commanded("space before", " MESSAGE"), commanded("tab behind", "MESSAGE\t"), commanded("byte-order mark before", "\ufeffMESSAGE")),
 		deviantCase("stomp/client/deviant/no-blank-line", "a MESSAGE without the blank line behind its headers is none",
-			wire.AllVersions, driver.Accepts("Delivers a MESSAGE that has no blank line after its headers"),
+			traits.AllVersions, driver.Accepts("Delivers a MESSAGE that has no blank line after its headers"),
 			"STOMP-FRAME-001", (*driver.T).Tolerated, "a blank line stands between the headers and the body of every frame",
 			deviant{"no blank line", "", func(s *driver.Subscription) string { return strings.TrimSuffix(raw(s, "", ""), "\n\x00") + "\x00" }}),
 	}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -19,7 +20,7 @@ func clientDeviantConnectCases() []conformance.Case {
 			ID:       "stomp/client/deviant/frame-in-place-of-connected",
 			Title:    "a MESSAGE or RECEIPT in answer to CONNECT is no session",
 			Laws:     []string{"STOMP-CONNECT-018", "STOMP-CONNECT-017"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				for _, f := range []*wire.Frame{
 					wire.NewFrame("MESSAGE", "destination", "/queue/a", "message-id", "1", "subscription", "1").Carrying("bad"),
@@ -44,7 +45,7 @@ func clientDeviantConnectCases() []conformance.Case {
 			ID:       "stomp/client/deviant/frame-before-connected",
 			Title:    "a MESSAGE before CONNECTED",
 			Laws:     []string{"STOMP-CONNECT-017"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				p, connect, o := c.Dial(nil)
 				c.NeedsOffer(connect)
@@ -56,7 +57,7 @@ func clientDeviantConnectCases() []conformance.Case {
 			ID:       "stomp/client/deviant/version-not-offered",
 			Title:    "CONNECTED with a version that the client did not offer",
 			Laws:     []string{"STOMP-NEGOTIATE-008"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				for _, v := range []string{"1.0", "1.1", "1.2", "1.3", "2.0", "1.2 ", "", "one"} {
 					p, connect, o := c.Dial(nil)
@@ -79,7 +80,7 @@ func clientDeviantConnectCases() []conformance.Case {
 			ID:       "stomp/client/deviant/no-version",
 			Title:    "CONNECTED without a version to a client that did not offer 1.0",
 			Laws:     []string{"STOMP-NEGOTIATE-008"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Run: driver.Run(func(c *driver.T) {
 				p, connect, o := c.Dial(nil)
 				c.NeedsOffer(connect)
@@ -94,7 +95,7 @@ func clientDeviantConnectCases() []conformance.Case {
 			ID:       "stomp/client/deviant/heart-beat-malformed",
 			Title:    "CONNECTED with a heart-beat that is not two numbers",
 			Laws:     []string{"STOMP-HEARTBEAT-009"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Run: driver.Run(func(c *driver.T) {
 				for _, v := range []string{"", ",", "1", "1,2,3", "a,b", "1.5,2", "-1,-1", "1000, 1000", "99999999999999999999,0"} {
 					p, connect, o := c.Dial(nil)

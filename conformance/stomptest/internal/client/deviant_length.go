@@ -6,7 +6,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 )
 
 // A client that ends a counted body at a NUL takes any length for it.
@@ -30,14 +30,14 @@ func lengths(values ...string) []deviant {
 func clientDeviantLengthCases() []conformance.Case {
 	return []conformance.Case{
 		deviantCase("stomp/client/deviant/length-is-a-number", "a content-length that is no number is refused by the reference",
-			wire.AllVersions, driver.Accepts("Accepts a content-length that is not a number"),
+			traits.AllVersions, driver.Accepts("Accepts a content-length that is not a number"),
 			"STOMP-BODY-010", (*driver.T).Broken, "content-length is a number in decimal digits",
 			lengths("", "0x4", "4.0", "four", "4;", "4a")...),
 		{
 			ID:       "stomp/client/deviant/length-has-no-sign",
 			Title:    "a content-length has digits only",
 			Laws:     []string{"STOMP-HDR-007", "STOMP-BODY-010"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Run: driver.Run(func(c *driver.T) {
 				tries(c, driver.Accepts("Accepts spaces around the number in content-length").After(driver.TrimsValues, driver.CutsAtNUL),
 					"STOMP-HDR-007", "a value is not trimmed: with a space beside it, a content-length is no number", c.Tolerated, lengths(" 4", "4 ")...)
@@ -49,7 +49,7 @@ func clientDeviantLengthCases() []conformance.Case {
 			ID:       "stomp/client/deviant/length-is-not-negative",
 			Title:    "a negative content-length is no length of a body",
 			Laws:     []string{"STOMP-BODY-003"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Run: driver.Run(func(c *driver.T) {
 				eachLength(c, "a negative content-length", "no body has a negative number of octets", c.Tolerated, "-1", "-4", "-2147483649")
 			}),
@@ -58,7 +58,7 @@ func clientDeviantLengthCases() []conformance.Case {
 			ID:       "stomp/client/deviant/length-wraps-around",
 			Title:    "a content-length too large for a machine word is not read as a small one",
 			Laws:     []string{"STOMP-BODY-003"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Run: driver.Run(func(c *driver.T) {
 				// 2^32+4, 2^64+4: each the length of the body modulo a machine word; and one beyond any word.
 				eachLength(c, "a content-length that overflows an integer", "a body has exactly the counted octets, however large the number", c.Broken,
@@ -69,7 +69,7 @@ func clientDeviantLengthCases() []conformance.Case {
 			ID:       "stomp/client/deviant/length-too-short",
 			Title:    "a NUL stands behind the counted octets of a body",
 			Laws:     []string{"STOMP-BODY-004"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				for _, v := range []string{"0", "2", "3"} {
 					s := c.Listening()
@@ -86,7 +86,7 @@ func clientDeviantLengthCases() []conformance.Case {
 			ID:       "stomp/client/deviant/length-counts-the-nul",
 			Title:    "a content-length that counts the NUL behind the body",
 			Laws:     []string{"STOMP-BODY-004"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				s := c.Listening()
 				miscounted(c, "5", reacts(s, raw(s, "content-length:5\n", "abcd")))
@@ -96,7 +96,7 @@ func clientDeviantLengthCases() []conformance.Case {
 			ID:       "stomp/client/deviant/length-beyond-the-end",
 			Title:    "a MESSAGE is not whole before its counted octets have come, even at the end",
 			Laws:     []string{"STOMP-BODY-003"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Run: driver.Run(func(c *driver.T) {
 				for _, v := range []string{"1000", "6"} {
 					s := c.Listening()
@@ -121,7 +121,7 @@ func clientDeviantLengthCases() []conformance.Case {
 			ID:       "stomp/client/deviant/length-repeated",
 			Title:    "of a repeated content-length the first counts, if any",
 			Laws:     []string{"STOMP-HDR-009"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				// The second value would end the body at the NUL inside.
 				s := c.Listening()

@@ -6,6 +6,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -28,7 +29,7 @@ func framed(name string, f func(s *driver.Subscription) *wire.Frame) deviant {
 func clientDeviantSessionCases() []conformance.Case {
 	return []conformance.Case{
 		deviantCase("stomp/client/deviant/unknown-subscription", "a MESSAGE for a subscription that nobody has",
-			wire.Since11, driver.Accepts("Delivers a MESSAGE for an unknown subscription"),
+			traits.Since11, driver.Accepts("Delivers a MESSAGE for an unknown subscription"),
 			"STOMP-SUBSCRIBE-014", (*driver.T).Broken, "a MESSAGE names an open subscription",
 			framed("another id", func(s *driver.Subscription) *wire.Frame {
 				f := s.MessageFrame("bad")
@@ -40,18 +41,18 @@ func clientDeviantSessionCases() []conformance.Case {
 				return f
 			})),
 		deviantCase("stomp/client/deviant/missing-headers", "a MESSAGE without subscription, message-id or destination",
-			wire.Since11, takesIncomplete,
+			traits.Since11, takesIncomplete,
 			"STOMP-SUBSCRIBE-014", (*driver.T).Broken, "a MESSAGE has destination, message-id and subscription",
 			without("subscription"), without("message-id"), without("destination")),
 		deviantCase("stomp/client/deviant/missing-headers-in-1.0", "a 1.0 MESSAGE without message-id or destination",
-			wire.Only10, takesIncomplete,
+			traits.Only10, takesIncomplete,
 			"STOMP-SUBSCRIBE-014", (*driver.T).Broken, "a MESSAGE has destination and message-id",
 			without("message-id"), without("destination")),
 		{
 			ID:       "stomp/client/deviant/missing-ack",
 			Title:    "a 1.2 MESSAGE without ack on a subscription in client mode",
 			Laws:     []string{"STOMP-SUBSCRIBE-015"},
-			Versions: wire.Only12,
+			Versions: traits.Only12,
 			Needs:    conformance.Needs{Options: []string{driver.ChoiceOfAck}},
 			Run: driver.Run(func(c *driver.T) {
 				for _, mode := range []string{"client", "client-individual"} {
@@ -84,7 +85,7 @@ func clientDeviantSessionCases() []conformance.Case {
 			ID:       "stomp/client/deviant/receipt-unasked",
 			Title:    "a RECEIPT that nobody asked for, or without receipt-id",
 			Laws:     []string{"STOMP-RECEIPT-005"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				refuses(c, driver.Accepts("Accepts a RECEIPT that it did not ask for"), "STOMP-RECEIPT-005", "a RECEIPT answers a frame that asked for it",
 					framed("unknown id", func(*driver.Subscription) *wire.Frame { return wire.NewFrame("RECEIPT", "receipt-id", "nobody-asked") }),
@@ -95,8 +96,8 @@ func clientDeviantSessionCases() []conformance.Case {
 			ID:       "stomp/client/deviant/body-on-receipt",
 			Title:    "a RECEIPT with a body",
 			Laws:     []string{"STOMP-BODY-001"},
-			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
+			Versions: traits.Since11,
+			Needs:    conformance.Needs{Options: []string{traits.Receipts}},
 			Run: driver.Run(func(c *driver.T) {
 				w := sendsForReceipt(c, c.Connect(), nil)
 				c.Subjects[0].Send(w.receipt().Carrying("body"))
@@ -114,7 +115,7 @@ func clientDeviantSessionCases() []conformance.Case {
 			ID:       "stomp/client/deviant/second-connected",
 			Title:    "a second CONNECTED in a session",
 			Laws:     []string{"STOMP-CONNECT-017"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				refuses(c, driver.Accepts("Accepts a second CONNECTED"), "STOMP-CONNECT-017", "CONNECTED is answered to CONNECT, once", framed("second CONNECTED", func(s *driver.Subscription) *wire.Frame {
 					return wire.NewFrame("CONNECTED", "version", s.Conn.Version, "session", "session-2")
@@ -125,7 +126,7 @@ func clientDeviantSessionCases() []conformance.Case {
 			ID:       "stomp/client/deviant/frames-after-error",
 			Title:    "frames that follow an ERROR in its packet",
 			Laws:     []string{"STOMP-ERROR-007"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				s := c.Listening()
 				s.Conn.SendAll(wire.NewFrame("ERROR", "message", "over"), s.MessageFrame("bad"))

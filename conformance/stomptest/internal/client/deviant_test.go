@@ -5,14 +5,16 @@ import (
 	"testing"
 	"time"
 
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/impl/stomp/frame"
 )
 
 // listener returns a subscription as the cases have one, with nothing behind it.
 func listener(version string) *driver.Subscription {
-	return &driver.Subscription{Client: &driver.T{}, Conn: &wire.Conn{Version: version}, ID: "s1", Destination: "/queue/a", Ack: "auto"}
+	return &driver.Subscription{Client: &driver.T{}, Conn: &check.Conn{Conn: &wire.Conn{Version: version}}, ID: "s1", Destination: "/queue/a", Ack: "auto"}
 }
 
 // read decodes octets by the suite's own tolerant reader.
@@ -23,7 +25,7 @@ func read(version, octets string) []*wire.Frame {
 
 // Every frame that is cut has the same octets but for its message-id, so that a place to cut is a place (STOMP-FRAME-012).
 func TestFramesToCut(t *testing.T) {
-	for _, v := range wire.AllVersions {
+	for _, v := range traits.AllVersions {
 		for name, f := range map[string]func(*driver.Subscription) string{"short": shortFrame, "full": fullFrame, "crlf": crlfFrame} {
 			if name == "crlf" && v != "1.2" {
 				continue

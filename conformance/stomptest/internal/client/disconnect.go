@@ -6,8 +6,10 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -28,7 +30,7 @@ func clientDisconnectCases() []conformance.Case {
 			ID:       "stomp/client/disconnect/with-receipt",
 			Title:    "a client that leaves sends DISCONNECT and asks for a receipt",
 			Laws:     []string{"STOMP-DISCONNECT-001"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				_, f := leaves(c, p, "STOMP-DISCONNECT-001", 0)
@@ -41,7 +43,7 @@ func clientDisconnectCases() []conformance.Case {
 			ID:       "stomp/client/disconnect/waits-for-the-receipt",
 			Title:    "the connection stays open until the RECEIPT has come",
 			Laws:     []string{"STOMP-DISCONNECT-001"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Needs:    withReceipt,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
@@ -61,7 +63,7 @@ func clientDisconnectCases() []conformance.Case {
 			ID:       "stomp/client/disconnect/closes-then",
 			Title:    "the client closes the connection once the RECEIPT has come",
 			Laws:     []string{"STOMP-DISCONNECT-001"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Needs:    withReceipt,
 			Run: driver.Run(func(c *driver.T) {
 				c.Meets(lastReceipt)
@@ -78,7 +80,7 @@ func clientDisconnectCases() []conformance.Case {
 			ID:       "stomp/client/disconnect/everything-sent-before",
 			Title:    "what was sent before DISCONNECT leaves before it",
 			Laws:     []string{driver.SendCarries},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				for _, body := range wire.NumberedBodies("n", 20) {
@@ -98,7 +100,7 @@ func clientDisconnectCases() []conformance.Case {
 			ID:       "stomp/client/disconnect/no-frame-after",
 			Title:    "no frame follows DISCONNECT while messages still arrive",
 			Laws:     []string{"STOMP-DISCONNECT-002"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				ack := "auto"
@@ -119,8 +121,8 @@ func clientDisconnectCases() []conformance.Case {
 			ID:       "stomp/client/disconnect/no-frame-after-with-transaction",
 			Title:    "no frame follows DISCONNECT while a transaction is open",
 			Laws:     []string{"STOMP-DISCONNECT-002"},
-			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Transactions}},
+			Versions: traits.Since11,
+			Needs:    conformance.Needs{Options: []string{traits.Transactions}},
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				c.Begins(p, "tx-1")
@@ -134,7 +136,7 @@ func clientDisconnectCases() []conformance.Case {
 			ID:       "stomp/client/disconnect/no-frame-after-the-receipt",
 			Title:    "no frame follows the RECEIPT of a DISCONNECT",
 			Laws:     []string{"STOMP-DISCONNECT-002"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				c.SubscribeAs(p, "s-1", "auto")
@@ -147,7 +149,7 @@ func clientDisconnectCases() []conformance.Case {
 			ID:       "stomp/client/ambiguity/send-after-disconnect",
 			Title:    "a user who sends while the RECEIPT of the DISCONNECT is awaited",
 			Laws:     []string{"STOMP-DISCONNECT-005"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Needs:    withReceipt,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
@@ -171,7 +173,7 @@ func clientDisconnectCases() []conformance.Case {
 			ID:       "stomp/client/disconnect/messages-before-the-receipt",
 			Title:    "messages and a heart-beat before the RECEIPT do no harm",
 			Laws:     []string{receiptLaw},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    withReceipt,
 			Run: driver.Run(func(c *driver.T) {
 				c.Meets("messages that arrive before the RECEIPT of DISCONNECT")
@@ -192,8 +194,8 @@ func clientDisconnectCases() []conformance.Case {
 			ID:       "stomp/client/disconnect/other-receipt-before",
 			Title:    "the RECEIPT of an earlier frame is not that of DISCONNECT",
 			Laws:     []string{receiptLaw},
-			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{driver.DisconnectReceipts, wire.Receipts}},
+			Versions: traits.Since11,
+			Needs:    conformance.Needs{Options: []string{driver.DisconnectReceipts, traits.Receipts}},
 			Run: driver.Run(func(c *driver.T) {
 				c.Meets("another RECEIPT before that of DISCONNECT")
 				c.Suspect(driver.Symptom{Cause: driver.Reading(lastReceipt)})
@@ -220,9 +222,9 @@ func clientDisconnectCases() []conformance.Case {
 			ID:       "stomp/client/disconnect/closed-with-the-receipt",
 			Title:    "a broker that closes right behind the RECEIPT",
 			Laws:     []string{driver.EndLaw},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    withReceipt,
-			Run: leavesWhen(func(p *wire.Conn, f *wire.Frame) {
+			Run: leavesWhen(func(p *check.Conn, f *wire.Frame) {
 				p.Confirm(f)
 				p.Close()
 			}),
@@ -231,22 +233,22 @@ func clientDisconnectCases() []conformance.Case {
 			ID:       "stomp/client/disconnect/closed-without-the-receipt",
 			Title:    "a broker that closes when it has read DISCONNECT, without a RECEIPT",
 			Laws:     []string{driver.EndLaw},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    withReceipt,
-			Run:      leavesWhen(func(p *wire.Conn, _ *wire.Frame) { p.Close() }),
+			Run:      leavesWhen(func(p *check.Conn, _ *wire.Frame) { p.Close() }),
 		},
 		{
 			ID:       "stomp/client/disconnect/reset",
 			Title:    "a broker that resets the connection when it has read DISCONNECT",
 			Laws:     []string{driver.EndLaw},
-			Versions: wire.AllVersions,
-			Run:      leavesWhen(func(p *wire.Conn, _ *wire.Frame) { p.Reset() }),
+			Versions: traits.AllVersions,
+			Run:      leavesWhen(func(p *check.Conn, _ *wire.Frame) { p.Reset() }),
 		},
 		{
 			ID:       "stomp/client/disconnect/error-instead-of-the-receipt",
 			Title:    "a broker that answers DISCONNECT with ERROR and closes",
 			Laws:     []string{"STOMP-ERROR-012"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    withReceipt,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
@@ -273,7 +275,7 @@ func clientDisconnectCases() []conformance.Case {
 			ID:       "stomp/client/disconnect/and-again",
 			Title:    "a client that has left opens another session",
 			Laws:     []string{"STOMP-CONNECT-018"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				o := c.Order("disconnect", nil)
@@ -296,7 +298,7 @@ func clientDisconnectCases() []conformance.Case {
 // leaves orders the end of the session and takes DISCONNECT in, whose receipt the broker withholds; those of frames
 // before it, it gives. One that does not come breaks law, or blocks when law is empty. Zero for the wait means the
 // reply deadline.
-func leaves(c *driver.T, p *wire.Conn, law string, wait time.Duration) (*driver.Order, *wire.Frame) {
+func leaves(c *driver.T, p *check.Conn, law string, wait time.Duration) (*driver.Order, *wire.Frame) {
 	p.Drain(wire.AnyFrame)
 	p.Receipts = false
 	more := driver.Fields{}
@@ -319,13 +321,13 @@ func leaves(c *driver.T, p *wire.Conn, law string, wait time.Duration) (*driver.
 
 // partsWithClient closes the connection as soon as the client has, or after the reply deadline: a client may wait for
 // both directions to be closed before it is done.
-func partsWithClient(p *wire.Conn) {
+func partsWithClient(p *check.Conn) {
 	p.Ends(p.T.Timing().Reply)
 	p.Close()
 }
 
 // leavesWithReceipt is leaves for a library whose DISCONNECT asks for a receipt.
-func leavesWithReceipt(c *driver.T, p *wire.Conn) (*driver.Order, *wire.Frame) {
+func leavesWithReceipt(c *driver.T, p *check.Conn) (*driver.Order, *wire.Frame) {
 	o, f := leaves(c, p, "", 0)
 	if !driver.HeaderNamed(f, "receipt") {
 		c.Unsupported("the library asks for no receipt on DISCONNECT")
@@ -335,7 +337,7 @@ func leavesWithReceipt(c *driver.T, p *wire.Conn) (*driver.Order, *wire.Frame) {
 
 // leavesWhen is a case in which the broker ends the connection in its own way once it has read DISCONNECT. The
 // client comes to an end, successful or not, and does not hang.
-func leavesWhen(end func(*wire.Conn, *wire.Frame)) driver.CaseFunc {
+func leavesWhen(end func(*check.Conn, *wire.Frame)) driver.CaseFunc {
 	return driver.Run(func(c *driver.T) {
 		p := c.Connect()
 		o, f := leaves(c, p, "", 0)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -75,7 +76,7 @@ func clientErrorShownCases() []conformance.Case {
 			ID:       "stomp/client/error/is-shown",
 			Title:    "an ERROR on a live session is shown with its message and body",
 			Laws:     []string{"STOMP-ERROR-012"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    shownErrors,
 			Run: driver.Run(func(c *driver.T) {
 				const reason = "the user learns of an ERROR, with its headers and its body"
@@ -98,7 +99,7 @@ func clientErrorShownCases() []conformance.Case {
 			ID:       "stomp/client/error/uncounted",
 			Title:    "an ERROR without content-length, and one without anything",
 			Laws:     []string{"STOMP-BODY-005"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    shownErrors,
 			Run: driver.Run(func(c *driver.T) {
 				f := wire.NewFrame("ERROR", "message", "over", "content-type", "text/plain").Carrying("why it is over\n")
@@ -113,7 +114,7 @@ func clientErrorShownCases() []conformance.Case {
 			ID:       "stomp/client/error/is-not-swallowed",
 			Title:    "an ERROR on a session without a subscription is told, at the latest by the next call",
 			Laws:     []string{"STOMP-ERROR-012"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				p.Send(wire.NewFrame("ERROR", "message", "over"))
@@ -125,7 +126,7 @@ func clientErrorShownCases() []conformance.Case {
 			ID:       "stomp/client/error/counted-nul",
 			Title:    "a NUL in the counted body of an ERROR is data",
 			Laws:     []string{"STOMP-BODY-003"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Needs:    shownErrors,
 			Run: driver.Run(func(c *driver.T) {
 				e := showsError(c, wire.NewFrame("ERROR", "message", "over", "content-type", "text/plain").Carrying("a\x00b\x00"))
@@ -139,7 +140,7 @@ func clientErrorShownCases() []conformance.Case {
 			ID:       "stomp/client/error/escapes",
 			Title:    "escapes in the headers of an ERROR are decoded",
 			Laws:     []string{"STOMP-ESC-001"},
-			Versions: wire.Only12,
+			Versions: traits.Only12,
 			Needs:    shownErrors,
 			Run: driver.Run(func(c *driver.T) {
 				errorDecoded(c, "STOMP-ESC-001", "an escape of the version's table stands for its octet", `a\cb\\d\ne\rf`, "a:b\\d\ne\rf")
@@ -149,7 +150,7 @@ func clientErrorShownCases() []conformance.Case {
 			ID:       "stomp/client/error/escapes-of-1.1",
 			Title:    "escapes in the headers of a 1.1 ERROR are decoded",
 			Laws:     []string{"STOMP-ESC-002"},
-			Versions: wire.Only11,
+			Versions: traits.Only11,
 			Needs:    shownErrors,
 			Run: driver.Run(func(c *driver.T) {
 				errorDecoded(c, "STOMP-ESC-002", "an escape of the version's table stands for its octet", `a\cb\\d\ne`, "a:b\\d\ne")
@@ -159,7 +160,7 @@ func clientErrorShownCases() []conformance.Case {
 			ID:       "stomp/client/error/no-escapes-in-1.0",
 			Title:    "the headers of a 1.0 ERROR hold no escapes",
 			Laws:     []string{"STOMP-ESC-010"},
-			Versions: wire.Only10,
+			Versions: traits.Only10,
 			Needs:    shownErrors,
 			Run: driver.Run(func(c *driver.T) {
 				errorDecoded(c, "STOMP-ESC-010", "a backslash is an ordinary octet of a 1.0 header", `a\cb\\c:d`, `a\cb\\c:d`)
@@ -169,7 +170,7 @@ func clientErrorShownCases() []conformance.Case {
 			ID:       "stomp/client/error/unknown-headers",
 			Title:    "an ERROR with headers that no text defines is an ERROR",
 			Laws:     []string{"STOMP-HDR-012"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Needs:    shownErrors,
 			Run: driver.Run(func(c *driver.T) {
 				e := erred(c, wire.NewFrame("ERROR", "x-before", "1", "version", "1.2", "message", "over", "x-server", "1", "receipt-id", "unknown").Carrying("over"))
@@ -180,8 +181,8 @@ func clientErrorShownCases() []conformance.Case {
 			ID:       "stomp/client/error/is-no-receipt",
 			Title:    "an ERROR that names a receipt is no receipt",
 			Laws:     []string{"STOMP-RECEIPT-007", driver.EndLaw},
-			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
+			Versions: traits.AllVersions,
+			Needs:    conformance.Needs{Options: []string{traits.Receipts}},
 			Run: driver.Run(func(c *driver.T) {
 				const reason = "an ERROR that names a frame's receipt says that the frame failed"
 				p := c.Connect()
@@ -225,7 +226,7 @@ func clientErrorOverCases() []conformance.Case {
 			ID:       "stomp/client/error/session-is-over",
 			Title:    "after an ERROR and the end of the connection the session is over",
 			Laws:     []string{"STOMP-ERROR-012"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				if e := erred(c, wire.NewFrame("ERROR", "message", "over")); e.Over() {
 					return
@@ -239,7 +240,7 @@ func clientErrorOverCases() []conformance.Case {
 			ID:       "stomp/client/error/not-used-any-more",
 			Title:    "what a client makes of its session after an ERROR",
 			Laws:     []string{"STOMP-ERROR-012"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				const reason = "no text says what a client does with a session after an ERROR that is not followed by the end of the connection"
 				s := c.Listening()
@@ -272,7 +273,7 @@ func clientErrorOverCases() []conformance.Case {
 			ID:       "stomp/client/error/no-new-connection",
 			Title:    "a client that was not told to reconnect does not",
 			Laws:     []string{"STOMP-ERROR-012"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				erred(c, wire.NewFrame("ERROR", "message", "over"))
 				if _, err := c.Process.Accept("uninvited"); err == nil {

@@ -5,8 +5,10 @@ import (
 	"unicode/utf8"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -17,7 +19,7 @@ func clientEscapeCases() []conformance.Case {
 			ID:       "stomp/client/escape/colon-in-value",
 			Title:    "a colon in a header value is written as the version writes it",
 			Laws:     []string{"STOMP-HDR-004", "STOMP-ESC-005", "STOMP-ESC-006", "STOMP-ESC-010"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    own,
 			Run: driver.Run(func(c *driver.T) {
 				c.Condition = "when a header has special characters"
@@ -34,7 +36,7 @@ func clientEscapeCases() []conformance.Case {
 			ID:       "stomp/client/escape/backslash-in-value",
 			Title:    "a backslash in a header value is written as the version writes it",
 			Laws:     driver.EncodingLaws,
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    own,
 			Run:      writesHeader("x-backslash", `\a\\b\`),
 		},
@@ -42,7 +44,7 @@ func clientEscapeCases() []conformance.Case {
 			ID:       "stomp/client/escape/text-of-an-escape",
 			Title:    "a value that reads like an escape is data",
 			Laws:     driver.EncodingLaws,
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    own,
 			Run:      writesHeader("x-escape", `\n\c\\\r\t`),
 		},
@@ -50,7 +52,7 @@ func clientEscapeCases() []conformance.Case {
 			ID:       "stomp/client/escape/line-end-in-value",
 			Title:    "an LF in a header value is escaped",
 			Laws:     driver.EncodingLaws,
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Needs:    own,
 			Run:      writesHeader("x-line", "a\nb\n"),
 		},
@@ -58,7 +60,7 @@ func clientEscapeCases() []conformance.Case {
 			ID:       "stomp/client/escape/carriage-return-in-value",
 			Title:    "a CR in a header value is escaped in 1.2",
 			Laws:     driver.EncodingLaws,
-			Versions: wire.Only12,
+			Versions: traits.Only12,
 			Needs:    own,
 			Run:      writesHeader("x-cr", "a\rb\r\nc"),
 		},
@@ -66,7 +68,7 @@ func clientEscapeCases() []conformance.Case {
 			ID:       "stomp/client/escape/carriage-return-has-no-escape",
 			Title:    "a CR in a header value is not written as backslash r in 1.1",
 			Laws:     []string{"STOMP-ESC-006"},
-			Versions: wire.Only11,
+			Versions: traits.Only11,
 			Needs:    own,
 			Run: driver.Run(func(c *driver.T) {
 				f := c.Sends(c.Connect(), "STOMP-ESC-006", driver.Fields{"headers": map[string]string{"x-cr": "a\rb"}})
@@ -81,7 +83,7 @@ func clientEscapeCases() []conformance.Case {
 			ID:       "stomp/client/escape/nothing-else",
 			Title:    "no other character of a value is changed",
 			Laws:     driver.EncodingLaws,
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    own,
 			Run:      writesHeader("x-plain", "a\tb;c=\"d\" %0A &amp; + 'e' /f, {g} ~"),
 		},
@@ -89,7 +91,7 @@ func clientEscapeCases() []conformance.Case {
 			ID:       "stomp/client/escape/utf8",
 			Title:    "header names and values are written in UTF-8",
 			Laws:     []string{"STOMP-FRAME-014"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Needs:    own,
 			Run: driver.Run(func(c *driver.T) {
 				f := checkWrittenHeader(c, "STOMP-FRAME-014", "x-größe", "naïve 漢字 😀")
@@ -100,7 +102,7 @@ func clientEscapeCases() []conformance.Case {
 			ID:       "stomp/client/ambiguity/letters-beyond-ascii-in-1.0",
 			Title:    "a header value that is not US-ASCII, in 1.0",
 			Laws:     []string{"STOMP-HDR-003"},
-			Versions: wire.Only10,
+			Versions: traits.Only10,
 			Needs:    own,
 			Run: driver.Run(func(c *driver.T) {
 				f := c.Sends(c.Connect(), "", driver.Fields{"headers": map[string]string{"x-letter": "é"}})
@@ -112,7 +114,7 @@ func clientEscapeCases() []conformance.Case {
 			ID:       "stomp/client/escape/name",
 			Title:    "colon, backslash and LF in a header name are escaped like those of a value",
 			Laws:     driver.EncodingLaws,
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Needs:    own,
 			Run:      writesHeader("x:na\\me\nof", "v"),
 		},
@@ -120,7 +122,7 @@ func clientEscapeCases() []conformance.Case {
 			ID:       "stomp/client/escape/destination",
 			Title:    "a destination with a colon and a backslash is written as the version writes it",
 			Laws:     driver.EncodingLaws,
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				const place = `/queue/a:b\c`
 				f := c.Sends(c.Connect(), driver.EncodingLaw(c.Version()), driver.Fields{"destination": place})
@@ -131,7 +133,7 @@ func clientEscapeCases() []conformance.Case {
 			ID:       "stomp/client/escape/destination-of-subscribe",
 			Title:    "SUBSCRIBE writes a destination as SEND does",
 			Laws:     driver.EncodingLaws,
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				const place = `/topic/a:b\c.>`
 				p, law := c.Connect(), driver.EncodingLaw(c.Version())
@@ -145,7 +147,7 @@ func clientEscapeCases() []conformance.Case {
 			ID:       "stomp/client/escape/subscription-id",
 			Title:    "a subscription id with a colon and a backslash goes to and fro",
 			Laws:     append([]string{"STOMP-SUBSCRIBE-016", "STOMP-UNSUBSCRIBE-001"}, driver.EncodingLaws...),
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Needs:    conformance.Needs{Options: []string{driver.ChoiceOfID}},
 			Run: driver.Run(func(c *driver.T) {
 				const id = `s:1\n`
@@ -165,7 +167,7 @@ func clientEscapeCases() []conformance.Case {
 			ID:       "stomp/client/escape/no-header-made-of-a-value",
 			Title:    "a line end in a value makes no second header",
 			Laws:     injectionLaws,
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    own,
 			Run: driver.Run(func(c *driver.T) {
 				f := sendsHostile(c, c.Connect(), "/queue/a", map[string]string{"x-a": "v\ninjected:yes"})
@@ -176,7 +178,7 @@ func clientEscapeCases() []conformance.Case {
 			ID:       "stomp/client/escape/no-header-made-of-a-name",
 			Title:    "a line end in a header name makes no second header",
 			Laws:     injectionLaws,
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    own,
 			Run: driver.Run(func(c *driver.T) {
 				f := sendsHostile(c, c.Connect(), "/queue/a", map[string]string{"x-a:v\ninjected": "yes"})
@@ -187,7 +189,7 @@ func clientEscapeCases() []conformance.Case {
 			ID:       "stomp/client/escape/no-header-made-of-a-destination",
 			Title:    "a line end in a destination makes no second header",
 			Laws:     injectionLaws,
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				f := sendsHostile(c, c.Connect(), "/queue/a\ninjected:yes", nil)
 				injects(c, monitor.RawDefined.For("(destination)"), driver.HeaderNamed(f, "injected"), f)
@@ -197,7 +199,7 @@ func clientEscapeCases() []conformance.Case {
 			ID:       "stomp/client/escape/no-body-made-of-a-value",
 			Title:    "a blank line in a value does not begin the body",
 			Laws:     injectionLaws,
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    own,
 			Run: driver.Run(func(c *driver.T) {
 				f := sendsHostile(c, c.Connect(), "/queue/a", map[string]string{"x-a": "v\n\ninjected"})
@@ -208,7 +210,7 @@ func clientEscapeCases() []conformance.Case {
 			ID:       "stomp/client/escape/no-frame-made-of-a-value",
 			Title:    "a value that holds the end of a frame and another one makes no second frame",
 			Laws:     injectionLaws,
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    own,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
@@ -222,7 +224,7 @@ func clientEscapeCases() []conformance.Case {
 			ID:       "stomp/client/escape/no-header-made-of-a-login",
 			Title:    "a line end in a passcode makes no header of CONNECT",
 			Laws:     []string{"STOMP-ESC-008"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				// The headers of CONNECT are not escaped, so that it cannot carry this passcode.
 				f := connectsHostile(c, driver.Fields{"login": "user", "passcode": "secret\ninjected:yes"})
@@ -236,7 +238,7 @@ func clientEscapeCases() []conformance.Case {
 			ID:       "stomp/client/ambiguity/nul-in-header",
 			Title:    "a header value that holds NUL",
 			Laws:     []string{"STOMP-HDR-013"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    own,
 			Run: driver.Run(func(c *driver.T) {
 				f := sendsHostile(c, c.Connect(), "/queue/a", map[string]string{"x-nul": "a\x00b"})
@@ -261,7 +263,7 @@ func injects(c *driver.T, s driver.Symptom, made bool, f *wire.Frame) {
 }
 
 // sendsHostile sends a message with headers that a library may well refuse: then the case has passed.
-func sendsHostile(c *driver.T, p *wire.Conn, destination string, headers map[string]string) *wire.Frame {
+func sendsHostile(c *driver.T, p *check.Conn, destination string, headers map[string]string) *wire.Frame {
 	// The control: nothing can be injected through a client that sends no header of the user's.
 	if headers != nil && !driver.HeaderNamed(c.Sends(p, "", driver.Fields{"headers": map[string]string{"x-control": "v"}}), "x-control") {
 		c.Blocked("stomp/client/send/headers-pass", "a plain header is not sent")

@@ -16,7 +16,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/client/fuzzer"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/suitetest/peer"
 	"github.com/assay/assay/conformance/testees/assay/testee"
@@ -40,7 +40,7 @@ func misreading(change func(string) string) *conformance.Suite {
 		return testee.Run(ctx, relay)
 	}
 	suite.Reference = func(context.Context) (*conformance.Reference, error) {
-		return &conformance.Reference{Testee: run, Profile: conformance.Profile{Name: "ref", Versions: wire.AllVersions}, Stop: func() {}}, nil
+		return &conformance.Reference{Testee: run, Profile: conformance.Profile{Name: "ref", Versions: traits.AllVersions}, Stop: func() {}}, nil
 	}
 	return suite
 }

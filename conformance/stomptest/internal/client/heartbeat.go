@@ -8,8 +8,10 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -41,16 +43,16 @@ func ignoresLife(what string) driver.Symptom {
 }
 
 func clientHeartBeatCases() []conformance.Case {
-	beats := conformance.Needs{Options: []string{wire.HeartBeats}}
+	beats := conformance.Needs{Options: []string{traits.HeartBeats}}
 	return []conformance.Case{
 		{
 			ID:       "stomp/client/heart-beat/idle-at-zero",
 			Title:    "a client sends no flood of EOLs when no heart-beats were negotiated",
 			Laws:     []string{"STOMP-HEARTBEAT-017"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Run: driver.Run(func(c *driver.T) {
 				for _, offer := range []int{0, 1000} {
-					if offer > 0 && !c.Has(wire.HeartBeats) {
+					if offer > 0 && !c.Has(traits.HeartBeats) {
 						break
 					}
 					p := c.ConnectWith(driver.Fields{"beats": []int{offer, offer}})
@@ -67,7 +69,7 @@ func clientHeartBeatCases() []conformance.Case {
 			ID:    "stomp/client/heart-beat/interval-is-what-the-client-asked",
 			Title: "a server that can beat more often than the client asked need not",
 			Laws:  []string{"STOMP-HEARTBEAT-003"},
-			Needs: conformance.Needs{Options: []string{wire.HeartBeats}},
+			Needs: conformance.Needs{Options: []string{traits.HeartBeats}},
 			Run: driver.Run(func(c *driver.T) {
 				n := 2 * beat(c)
 				p := beating(c, 0, n, driver.Millis(100*time.Millisecond)+",0")
@@ -80,7 +82,7 @@ func clientHeartBeatCases() []conformance.Case {
 			ID:       "stomp/client/heart-beat/keeps-its-promise",
 			Title:    "an idle client sends octets at least every negotiated interval",
 			Laws:     []string{"STOMP-HEARTBEAT-005", "STOMP-HEARTBEAT-003", "STOMP-HEARTBEAT-006"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Needs:    beats,
 			Alone:    true,
 			Idles:    true,
@@ -102,7 +104,7 @@ func clientHeartBeatCases() []conformance.Case {
 			ID:       "stomp/client/heart-beat/crlf-beats",
 			Title:    "a 1.2 server may beat with CR LF",
 			Laws:     []string{lifeLaw, "STOMP-FRAME-006"},
-			Versions: wire.Only12,
+			Versions: traits.Only12,
 			Needs:    beats,
 			Run: driver.Run(func(c *driver.T) {
 				n := beat(c)
@@ -205,7 +207,7 @@ func clientHeartBeatCases() []conformance.Case {
 			ID:       "stomp/client/ambiguity/heart-beat-in-1.0",
 			Title:    "heart-beat header in a 1.0 session",
 			Laws:     []string{"STOMP-HEARTBEAT-016"},
-			Versions: wire.Only10,
+			Versions: traits.Only10,
 			Needs:    beats,
 			Run: driver.Run(func(c *driver.T) {
 				n := beat(c)
@@ -222,13 +224,13 @@ func beat(c *driver.T) time.Duration { return max(c.Timing().HeartBeat, shortest
 
 // beating opens a session in which the client was told to send and to want beats, and answers with a heart-beat
 // header; none if it is empty. A client that offers anything else in its CONNECT cannot be asked this.
-func beating(c *driver.T, send, want time.Duration, connected string) *wire.Conn {
+func beating(c *driver.T, send, want time.Duration, connected string) *check.Conn {
 	p, _ := beatingAs(c, send, want, connected)
 	return p
 }
 
 // beatingAs is beating for what needs the interval that the client promised.
-func beatingAs(c *driver.T, send, want time.Duration, connected string) (p *wire.Conn, promised time.Duration) {
+func beatingAs(c *driver.T, send, want time.Duration, connected string) (p *check.Conn, promised time.Duration) {
 	if c.Version() == "" && c.Best() == "1.0" {
 		c.Unsupported("the client speaks 1.0 only, which has no heart-beats")
 	}
@@ -270,7 +272,7 @@ func givenUp(c *driver.T, s driver.Symptom, law string, n time.Duration, when st
 
 // staysAlive has the broker send something at a pace for as long as given, or nothing, and needs the session to last.
 // n is the interval that was negotiated, zero for none.
-func staysAlive(c *driver.T, s driver.Symptom, law string, p *wire.Conn, n, pace, long time.Duration, feed func(i int)) {
+func staysAlive(c *driver.T, s driver.Symptom, law string, p *check.Conn, n, pace, long time.Duration, feed func(i int)) {
 	c.Step()
 	c.Promise = n
 	began := time.Now()

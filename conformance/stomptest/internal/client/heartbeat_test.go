@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/suitetest/peer"
 	"github.com/assay/assay/conformance/testees/assay/testee"
@@ -36,7 +36,7 @@ func lateWith(text string) *conformance.Suite {
 	}
 	suite := Suite()
 	suite.Reference = func(context.Context) (*conformance.Reference, error) {
-		return &conformance.Reference{Profile: conformance.Profile{Name: "ref", Versions: wire.AllVersions}, Stop: func() {}, Testee: run}, nil
+		return &conformance.Reference{Profile: conformance.Profile{Name: "ref", Versions: traits.AllVersions}, Stop: func() {}, Testee: run}, nil
 	}
 	return suite
 }

@@ -14,7 +14,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/virtual"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/testees/assay/testee"
 	"github.com/assay/assay/spec/testtier"
@@ -58,7 +58,7 @@ func rewriting(change func(frame string) string) *conformance.Suite {
 	}
 	suite := Suite()
 	suite.Reference = func(context.Context) (*conformance.Reference, error) {
-		return &conformance.Reference{Testee: run, Profile: conformance.Profile{Name: "ref", Versions: wire.Only12}, Stop: func() {}}, nil
+		return &conformance.Reference{Testee: run, Profile: conformance.Profile{Name: "ref", Versions: traits.Only12}, Stop: func() {}}, nil
 	}
 	return suite
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/impl/stomp/client"
@@ -91,7 +92,7 @@ func (o *own) tries(address string, cfg client.Config) (*client.Client, error) {
 }
 
 // accept takes the next connection in, up to its CONNECT.
-func (o *own) accept() (*wire.Conn, *wire.Frame) {
+func (o *own) accept() (*check.Conn, *wire.Frame) {
 	conn, err := o.listener.Accept(fmt.Sprintf("broker-%d", len(o.Subjects)+1))
 	if err != nil {
 		o.Stopped(conformance.Break{Law: o.law(), Reason: "the client connects", Expected: "a connection", Seen: err.Error()})
@@ -105,7 +106,7 @@ func (o *own) accept() (*wire.Conn, *wire.Frame) {
 func (o *own) law() string { return o.laws[0] }
 
 // session opens a session of a client with this configuration.
-func (o *own) session(cfg client.Config, connected ...string) (*client.Client, *wire.Conn) {
+func (o *own) session(cfg client.Config, connected ...string) (*client.Client, *check.Conn) {
 	d := o.dial(o.url(), cfg)
 	p, f := o.accept()
 	p.Send(driver.ConnectedFrame(p, f, connected...))
@@ -117,7 +118,7 @@ func (o *own) session(cfg client.Config, connected ...string) (*client.Client, *
 }
 
 // subscribed opens a session with one subscription, of which nobody reads.
-func (o *own) subscribed(cfg client.Config) (*client.Client, *wire.Conn, *driver.Subscription) {
+func (o *own) subscribed(cfg client.Config) (*client.Client, *check.Conn, *driver.Subscription) {
 	cl, p := o.session(cfg)
 	sub, err := cl.Subscribe(o.Context(), "/queue/own", client.SubscribeOptions{ID: "s"})
 	if err != nil {
@@ -128,7 +129,7 @@ func (o *own) subscribed(cfg client.Config) (*client.Client, *wire.Conn, *driver
 }
 
 // settled waits until the client has dealt with all that the broker sent: with a receipt, which comes behind it.
-func (o *own) settled(cl *client.Client, p *wire.Conn) error {
+func (o *own) settled(cl *client.Client, p *check.Conn) error {
 	done := make(chan error, 1)
 	o.running.Go(func() {
 		ctx, cancel := context.WithTimeout(o.ctx, 2*o.Timing().Reply)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/impl/stomp/client"
@@ -43,13 +44,13 @@ func ownConnectCases() []conformance.Case {
 		}, "STOMP-WAIT-017"),
 		ownCase("connect/fails-clean", "a handshake that fails leaves nothing behind", func(o *own) {
 			brief := client.Config{Timing: timing(func(t *client.Timing) { t.Connect = o.Timing().Quiet })}
-			for name, answer := range map[string]func(p *wire.Conn, f *wire.Frame){
-				"silence": func(*wire.Conn, *wire.Frame) {},
-				"CONNECTED and then ERROR": func(p *wire.Conn, f *wire.Frame) {
+			for name, answer := range map[string]func(p *check.Conn, f *wire.Frame){
+				"silence": func(*check.Conn, *wire.Frame) {},
+				"CONNECTED and then ERROR": func(p *check.Conn, f *wire.Frame) {
 					p.SendAll(driver.ConnectedFrame(p, f), wire.NewFrame("ERROR", "message", "no"))
 				},
-				"ERROR":   func(p *wire.Conn, _ *wire.Frame) { p.Send(wire.NewFrame("ERROR", "message", "no")) },
-				"the end": func(p *wire.Conn, _ *wire.Frame) { p.Close() },
+				"ERROR":   func(p *check.Conn, _ *wire.Frame) { p.Send(wire.NewFrame("ERROR", "message", "no")) },
+				"the end": func(p *check.Conn, _ *wire.Frame) { p.Close() },
 			} {
 				d := o.dial(o.url(), brief)
 				p, f := o.accept()

@@ -6,7 +6,9 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/impl/stomp/client"
 	"github.com/assay/assay/impl/stomp/frame"
@@ -18,10 +20,10 @@ func ownSessionCases() []conformance.Case {
 	return []conformance.Case{
 		ownCase("disconnect/always-stops", "disconnecting ends the client whether it is answered or not", func(o *own) {
 			brief := client.Config{Timing: timing(func(t *client.Timing) { t.Receipt = o.Timing().Reply / 2 })}
-			for name, answer := range map[string]func(p *wire.Conn, f *wire.Frame){
-				"answered":   func(p *wire.Conn, f *wire.Frame) { p.Confirm(f) },
-				"unanswered": func(*wire.Conn, *wire.Frame) {},
-				"reset":      func(p *wire.Conn, _ *wire.Frame) { p.Reset() },
+			for name, answer := range map[string]func(p *check.Conn, f *wire.Frame){
+				"answered":   func(p *check.Conn, f *wire.Frame) { p.Confirm(f) },
+				"unanswered": func(*check.Conn, *wire.Frame) {},
+				"reset":      func(p *check.Conn, _ *wire.Frame) { p.Reset() },
 			} {
 				cfg := client.Config{}
 				if name == "unanswered" {
@@ -38,7 +40,7 @@ func ownSessionCases() []conformance.Case {
 			}
 		}, "STOMP-DISCONNECT-007"),
 		ownCase("disconnect/does-not-hang-for-the-last-frame", "disconnecting is over with the connection, though no RECEIPT came", func(o *own) {
-			for name, end := range map[string]func(*wire.Conn){"closed": (*wire.Conn).Close, "reset": (*wire.Conn).Reset} {
+			for name, end := range map[string]func(*check.Conn){"closed": (*check.Conn).Close, "reset": (*check.Conn).Reset} {
 				cl, p := o.session(client.Config{})
 				done := make(chan error, 1)
 				o.running.Go(func() { done <- cl.Disconnect(o.Context()) })
@@ -118,7 +120,7 @@ func ownSessionCases() []conformance.Case {
 			}
 		}, "STOMP-UNSUBSCRIBE-001"),
 		ownCase("connect/reads-by-the-version", "headers are decoded by the version that was chosen, not by the highest offered", func(o *own) {
-			for _, version := range wire.AllVersions {
+			for _, version := range traits.AllVersions {
 				d := o.dial(o.url(), client.Config{Versions: []frame.Version{frame.V10, frame.V11, frame.V12}})
 				p, f := o.accept()
 				p.Version, p.Reader.Version = version, version

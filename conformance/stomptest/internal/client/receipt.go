@@ -7,7 +7,9 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -19,23 +21,23 @@ var confirmsAnother = driver.LosesData(conformance.SymptomAccepted, "receipt-id"
 	After(driver.ConfirmsEarly)
 
 func clientReceiptCases() []conformance.Case {
-	needs := conformance.Needs{Options: []string{wire.Receipts}}
+	needs := conformance.Needs{Options: []string{traits.Receipts}}
 	return []conformance.Case{
 		{
 			ID:       "stomp/client/receipt/is-told",
 			Title:    "the RECEIPT of a SEND is told to the user",
 			Laws:     []string{receiptLaw},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    needs,
-			Run:      confirms(receiptLaw, func(p *wire.Conn, w *waiting) { p.Send(w.receipt()) }),
+			Run:      confirms(receiptLaw, func(p *check.Conn, w *waiting) { p.Send(w.receipt()) }),
 		},
 		{
 			ID:       "stomp/client/receipt/with-more-headers",
 			Title:    "a RECEIPT with headers that the client does not know confirms as well",
 			Laws:     []string{receiptLaw},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Needs:    needs,
-			Run: confirms(receiptLaw, func(p *wire.Conn, w *waiting) {
+			Run: confirms(receiptLaw, func(p *check.Conn, w *waiting) {
 				p.Send(wire.NewFrame("RECEIPT", "x-server", "1", "receipt-id", w.id, "x-empty", "", "message-id", "m-9", "date", `Mon\: 1`))
 			}),
 		},
@@ -43,9 +45,9 @@ func clientReceiptCases() []conformance.Case {
 			ID:       "stomp/client/receipt/with-content-length",
 			Title:    "a RECEIPT with content-length:0 confirms as well",
 			Laws:     []string{receiptLaw},
-			Versions: wire.Only12,
+			Versions: traits.Only12,
 			Needs:    needs,
-			Run: confirms(receiptLaw, func(p *wire.Conn, w *waiting) {
+			Run: confirms(receiptLaw, func(p *check.Conn, w *waiting) {
 				w.c.Meets("a RECEIPT with content-length:0")
 				p.Send(w.receipt().With("content-length", "0"))
 			}),
@@ -54,7 +56,7 @@ func clientReceiptCases() []conformance.Case {
 			ID:       "stomp/client/receipt/repeated-header",
 			Title:    "of two receipt-id headers the first holds",
 			Laws:     []string{receiptLaw, "STOMP-HDR-009"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Needs:    needs,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
@@ -72,9 +74,9 @@ func clientReceiptCases() []conformance.Case {
 			ID:       "stomp/client/receipt/in-pieces",
 			Title:    "a RECEIPT that comes octet by octet confirms as well",
 			Laws:     []string{"STOMP-FRAME-012"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    needs,
-			Run: confirms("STOMP-FRAME-012", func(p *wire.Conn, w *waiting) {
+			Run: confirms("STOMP-FRAME-012", func(p *check.Conn, w *waiting) {
 				for _, b := range w.receipt().Encode(p.Version) {
 					p.Raw([]byte{b})
 				}
@@ -84,9 +86,9 @@ func clientReceiptCases() []conformance.Case {
 			ID:       "stomp/client/receipt/behind-line-ends",
 			Title:    "a RECEIPT behind EOLs confirms as well",
 			Laws:     []string{"STOMP-FRAME-010"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    needs,
-			Run: confirms("STOMP-FRAME-010", func(p *wire.Conn, w *waiting) {
+			Run: confirms("STOMP-FRAME-010", func(p *check.Conn, w *waiting) {
 				p.RawString("\n\n\n")
 				p.Send(w.receipt())
 			}),
@@ -95,7 +97,7 @@ func clientReceiptCases() []conformance.Case {
 			ID:       "stomp/client/receipt/not-before-it-comes",
 			Title:    "a frame is not told to be confirmed before its RECEIPT",
 			Laws:     []string{receiptLaw},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    needs,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
@@ -109,7 +111,7 @@ func clientReceiptCases() []conformance.Case {
 			ID:       "stomp/client/receipt/of-another-frame",
 			Title:    "a RECEIPT for another id confirms nothing",
 			Laws:     []string{receiptLaw},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    needs,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
@@ -127,7 +129,7 @@ func clientReceiptCases() []conformance.Case {
 			ID:       "stomp/client/receipt/any-order",
 			Title:    "three RECEIPTs that come in another order are told under their ids",
 			Laws:     []string{receiptLaw},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    needs,
 			Run: driver.Run(func(c *driver.T) {
 				c.Meets(unordered)
@@ -143,7 +145,7 @@ func clientReceiptCases() []conformance.Case {
 			ID:       "stomp/client/receipt/in-one-packet",
 			Title:    "three RECEIPTs and a MESSAGE in one packet are all told",
 			Laws:     []string{receiptLaw, "STOMP-SUBSCRIBE-016"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    needs,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
@@ -158,7 +160,7 @@ func clientReceiptCases() []conformance.Case {
 			ID:       "stomp/client/receipt/ids-differ",
 			Title:    "receipts that are waited for have different ids",
 			Laws:     []string{"STOMP-RECEIPT-003"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    needs,
 			Run: driver.Run(func(c *driver.T) {
 				w := threeWaiting(c, c.Connect())
@@ -172,7 +174,7 @@ func clientReceiptCases() []conformance.Case {
 			ID:       "stomp/client/receipt/message-before-it",
 			Title:    "a MESSAGE between a frame and its RECEIPT is shown, and the RECEIPT told",
 			Laws:     []string{receiptLaw, "STOMP-SUBSCRIBE-016"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    needs,
 			Run: driver.Run(func(c *driver.T) {
 				c.Meets("a MESSAGE that arrives while it waits for a RECEIPT")
@@ -195,7 +197,7 @@ func clientReceiptCases() []conformance.Case {
 			ID:       "stomp/client/receipt/one-after-the-other",
 			Title:    "four frames in turn are confirmed in turn",
 			Laws:     []string{receiptLaw},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    needs,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
@@ -213,7 +215,7 @@ func clientReceiptCases() []conformance.Case {
 			ID:       "stomp/client/receipt/of-subscribe",
 			Title:    "the RECEIPT of a SUBSCRIBE is told",
 			Laws:     []string{receiptLaw},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    needs,
 			Run: driver.Run(func(c *driver.T) {
 				c.Meets("the RECEIPT of a SUBSCRIBE")
@@ -227,7 +229,7 @@ func clientReceiptCases() []conformance.Case {
 			ID:       "stomp/client/receipt/of-unsubscribe",
 			Title:    "the RECEIPT of an UNSUBSCRIBE is told",
 			Laws:     []string{receiptLaw},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    conformance.Needs{Options: []string{driver.UnsubscribeReceipts}},
 			Run: driver.Run(func(c *driver.T) {
 				c.Meets("the RECEIPT of an UNSUBSCRIBE")
@@ -242,8 +244,8 @@ func clientReceiptCases() []conformance.Case {
 			ID:       "stomp/client/receipt/id-with-escapes",
 			Title:    "an id with a colon and a backslash is written, read and told as it is",
 			Laws:     append([]string{receiptLaw}, driver.EncodingLaws...),
-			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Receipts, driver.OwnHeaders}},
+			Versions: traits.AllVersions,
+			Needs:    conformance.Needs{Options: []string{traits.Receipts, driver.OwnHeaders}},
 			Run: driver.Run(func(c *driver.T) {
 				const id = `r:1\c2`
 				p := c.Connect()
@@ -279,14 +281,14 @@ type waiting struct {
 }
 
 // sendsForReceipt orders a SEND with a receipt, which the broker withholds.
-func sendsForReceipt(c *driver.T, p *wire.Conn, f driver.Fields) *waiting {
+func sendsForReceipt(c *driver.T, p *check.Conn, f driver.Fields) *waiting {
 	all := driver.Fields{"destination": "/queue/a", "body": driver.Octets("x"), "text": true}
 	maps.Copy(all, f)
 	return awaitsReceipt(c, p, "send", "SEND", all)
 }
 
 // awaitsReceipt orders something with a receipt, which the broker withholds.
-func awaitsReceipt(c *driver.T, p *wire.Conn, do, command string, f driver.Fields) *waiting {
+func awaitsReceipt(c *driver.T, p *check.Conn, do, command string, f driver.Fields) *waiting {
 	p.Receipts = false
 	f["receipt"] = true
 	w := &waiting{c: c, o: c.Order(do, f)}
@@ -304,7 +306,7 @@ func awaitsReceipt(c *driver.T, p *wire.Conn, do, command string, f driver.Field
 }
 
 // threeWaiting orders three SENDs with receipts, all withheld.
-func threeWaiting(c *driver.T, p *wire.Conn) [3]*waiting {
+func threeWaiting(c *driver.T, p *check.Conn) [3]*waiting {
 	var w [3]*waiting
 	for i := range w {
 		w[i] = sendsForReceipt(c, p, driver.Fields{"body": driver.Octets(fmt.Sprintf("n-%d", i))})
@@ -392,7 +394,7 @@ func (w *waiting) untoldUnder(law string, s driver.Symptom, reason string) (over
 }
 
 // confirms is a case that gives the receipt of a SEND in some way.
-func confirms(law string, give func(*wire.Conn, *waiting)) driver.CaseFunc {
+func confirms(law string, give func(*check.Conn, *waiting)) driver.CaseFunc {
 	return driver.Run(func(c *driver.T) {
 		p := c.Connect()
 		w := sendsForReceipt(c, p, nil)

@@ -7,8 +7,10 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -18,7 +20,7 @@ func clientSendCases() []conformance.Case {
 			ID:       "stomp/client/send/destination",
 			Title:    "a SEND carries the destination that the user gave",
 			Laws:     []string{driver.SendCarries},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				f := c.Sends(c.Connect(), driver.SendCarries, driver.Fields{"destination": "/queue/a.b-c_d"})
 				c.Carries(f, driver.SendCarries, "SEND names where the message goes", "destination", "/queue/a.b-c_d")
@@ -28,7 +30,7 @@ func clientSendCases() []conformance.Case {
 			ID:       "stomp/client/send/headers-pass",
 			Title:    "headers of the user's own stand in the SEND",
 			Laws:     []string{driver.HeadersPass},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Needs:    conformance.Needs{Options: []string{driver.OwnHeaders}},
 			Run: driver.Run(func(c *driver.T) {
 				own := map[string]string{"x-one": "1", "priority": "9", "x.two": "a b"}
@@ -42,7 +44,7 @@ func clientSendCases() []conformance.Case {
 			ID:       "stomp/client/send/spaces-in-headers-kept",
 			Title:    "spaces around a header value are sent, and none are added",
 			Laws:     []string{"STOMP-HDR-007"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Needs:    conformance.Needs{Options: []string{driver.OwnHeaders}},
 			Run: driver.Run(func(c *driver.T) {
 				f := c.Sends(c.Connect(), "STOMP-HDR-007", driver.Fields{"headers": map[string]string{"x-padded": "  v ", "x-plain": "v"}})
@@ -55,7 +57,7 @@ func clientSendCases() []conformance.Case {
 			ID:       "stomp/client/send/header-names-keep-their-case",
 			Title:    "the letters of a header name are sent as they are",
 			Laws:     []string{"STOMP-HDR-006"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Needs:    conformance.Needs{Options: []string{driver.OwnHeaders}},
 			Run: driver.Run(func(c *driver.T) {
 				f := c.Sends(c.Connect(), "STOMP-HDR-006", driver.Fields{"headers": map[string]string{"X-Mixed-Case": "v"}})
@@ -66,7 +68,7 @@ func clientSendCases() []conformance.Case {
 			ID:       "stomp/client/ambiguity/empty-header-value",
 			Title:    "a header with an empty value",
 			Laws:     []string{"STOMP-HDR-002", "STOMP-HDR-003"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    conformance.Needs{Options: []string{driver.OwnHeaders}},
 			Run: driver.Run(func(c *driver.T) {
 				f := c.Sends(c.Connect(), "", driver.Fields{"headers": map[string]string{"x-empty": ""}})
@@ -84,7 +86,7 @@ func clientSendCases() []conformance.Case {
 			ID:       "stomp/client/send/in-order",
 			Title:    "two messages leave in the order in which they were sent",
 			Laws:     []string{driver.SendCarries},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				c.Do("send", driver.Fields{"destination": "/queue/a", "body": driver.Octets("first"), "text": true})
@@ -107,7 +109,7 @@ func clientSendCases() []conformance.Case {
 			ID:       "stomp/client/send/many-in-a-row",
 			Title:    "200 messages in a row all leave, each once and in order",
 			Laws:     []string{driver.SendCarries},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				c.Condition = "for one of many messages in a row"
 				p := c.Connect()
@@ -127,7 +129,7 @@ func clientSendCases() []conformance.Case {
 			ID:       "stomp/client/send/whole-session",
 			Title:    "every frame of a session is well-formed and of the version",
 			Laws:     append([]string{"STOMP-FRAME-001", "STOMP-FRAME-002", "STOMP-FRAME-003", "STOMP-BODY-001"}, driver.WireLaws...),
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				wholeSession(c, p)
@@ -156,7 +158,7 @@ func wholeSessionReason(f monitor.Finding) string {
 }
 
 // wholeSession orders one of everything that the library can do.
-func wholeSession(c *driver.T, p *wire.Conn) {
+func wholeSession(c *driver.T, p *check.Conn) {
 	ack := "auto"
 	if c.Has(driver.ChoiceOfAck) {
 		ack = "client"
@@ -171,7 +173,7 @@ func wholeSession(c *driver.T, p *wire.Conn) {
 		c.Blocked("prerequisite", "the message is not delivered: %s", e)
 	}
 	tx := driver.Fields{"transaction": "tx-1"}
-	if c.Has(wire.Transactions) {
+	if c.Has(traits.Transactions) {
 		c.Do("begin", tx)
 		c.Do("send", driver.Fields{"destination": destination, "body": driver.Octets("in it"), "text": true, "transaction": "tx-1"})
 		c.Do("commit", tx)

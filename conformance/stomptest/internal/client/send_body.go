@@ -8,6 +8,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -18,56 +19,56 @@ func clientBodyCases() []conformance.Case {
 			ID:       "stomp/client/send/text",
 			Title:    "a text of ASCII letters is sent as it is",
 			Laws:     driver.BodyLaws,
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run:      sendsBody("hello, world", true),
 		},
 		{
 			ID:       "stomp/client/send/text-in-utf8",
 			Title:    "a text of many scripts is sent in UTF-8",
 			Laws:     driver.BodyLaws,
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run:      sendsBody("naïve 漢字 ✓ 😀 \u200b", true),
 		},
 		{
 			ID:       "stomp/client/send/empty",
 			Title:    "a message without a body has none",
 			Laws:     driver.BodyLaws,
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run:      sendsBody("", true),
 		},
 		{
 			ID:       "stomp/client/send/zero",
 			Title:    "the digit 0 is a body like another",
 			Laws:     driver.BodyLaws,
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run:      sendsBody("0", true),
 		},
 		{
 			ID:       "stomp/client/send/lines-and-escapes-in-body",
 			Title:    "line ends, blank lines, colons and backslashes in a body are left alone",
 			Laws:     driver.BodyLaws,
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run:      sendsBody("a\r\n\r\nb:c\\n\\c\\\\d\n\n\r\\", true),
 		},
 		{
 			ID:       "stomp/client/send/spaces-around-body",
 			Title:    "spaces and line ends around a body are part of it",
 			Laws:     driver.BodyLaws,
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run:      sendsBody("\n\n  a frame\tof air \n\r\n", true),
 		},
 		{
 			ID:       "stomp/client/send/body-like-a-frame",
 			Title:    "a body that reads like a frame is a body",
 			Laws:     driver.BodyLaws,
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run:      sendsBody("SEND\ndestination:/queue/b\ncontent-length:1\n\nb\n", true),
 		},
 		{
 			ID:       "stomp/client/send/long-body",
 			Title:    "a body of 1 MiB is sent whole",
 			Laws:     driver.BodyLaws,
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				c.Condition = "when the body has 1 MiB"
 				c.BodyIs(c.SendsSized(c.Connect(), "STOMP-BODY-014", driver.Fields{}, 1<<20))
@@ -77,7 +78,7 @@ func clientBodyCases() []conformance.Case {
 			ID:       "stomp/client/send/binary",
 			Title:    "a body of all 256 octets, NUL among them, is sent as it is and counted",
 			Laws:     append([]string{"STOMP-BODY-006"}, driver.BodyLaws...),
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    conformance.Needs{Options: []string{driver.Binary}},
 			Run: driver.Run(func(c *driver.T) {
 				f := sendsExactly(c, everyOctet()+"\x00\x00\n", false)
@@ -89,7 +90,7 @@ func clientBodyCases() []conformance.Case {
 			ID:       "stomp/client/send/not-utf8",
 			Title:    "a body that is no UTF-8 is sent as it is",
 			Laws:     driver.BodyLaws,
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    conformance.Needs{Options: []string{driver.Binary}},
 			Run:      sendsBody("\xff\xfe\xc0\xaf\xed\xa0\x80\xe4\xb8", false),
 		},
@@ -97,7 +98,7 @@ func clientBodyCases() []conformance.Case {
 			ID:       "stomp/client/send/nul-in-text",
 			Title:    "a text that holds NUL is counted",
 			Laws:     append([]string{"STOMP-BODY-006"}, driver.BodyLaws...),
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				if plain := c.Sends(p, "STOMP-BODY-014", driver.Fields{"body": driver.Octets("plain"), "text": true}); !driver.HeaderNamed(plain, "content-length") {
@@ -120,7 +121,7 @@ func clientBodyCases() []conformance.Case {
 			ID:       "stomp/client/send/one-after-the-other",
 			Title:    "the length of one body does not stick to the next",
 			Laws:     driver.BodyLaws,
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				for _, body := range []string{"a long body to begin with", "", "short", "é"} {
@@ -133,7 +134,7 @@ func clientBodyCases() []conformance.Case {
 			ID:       "stomp/client/send/counts-octets",
 			Title:    "content-length is there and counts octets, not characters",
 			Laws:     append([]string{"STOMP-BODY-007"}, driver.BodyLaws...),
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				const body = "漢字 😀"
 				c.Condition = bodyKind(body)
@@ -149,7 +150,7 @@ func clientBodyCases() []conformance.Case {
 			ID:       "stomp/client/send/content-type",
 			Title:    "a message of text says of what type it is",
 			Laws:     []string{"STOMP-BODY-007", "STOMP-HDR-014"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Run: driver.Run(func(c *driver.T) {
 				f := c.Sends(c.Connect(), "", nil)
 				v, ok := f.Lookup("content-type")
@@ -164,7 +165,7 @@ func clientBodyCases() []conformance.Case {
 			ID:       "stomp/client/send/content-type-of-the-user",
 			Title:    "the content-type that the user gives is the one sent",
 			Laws:     []string{driver.HeadersPass},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Needs:    conformance.Needs{Options: []string{driver.OwnHeaders}},
 			Run: driver.Run(func(c *driver.T) {
 				const kind = "application/json;charset=utf-8"

@@ -7,6 +7,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/suitetest/peer"
@@ -79,7 +80,7 @@ func spoilt(spoil func(string) string) *conformance.Suite {
 	suite.Reference = func(context.Context) (*conformance.Reference, error) {
 		return &conformance.Reference{
 			Testee:  func(ctx context.Context, address string) error { return throughSpoiler(ctx, address, spoil) },
-			Profile: conformance.Profile{Name: "ref", Versions: wire.AllVersions}, Stop: func() {},
+			Profile: conformance.Profile{Name: "ref", Versions: traits.AllVersions}, Stop: func() {},
 		}, nil
 	}
 	return suite

@@ -7,8 +7,10 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -18,7 +20,7 @@ func clientSubscribeCases() []conformance.Case {
 			ID:       "stomp/client/subscribe/destination-and-id",
 			Title:    "SUBSCRIBE carries the destination and, since 1.1, an id",
 			Laws:     []string{driver.SubscribeCarries, driver.SendCarries},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				sub := c.SubscribeUnder(driver.SubscribeCarries, c.Connect(), "s-1", "auto")
 				law := driver.SubscribeCarries
@@ -35,7 +37,7 @@ func clientSubscribeCases() []conformance.Case {
 			ID:       "stomp/client/subscribe/id-of-the-user",
 			Title:    "the id that the user chooses is the one sent",
 			Laws:     []string{driver.SubscribeCarries},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Needs:    conformance.Needs{Options: []string{driver.ChoiceOfID}},
 			Run: driver.Run(func(c *driver.T) {
 				sub := c.SubscribeUnder(driver.SubscribeCarries, c.Connect(), "the-one", "auto")
@@ -46,7 +48,7 @@ func clientSubscribeCases() []conformance.Case {
 			ID:       "stomp/client/subscribe/ids-differ",
 			Title:    "ten open subscriptions have ten ids, and each gets its messages",
 			Laws:     []string{"STOMP-SUBSCRIBE-003", "STOMP-SUBSCRIBE-016", driver.SubscribeCarries},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				ids, want := map[string]bool{}, []string(nil)
@@ -68,7 +70,7 @@ func clientSubscribeCases() []conformance.Case {
 			ID:       "stomp/client/subscribe/ids-differ-on-one-destination",
 			Title:    "two subscriptions to one destination have different ids",
 			Laws:     []string{"STOMP-SUBSCRIBE-003"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Run: driver.Run(func(c *driver.T) {
 				a, b := subscribeTwice(c, c.Connect())
 				c.Holds(a.ID != b.ID, monitor.SameIDs, "STOMP-SUBSCRIBE-003", "open subscriptions of a connection have different ids", "two ids", fmt.Sprintf("%q twice", a.ID))
@@ -78,14 +80,14 @@ func clientSubscribeCases() []conformance.Case {
 			ID:       "stomp/client/subscribe/ack-auto",
 			Title:    "a subscription without acknowledgements says ack:auto or nothing",
 			Laws:     []string{"STOMP-SUBSCRIBE-018"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run:      subscribesWith("auto"),
 		},
 		{
 			ID:       "stomp/client/subscribe/ack-client",
 			Title:    "a subscription with cumulative acknowledgements says ack:client",
 			Laws:     []string{"STOMP-SUBSCRIBE-018"},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    conformance.Needs{Options: []string{driver.ChoiceOfAck}},
 			Run:      subscribesWith("client"),
 		},
@@ -93,7 +95,7 @@ func clientSubscribeCases() []conformance.Case {
 			ID:       "stomp/client/subscribe/ack-client-individual",
 			Title:    "a subscription with acknowledgements of single messages says ack:client-individual",
 			Laws:     []string{"STOMP-SUBSCRIBE-018"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Needs:    conformance.Needs{Options: []string{driver.ChoiceOfAck}},
 			Run:      subscribesWith("client-individual"),
 		},
@@ -101,7 +103,7 @@ func clientSubscribeCases() []conformance.Case {
 			ID:       "stomp/client/subscribe/message-goes-where-it-names",
 			Title:    "a MESSAGE goes to the subscription that it names, whatever its destination",
 			Laws:     []string{"STOMP-SUBSCRIBE-016"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Run: driver.Run(func(c *driver.T) {
 				c.Meets("a MESSAGE whose destination differs from its subscription's")
 				p := c.Connect()
@@ -116,7 +118,7 @@ func clientSubscribeCases() []conformance.Case {
 			ID:       "stomp/client/subscribe/two-on-one-destination",
 			Title:    "of two subscriptions to one destination each gets its own messages",
 			Laws:     []string{"STOMP-SUBSCRIBE-016"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Run: driver.Run(func(c *driver.T) {
 				a, b := subscribeTwice(c, c.Connect())
 				b.Deliver("b-1")
@@ -129,7 +131,7 @@ func clientSubscribeCases() []conformance.Case {
 			ID:       "stomp/client/subscribe/order-within-a-subscription",
 			Title:    "the messages of a subscription are shown in the order in which they came",
 			Laws:     []string{"STOMP-SUBSCRIBE-016"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Run: driver.Run(func(c *driver.T) {
 				sub := c.Subscribe(c.Connect(), "auto")
 				want := wire.NumberedBodies("m", 30)
@@ -150,8 +152,8 @@ func clientSubscribeCases() []conformance.Case {
 			ID:       "stomp/client/subscribe/message-before-receipt",
 			Title:    "a MESSAGE that comes before the RECEIPT of its SUBSCRIBE is shown",
 			Laws:     []string{"STOMP-SUBSCRIBE-016"},
-			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
+			Versions: traits.Since11,
+			Needs:    conformance.Needs{Options: []string{traits.Receipts}},
 			Run: driver.Run(func(c *driver.T) {
 				c.Meets("a MESSAGE that arrives before the RECEIPT of its SUBSCRIBE")
 				p := c.Connect()
@@ -169,8 +171,8 @@ func clientSubscribeCases() []conformance.Case {
 			ID:       "stomp/client/subscribe/message-with-the-receipt",
 			Title:    "a MESSAGE in one packet with the RECEIPT of its SUBSCRIBE is shown",
 			Laws:     []string{"STOMP-SUBSCRIBE-016"},
-			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
+			Versions: traits.Since11,
+			Needs:    conformance.Needs{Options: []string{traits.Receipts}},
 			Run: driver.Run(func(c *driver.T) {
 				c.Meets("a MESSAGE in the same packet as the RECEIPT of its SUBSCRIBE")
 				p := c.Connect()
@@ -209,7 +211,7 @@ func subscribesWith(mode string) driver.CaseFunc {
 }
 
 // subscribeTwice orders two subscriptions, s-1 and s-2, to one destination.
-func subscribeTwice(c *driver.T, p *wire.Conn) (a, b *driver.Subscription) {
+func subscribeTwice(c *driver.T, p *check.Conn) (a, b *driver.Subscription) {
 	destination := "/topic/" + c.Unique("t")
 	var subs [2]*driver.Subscription
 	for i, id := range []string{"s-1", "s-2"} {

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
@@ -91,8 +92,8 @@ func TestHeadlinesOfWhatIsSent(t *testing.T) {
 
 // reader returns a case whose broker has written these pieces.
 func reader(version string, pieces ...string) *driver.T {
-	p := &wire.Conn{Version: version}
-	c := &driver.T{Subjects: []*wire.Conn{p}, Fed: driver.Follow(p)}
+	p := &check.Conn{Conn: &wire.Conn{Version: version}}
+	c := &driver.T{Subjects: []*check.Conn{p}, Fed: driver.Follow(p)}
 	for _, piece := range pieces {
 		p.Tap([]byte(piece))
 	}

@@ -4,19 +4,21 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 func clientTransactionCases() []conformance.Case {
-	needs := conformance.Needs{Options: []string{wire.Transactions}}
+	needs := conformance.Needs{Options: []string{traits.Transactions}}
 	return []conformance.Case{
 		{
 			ID:       "stomp/client/transaction/begin-names-it",
 			Title:    "BEGIN names its transaction",
 			Laws:     []string{driver.TransactionCarries},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    needs,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
@@ -30,7 +32,7 @@ func clientTransactionCases() []conformance.Case {
 			ID:       "stomp/client/transaction/empty",
 			Title:    "a transaction without a message begins and ends",
 			Laws:     []string{driver.TransactionCarries},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    needs,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
@@ -42,7 +44,7 @@ func clientTransactionCases() []conformance.Case {
 			ID:       "stomp/client/transaction/two-open-differ",
 			Title:    "two open transactions have different names, and each SEND carries its own",
 			Laws:     []string{"STOMP-TX-002", driver.TransactionCarries, driver.JoinsTransaction},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    needs,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
@@ -60,7 +62,7 @@ func clientTransactionCases() []conformance.Case {
 			ID:       "stomp/client/transaction/outside",
 			Title:    "a SEND outside of the open transaction does not name it",
 			Laws:     []string{driver.JoinsTransaction},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    needs,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
@@ -80,7 +82,7 @@ func clientTransactionCases() []conformance.Case {
 			ID:       "stomp/client/transaction/name-used-again",
 			Title:    "a name may be used again after COMMIT and after ABORT",
 			Laws:     []string{driver.TransactionCarries, driver.JoinsTransaction},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    needs,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
@@ -95,7 +97,7 @@ func clientTransactionCases() []conformance.Case {
 			ID:       "stomp/client/transaction/name-with-escapes",
 			Title:    "a name with a colon and a backslash is written as the version writes it, in every frame",
 			Laws:     append([]string{driver.TransactionCarries, driver.JoinsTransaction}, driver.EncodingLaws...),
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    needs,
 			Run: driver.Run(func(c *driver.T) {
 				const name = `assay-tx:1\n`
@@ -114,7 +116,7 @@ func clientTransactionCases() []conformance.Case {
 			ID:       "stomp/client/transaction/in-order",
 			Title:    "the frames of a transaction leave in the user's order",
 			Laws:     []string{driver.JoinsTransaction},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Needs:    needs,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
@@ -135,8 +137,8 @@ func clientTransactionCases() []conformance.Case {
 			ID:       "stomp/client/transaction/with-receipt",
 			Title:    "a SEND in a transaction may ask for a receipt",
 			Laws:     []string{driver.JoinsTransaction, "STOMP-RECEIPT-007"},
-			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Transactions, wire.Receipts}},
+			Versions: traits.AllVersions,
+			Needs:    conformance.Needs{Options: []string{traits.Transactions, traits.Receipts}},
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				tx := c.Begins(p, "tx-1").Get("transaction")
@@ -152,7 +154,7 @@ func clientTransactionCases() []conformance.Case {
 func endsCase(end string, needs conformance.Needs) conformance.Case {
 	return conformance.Case{
 		ID: "stomp/client/transaction/" + end, Title: "BEGIN, SEND and " + strings.ToUpper(end) + " name the same transaction",
-		Laws: []string{driver.TransactionCarries, driver.JoinsTransaction}, Versions: wire.AllVersions, Needs: needs, Run: driver.Run(func(c *driver.T) {
+		Laws: []string{driver.TransactionCarries, driver.JoinsTransaction}, Versions: traits.AllVersions, Needs: needs, Run: driver.Run(func(c *driver.T) {
 			p := c.Connect()
 			tx := c.Begins(p, "tx-1").Get("transaction")
 			joins(c, p, "tx-1", tx, "in it")
@@ -162,14 +164,14 @@ func endsCase(end string, needs conformance.Needs) conformance.Case {
 }
 
 // joins orders a SEND in a transaction and checks that it names it as its BEGIN did.
-func joins(c *driver.T, p *wire.Conn, name, tx, body string) {
+func joins(c *driver.T, p *check.Conn, name, tx, body string) {
 	f := c.Sends(p, driver.JoinsTransaction, driver.Fields{"transaction": name, "body": driver.Octets(body)})
 	c.Joined(f, tx)
 	c.Matches(c.SentBody(f, body), driver.JoinsTransaction, "the message is the user's", body, string(f.Body))
 }
 
 // ends orders COMMIT or ABORT and checks that it names the transaction as its BEGIN did.
-func ends(c *driver.T, p *wire.Conn, do, name, tx string) {
+func ends(c *driver.T, p *check.Conn, do, name, tx string) {
 	c.Order(do, driver.Fields{"transaction": name}).DoneUnder(driver.TransactionCarries)
 	command := strings.ToUpper(do)
 	f := c.Takes(p, driver.TransactionCarries, "the transaction ends", command)

@@ -10,7 +10,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/suitetest/peer"
 	"github.com/assay/assay/conformance/testees/assay/testee"
@@ -23,7 +23,7 @@ func failsOrder(n int, refusal string) *conformance.Suite {
 	suite := Suite()
 	suite.Alive = nil // its dialogue has an nth order too
 	suite.Reference = func(context.Context) (*conformance.Reference, error) {
-		return &conformance.Reference{Profile: conformance.Profile{Name: "ref", Versions: wire.AllVersions}, Stop: func() {}, Testee: func(ctx context.Context, address string) error {
+		return &conformance.Reference{Profile: conformance.Profile{Name: "ref", Versions: traits.AllVersions}, Stop: func() {}, Testee: func(ctx context.Context, address string) error {
 			ctx, end := context.WithCancel(ctx)
 			defer end()
 			number := fmt.Sprintf(`"n":%d`, n)

@@ -4,8 +4,9 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 )
 
 const afterUnsubscribe = "a MESSAGE that arrives after another subscription has ended"
@@ -17,7 +18,7 @@ func clientUnsubscribeCases() []conformance.Case {
 			ID:       "stomp/client/subscribe/unsubscribe-names-it",
 			Title:    "UNSUBSCRIBE names an open subscription: by its id, in 1.0 by that or its destination",
 			Laws:     []string{"STOMP-UNSUBSCRIBE-001", driver.UnsubscribeCarries},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				c.SubscribeAs(p, "s-1", "auto")
@@ -29,7 +30,7 @@ func clientUnsubscribeCases() []conformance.Case {
 			ID:       "stomp/client/subscribe/unsubscribe-names-each",
 			Title:    "subscriptions that end in another order than they began are named one by one",
 			Laws:     []string{"STOMP-UNSUBSCRIBE-001", driver.UnsubscribeCarries},
-			Versions: wire.AllVersions,
+			Versions: traits.AllVersions,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				open := map[string]*driver.Subscription{}
@@ -45,7 +46,7 @@ func clientUnsubscribeCases() []conformance.Case {
 			ID:       "stomp/client/subscribe/others-go-on",
 			Title:    "the end of one subscription leaves another as it was",
 			Laws:     []string{"STOMP-SUBSCRIBE-016"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				a, b := c.SubscribeAs(p, "s-1", "auto"), c.SubscribeAs(p, "s-2", "auto")
@@ -61,7 +62,7 @@ func clientUnsubscribeCases() []conformance.Case {
 			ID:       "stomp/client/subscribe/one-of-two-on-a-destination-ends",
 			Title:    "of two subscriptions to one destination the one that is left goes on",
 			Laws:     []string{"STOMP-SUBSCRIBE-016", "STOMP-UNSUBSCRIBE-001"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				a, b := subscribeTwice(c, p)
@@ -76,7 +77,7 @@ func clientUnsubscribeCases() []conformance.Case {
 			ID:       "stomp/client/subscribe/again-after-unsubscribe",
 			Title:    "an id may be used again after its subscription has ended",
 			Laws:     []string{"STOMP-SUBSCRIBE-016"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				c.SubscribeAs(p, "s-1", "auto").Deliver("first")
@@ -91,7 +92,7 @@ func clientUnsubscribeCases() []conformance.Case {
 			ID:       "stomp/client/subscribe/message-that-crosses-unsubscribe",
 			Title:    "a MESSAGE that the broker sent before it read UNSUBSCRIBE does no harm",
 			Laws:     []string{"STOMP-SUBSCRIBE-016"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				a, b := c.SubscribeAs(p, "s-1", "auto"), c.SubscribeAs(p, "s-2", "auto")
@@ -104,7 +105,7 @@ func clientUnsubscribeCases() []conformance.Case {
 			ID:       "stomp/client/subscribe/many-messages-cross-unsubscribe",
 			Title:    "many messages on their way to a subscription that ends do no harm",
 			Laws:     []string{"STOMP-SUBSCRIBE-016"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				a, b := c.SubscribeAs(p, "s-1", "auto"), c.SubscribeAs(p, "s-2", "auto")
@@ -121,7 +122,7 @@ func clientUnsubscribeCases() []conformance.Case {
 			ID:       "stomp/client/subscribe/message-that-crosses-is-acknowledgeable",
 			Title:    "a session with acknowledgements survives a MESSAGE that crosses UNSUBSCRIBE",
 			Laws:     []string{"STOMP-SUBSCRIBE-016"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Needs:    conformance.Needs{Options: []string{driver.ChoiceOfAck}},
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
@@ -138,7 +139,7 @@ func clientUnsubscribeCases() []conformance.Case {
 			ID:       "stomp/client/ambiguity/message-after-unsubscribe",
 			Title:    "a MESSAGE of a subscription that has ended, receipt and all",
 			Laws:     []string{"STOMP-UNSUBSCRIBE-007"},
-			Versions: wire.Since11,
+			Versions: traits.Since11,
 			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				a := c.SubscribeAs(p, "s-1", "auto")
@@ -162,7 +163,7 @@ func unsubscribes(c *driver.T, id string, s *driver.Subscription) {
 }
 
 // crossing orders the end of a subscription and lets the broker send something before it deals with that.
-func crossing(c *driver.T, p *wire.Conn, id string, meanwhile func()) {
+func crossing(c *driver.T, p *check.Conn, id string, meanwhile func()) {
 	p.Receipts = false
 	o := c.Order("unsubscribe", driver.Fields{"id": id})
 	f := c.Takes(p, "", "the client unsubscribes", "UNSUBSCRIBE")

@@ -7,7 +7,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/vary"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 )
 
 // Cases by the start of their id, without stomp/client/.
@@ -29,7 +29,7 @@ func among(c *conformance.Case, starts []string) bool {
 func varied(cases []conformance.Case) vary.Cases {
 	v := vary.Cases{
 		Group: "stomp/client/varied", Law: driver.SendCarries, Dimensions: driver.Dimensions(), AtOnce: 8,
-		Versions: wire.AllVersions, Portable: func(in conformance.Instance) bool { return among(in.Case, portable) },
+		Versions: traits.AllVersions, Portable: func(in conformance.Instance) bool { return among(in.Case, portable) },
 	}
 	for _, c := range cases {
 		if !among(&c, notVaried) {

@@ -12,7 +12,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/virtual"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/suitetest/peer"
 	"github.com/assay/assay/conformance/testees/assay/testee"
@@ -97,7 +97,7 @@ func reporting(hangs, limited bool) *conformance.Suite {
 	}
 	suite := Suite()
 	suite.Reference = func(context.Context) (*conformance.Reference, error) {
-		return &conformance.Reference{Testee: run, Profile: conformance.Profile{Name: "ref", Versions: wire.AllVersions}, Stop: func() {}}, nil
+		return &conformance.Reference{Testee: run, Profile: conformance.Profile{Name: "ref", Versions: traits.AllVersions}, Stop: func() {}}, nil
 	}
 	return suite
 }

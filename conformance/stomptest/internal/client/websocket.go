@@ -9,7 +9,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 )
 
 // unacceptable is the WebSocket status for a kind of message that an endpoint does not take (RFC 6455, section 7.4.1).
@@ -60,7 +60,7 @@ func clientWebSocketCases() []conformance.Case {
 			needsText(s)
 			s.Conn.RawString("\n")
 			works(s, "STOMP-WS-004", "a session goes on after a heart-beat in a message of its own")
-		}, wire.HeartBeats),
+		}, traits.HeartBeats),
 		customary(driver.SpanningCase, "a frame that spans several messages", (*driver.Subscription).Spanning),
 		customary(driver.SharingCase, "several frames in one message", (*driver.Subscription).Sharing),
 		customary(driver.WebSocketGroup+"empty-message", "an empty message between two frames", func(s *driver.Subscription) driver.Event {

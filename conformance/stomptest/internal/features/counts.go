@@ -6,6 +6,7 @@ import (
 
 	"github.com/assay/assay/conformance/internal/limit"
 	"github.com/assay/assay/conformance/result"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -13,7 +14,7 @@ import (
 const batch = 256
 
 // inBatches sends frames, and returns how the broker has failed to take some.
-func (b *meter) inBatches(p *wire.Conn, frames []*wire.Frame) limit.Outcome {
+func (b *meter) inBatches(p *check.Conn, frames []*wire.Frame) limit.Outcome {
 	for some := range slices.Chunk(frames, batch) {
 		if o := b.confirm(p, some...); o.Beyond != "" {
 			return o
@@ -75,7 +76,7 @@ func (b *meter) reaches(r *route) limit.Outcome {
 	if reply.Frame != nil {
 		return limit.Outcome{}
 	}
-	b.Known.MayHold(r.destination)
+	b.MayHold(r.destination)
 	o := b.failure(reply)
 	if o.Beyond == result.BeyondWaiting && r.consumer.Barrier().Frame != nil {
 		o.Beyond = result.BeyondLoss
@@ -133,7 +134,7 @@ func (b *meter) backlog(n int) limit.Outcome {
 	emptied := false
 	defer func() {
 		if !emptied {
-			b.Known.MayHold(queue)
+			b.MayHold(queue)
 		}
 	}()
 	if o := b.inBatches(producer, numbered(queue, n)); o.Beyond != "" {
@@ -149,7 +150,7 @@ func (b *meter) backlog(n int) limit.Outcome {
 // unacknowledged counts what a consumer gets that acknowledges nothing. The broker was only waiting if an ACK brings more.
 func (b *meter) unacknowledged(n int) limit.Outcome {
 	r := b.newRoute("client")
-	b.Known.MayHold(r.destination)
+	b.MayHold(r.destination)
 	b.write(r.producer, numbered(r.destination, n)...)
 	var last *wire.Frame
 	arrived, isNew := 0, distinct()
@@ -163,7 +164,7 @@ func (b *meter) unacknowledged(n int) limit.Outcome {
 		case !reply.Timed || b.rejected():
 			return b.failure(reply)
 		case !caughtUp:
-			for _, p := range []*wire.Conn{r.producer, r.consumer} {
+			for _, p := range []*check.Conn{r.producer, r.consumer} {
 				if barrier := p.Barrier(); barrier.Frame == nil {
 					return b.failure(barrier)
 				}

@@ -3,6 +3,7 @@ package features
 import (
 	"github.com/assay/assay/conformance/internal/limit"
 	"github.com/assay/assay/conformance/result"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -20,7 +21,7 @@ func (b *meter) deliveriesAfterNack(n int) limit.Outcome {
 func (b *meter) deliveriesAfterLeaving(n int) limit.Outcome {
 	return b.deliveries(n, func(r *route, _ *wire.Frame) {
 		r.consumer.Disconnect()
-		b.conns = []*wire.Conn{r.producer}
+		b.conns = []*check.Conn{r.producer}
 		r.consumer = b.connect("a")
 		b.write(r.consumer, wire.NewFrame("SUBSCRIBE", "id", "1", "destination", r.destination, "ack", "client"))
 	})
@@ -29,11 +30,11 @@ func (b *meter) deliveriesAfterLeaving(n int) limit.Outcome {
 // deliveries turns one message down until it has come n times.
 func (b *meter) deliveries(n int, turnDown func(*route, *wire.Frame)) limit.Outcome {
 	r := b.newRoute("client")
-	b.Known.MayHold(r.destination)
+	b.MayHold(r.destination)
 	b.write(r.producer, send(r.destination, "x"))
 	for i := 0; ; i++ {
 		// Nothing overtakes a redelivery that is delayed on purpose, so only time tells that there is none.
-		within := b.patience()/2 + 2*b.Known.RedeliveryDelay()
+		within := b.patience()/2 + 2*b.Known.RedeliveryDelay
 		reply := b.await(r.consumer, wire.HasBody("x"), within)
 		if reply.Frame == nil {
 			o := b.failure(reply)

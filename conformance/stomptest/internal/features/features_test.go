@@ -18,6 +18,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/stomptest/internal/scripted"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/impl/stomp/broker"
 	"github.com/assay/assay/impl/stomp/frame"
@@ -341,7 +342,7 @@ func TestEveryDestinationIsBelowOurOwnPrefix(t *testing.T) {
 		var subscribed atomic.Int32
 		target := serve(t, broker.Limits{}, func(_ *link, f *wire.Frame) bool {
 			destination := f.Get("destination")
-			if own := strings.Index(destination, wire.Prefix); f.Command == "SUBSCRIBE" && (own < 0 || strings.ContainsAny(destination[:own], "*>#,")) {
+			if own := strings.Index(destination, traits.Prefix); f.Command == "SUBSCRIBE" && (own < 0 || strings.ContainsAny(destination[:own], "*>#,")) {
 				t.Errorf("subscribes to %s", destination)
 			}
 			subscribed.Add(1)

@@ -10,8 +10,9 @@ import (
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/limit"
 	"github.com/assay/assay/conformance/result"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/usage"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 const (
@@ -50,27 +51,27 @@ var quantities = []quantity{
 	},
 	{
 		id: usage.Transactions.ID(), title: "Open transactions of a connection", unit: "transactions", from: 32, gentle: 32, ceiling: 1500,
-		needs: []string{wire.Transactions}, prepare: (*meter).transacts, trial: (*meter).transactions, bursts: true,
+		needs: []string{traits.Transactions}, prepare: (*meter).transacts, trial: (*meter).transactions, bursts: true,
 	},
 	{
 		id: usage.InTransaction.ID(), title: "Messages in a transaction", unit: result.UnitMessages, from: 512, gentle: 128, ceiling: 2048,
-		needs: []string{wire.Transactions}, prepare: (*meter).transacts, trial: (*meter).inTransaction, bursts: true,
+		needs: []string{traits.Transactions}, prepare: (*meter).transacts, trial: (*meter).inTransaction, bursts: true,
 	},
 	{
 		id: usage.Unacknowledged.ID(), title: "Unacknowledged messages of a subscription", unit: result.UnitMessages, from: 2048, gentle: 128, ceiling: 2048,
-		needs: []string{wire.Acks, wire.Redelivery}, light: true, trial: (*meter).unacknowledged, bursts: true,
+		needs: []string{traits.Acks, traits.Redelivery}, light: true, trial: (*meter).unacknowledged, bursts: true,
 	},
 	{
 		id: "backlog", title: "Backlog of a queue", unit: result.UnitMessages, from: 12_000, gentle: 256, ceiling: 12_000,
-		needs: []string{wire.Queues}, trial: (*meter).backlog, bursts: true,
+		needs: []string{traits.Queues}, trial: (*meter).backlog, bursts: true,
 	},
 	{
 		id: "deliveries-after-leaving", title: "Deliveries of a message whose consumers leave", unit: "deliveries", from: 32, gentle: 32, ceiling: 32,
-		needs: []string{wire.Acks, wire.Queues, wire.Redelivery}, light: true, trial: (*meter).deliveriesAfterLeaving,
+		needs: []string{traits.Acks, traits.Queues, traits.Redelivery}, light: true, trial: (*meter).deliveriesAfterLeaving,
 	},
 	{
 		id: "deliveries-after-nack", title: "Deliveries of a message that gets NACKs", unit: "deliveries", from: 32, gentle: 32, ceiling: 32,
-		needs: []string{wire.Acks, wire.Queues, wire.Redelivery, wire.Nack}, light: true, prepare: (*meter).hasNack, trial: (*meter).deliveriesAfterNack,
+		needs: []string{traits.Acks, traits.Queues, traits.Redelivery, traits.Nack}, light: true, prepare: (*meter).hasNack, trial: (*meter).deliveriesAfterNack,
 	},
 	// It comes last, since a broker that names files after destinations may not survive it.
 	{
@@ -85,12 +86,12 @@ const searchTime = 30
 func limitCases(o Options) (cases []conformance.Case) {
 	for _, q := range quantities {
 		cases = append(cases, conformance.Case{
-			ID: LimitPrefix + q.id, Title: q.title, Laws: []string{law.ID}, Needs: conformance.Needs{Options: append([]string{wire.Delivery}, q.needs...)},
+			ID: LimitPrefix + q.id, Title: q.title, Laws: []string{law.ID}, Needs: conformance.Needs{Options: append([]string{traits.Delivery}, q.needs...)},
 			Feature: &result.Feature{ID: q.id, Title: q.title, Unit: q.unit, Laws: []string{"STOMP-LIMIT-019"}},
 			Alone:   !q.light, Long: q.light, Waits: 3 * time.Minute,
 			Run: func(ctx context.Context, t *conformance.T) {
 				casecontext.PaceOf(ctx).Unrepeatable() // each trial sees to stalls itself
-				q.measure(&meter{T: wire.NewT(t)}, o)
+				q.measure(&meter{T: check.NewT(t)}, o)
 			},
 		})
 	}
@@ -148,7 +149,7 @@ func (q quantity) controlHolds(b *meter, found result.Limit, err error) (holds b
 		return true
 	}
 	res := b.Try(func(_ context.Context, t *conformance.T) {
-		control := &meter{T: wire.NewT(t), paced: b.paced}
+		control := &meter{T: check.NewT(t), paced: b.paced}
 		holds = control.try("control", true, func() limit.Outcome { return control.plainBurst(found.Fails) }).Beyond == ""
 	})
 	if res.Verdict != conformance.Pass {

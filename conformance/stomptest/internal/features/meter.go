@@ -10,14 +10,15 @@ import (
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/limit"
 	"github.com/assay/assay/conformance/result"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 // A meter plays the trials of one limit. They bypass the monitor, which would keep copies of large frames.
 type meter struct {
-	*wire.T
+	*check.T
 	patient bool
-	conns   []*wire.Conn
+	conns   []*check.Conn
 	// route serves the trials of sizes for as long as they work, since a new queue takes a broker longer than a large message.
 	route *route
 	// busy says that the broker was slow to answer a control, so that what has stayed away may only be late.
@@ -31,7 +32,7 @@ type meter struct {
 
 // A route is a producer, and a consumer that is subscribed to what it sends.
 type route struct {
-	producer, consumer *wire.Conn
+	producer, consumer *check.Conn
 	destination        string
 }
 
@@ -67,7 +68,7 @@ func (b *meter) try(what string, patient bool, trial func() limit.Outcome) (o li
 	return o
 }
 
-func (b *meter) connect(name string) *wire.Conn {
+func (b *meter) connect(name string) *check.Conn {
 	p := b.Connect(name)
 	b.conns = append(b.conns, p)
 	return p
@@ -122,14 +123,14 @@ func (b *meter) checkBusy() {
 }
 
 func (b *meter) rejected() bool {
-	return slices.ContainsFunc(b.conns, func(p *wire.Conn) bool {
+	return slices.ContainsFunc(b.conns, func(p *check.Conn) bool {
 		_, rejected := p.Rejection()
 		return rejected
 	})
 }
 
 // await waits for a frame, and ends early if the broker refuses any connection of the trial.
-func (b *meter) await(p *wire.Conn, match wire.Match, within time.Duration) wire.Reply {
+func (b *meter) await(p *check.Conn, match wire.Match, within time.Duration) wire.Reply {
 	const turn = 5 * time.Millisecond
 	for deadline := time.Now().Add(within); ; {
 		r := p.Await(match, min(turn, time.Until(deadline)))
@@ -143,7 +144,7 @@ func (b *meter) await(p *wire.Conn, match wire.Match, within time.Duration) wire
 }
 
 // write sends frames at once, or a few at a time if the meter is paced.
-func (b *meter) write(p *wire.Conn, frames ...*wire.Frame) {
+func (b *meter) write(p *check.Conn, frames ...*wire.Frame) {
 	const few = 4
 	for ; b.paced && len(frames) > few; frames = frames[few:] {
 		b.writeAtOnce(p, frames[:few])
@@ -155,7 +156,7 @@ func (b *meter) write(p *wire.Conn, frames ...*wire.Frame) {
 }
 
 // writeAtOnce sends frames in pieces, each of which gets the whole deadline.
-func (b *meter) writeAtOnce(p *wire.Conn, frames []*wire.Frame) {
+func (b *meter) writeAtOnce(p *check.Conn, frames []*wire.Frame) {
 	const piece = 256 * kiB
 	var data []byte
 	for i, f := range frames {
@@ -173,7 +174,7 @@ func (b *meter) writeAtOnce(p *wire.Conn, frames []*wire.Frame) {
 }
 
 // confirm sends frames, and returns how the broker has failed to take the last of them; zero if it has.
-func (b *meter) confirm(p *wire.Conn, frames ...*wire.Frame) limit.Outcome {
+func (b *meter) confirm(p *check.Conn, frames ...*wire.Frame) limit.Outcome {
 	last, r := frames[len(frames)-1], wire.Reply{}
 	if b.Receipts(last.Command) {
 		id := b.marker()
@@ -191,7 +192,7 @@ func (b *meter) confirm(p *wire.Conn, frames ...*wire.Frame) limit.Outcome {
 }
 
 // subscribe also waits for a broker that confirms a subscription before it exists.
-func (b *meter) subscribe(p *wire.Conn, frames ...*wire.Frame) limit.Outcome {
+func (b *meter) subscribe(p *check.Conn, frames ...*wire.Frame) limit.Outcome {
 	if o := b.confirm(p, frames...); o.Beyond != "" || !b.Receipts("SUBSCRIBE") {
 		return o
 	}
@@ -250,7 +251,7 @@ func (b *meter) collect(r *route, n int, take func(*wire.Frame) bool) limit.Outc
 			b.write(r.producer, send(r.destination, b.marker()))
 			marked, within = true, b.patience()
 		default:
-			b.Known.MayHold(r.destination)
+			b.MayHold(r.destination)
 			o := b.failure(reply)
 			if o.Reached = arrived; o.Beyond == result.BeyondWaiting && overtaken {
 				o.Beyond = result.BeyondLoss

@@ -5,7 +5,9 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/result"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/probe"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 )
 
 // bursts is how many have to keep their order. A broker with several threads reorders only some.
@@ -15,19 +17,19 @@ const bursts = 3
 func orderCase() conformance.Case {
 	const title = "Order of one sender's messages"
 	return conformance.Case{
-		ID: FeaturePrefix + "order", Title: title, Laws: []string{law.ID}, Needs: conformance.Needs{Options: []string{wire.Delivery}},
+		ID: FeaturePrefix + "order", Title: title, Laws: []string{law.ID}, Needs: conformance.Needs{Options: []string{traits.Delivery}},
 		Feature: &result.Feature{ID: "order", Title: title, Laws: []string{"STOMP-SEND-009"}},
 		Run: func(_ context.Context, t *conformance.T) {
-			s := wire.NewT(t)
+			s := check.NewT(t)
 			place, receiver, sender := s.Place(), s.Connect("a"), s.Connect("b")
 			receiver.Subscribe("1", place, "")
 			reorders := s.Known.Reorders
 			for i := 0; i < bursts && !reorders; i++ {
 				t.Rewind()
-				b := wire.SendBurst(sender, receiver, place)
+				b := probe.SendBurst(sender.Conn, receiver.Conn, place)
 				t.Event("a", b.String()+"; their order is "+b.Order())
 				if reorders = b.Overtaken > 0; b.Arrived < b.Sent {
-					s.Known.MayHold(place)
+					s.MayHold(place)
 					if !b.Lost && b.Refusal == "" || b.Arrived < 2 {
 						s.OutOfTime("%s", b)
 					}

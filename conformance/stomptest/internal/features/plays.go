@@ -11,7 +11,6 @@ import (
 	"github.com/assay/assay/conformance/internal/longlock"
 	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/stomptest/internal/scripted"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 // seen is what one play has shown.
@@ -36,11 +35,11 @@ func (a seen) String() string {
 }
 
 // play plays the probe once. restart is for a probe that has such a step.
-func (p probe) play(t *conformance.T, restart func() error) (s seen) {
+func (p featureProbe) play(t *conformance.T, restart func() error) (s seen) {
 	res := t.Try(func(ctx context.Context, trial *conformance.T) {
 		// A trial may be played again, and then needs new names.
 		play := scripted.Play{Scenario: p.Scenario, Steps: p.steps(), Names: map[string]string{}, Restart: restart}
-		defer play.UndoAtCleanup(wire.NewT(trial).Known, p.spelling, &s.Observation)
+		defer play.UndoAtCleanup(trial.Context(), p.spelling, &s.Observation)
 		scripted.Observe(play, &s.Observation)(ctx, trial)
 	})
 	if res.OutOfTime {
@@ -57,7 +56,7 @@ const (
 )
 
 // settle plays the probe until its outcome stands.
-func (p probe) settle(t *conformance.T) seen {
+func (p featureProbe) settle(t *conformance.T) seen {
 	last, run := p.play(t, nil), 1
 	for n := 2; n <= maxPlays && t.Context().Err() == nil; n++ {
 		next := p.play(t, nil)
@@ -88,7 +87,7 @@ type control struct {
 
 type controlsKey struct{}
 
-func sharedControl(t *conformance.T, p probe) seen {
+func sharedControl(t *conformance.T, p featureProbe) seen {
 	c := controlOf(t.Context(), p.Scenario)
 	c.playing.Lock()
 	defer c.playing.Unlock()

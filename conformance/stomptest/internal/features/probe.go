@@ -13,25 +13,27 @@ import (
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/result"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/scripted"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/usage"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
-// A probe is a feature in one spelling, or its control if spelling is nil.
-type probe struct {
+// A featureProbe is a feature in one spelling, or its control if spelling is nil.
+type featureProbe struct {
 	*scenario.Scenario
 	spelling *scenario.Spelling
 }
 
-func (p probe) steps() []scenario.Step { return scenario.Spelled(p.Steps, p.spelling) }
+func (p featureProbe) steps() []scenario.Step { return scenario.Spelled(p.Steps, p.spelling) }
 
-func (p probe) control() probe { return probe{Scenario: p.Scenario} }
+func (p featureProbe) control() featureProbe { return featureProbe{Scenario: p.Scenario} }
 
 // playTime is what the deadline of a case allows for each of its plays, besides their stated times.
 const playTime = 10 * time.Second
 
-func (p probe) asCase(all []probe, o Options) conformance.Case {
+func (p featureProbe) asCase(all []featureProbe, o Options) conformance.Case {
 	id, title := strings.TrimSuffix(p.Name+"/"+p.spelling.Name, "/"), cmp.Or(p.Title, p.Name)
 	feature := &result.Feature{ID: p.Name, Title: title, Spelling: p.spelling.Label, Source: p.spelling.Source, Uses: p.uses(), Laws: p.Laws}
 	if p.Separate {
@@ -39,11 +41,11 @@ func (p probe) asCase(all []probe, o Options) conformance.Case {
 	}
 	c := conformance.Case{
 		ID: FeaturePrefix + id, Title: feature.Title, Feature: feature, Laws: []string{law.ID},
-		Needs: conformance.Needs{Options: append([]string{wire.Delivery}, p.Needs...), Transports: p.Transports},
+		Needs: conformance.Needs{Options: append([]string{traits.Delivery}, p.Needs...), Transports: p.Transports},
 		Alone: p.Alone, Long: p.Waiting > 0, Waits: maxPlays * (playTime + p.Waiting),
 		Run: func(ctx context.Context, t *conformance.T) {
 			casecontext.PaceOf(ctx).Unrepeatable() // each play sees to stalls itself
-			s := wire.NewT(t)
+			s := check.NewT(t)
 			if why, ofSettings := p.unfit(s, o); ofSettings {
 				s.NotSetUp("%s", why)
 			} else if why != "" {
@@ -63,7 +65,7 @@ func (p probe) asCase(all []probe, o Options) conformance.Case {
 }
 
 // uses returns what the spelling's own headers and steps rely on.
-func (p probe) uses() (uses []string) {
+func (p featureProbe) uses() (uses []string) {
 	if p.spelling.Uses != nil {
 		return p.spelling.Uses
 	}
@@ -95,7 +97,7 @@ var (
 )
 
 // unfit returns why the probe cannot be played, and whether the run's settings are the reason; empty if it can.
-func (p probe) unfit(s *wire.T, o Options) (why string, ofSettings bool) {
+func (p featureProbe) unfit(s *check.T, o Options) (why string, ofSettings bool) {
 	switch {
 	case p.Restarts() && o.Restart == nil:
 		return "needs --start", true
@@ -118,7 +120,7 @@ func (p probe) unfit(s *wire.T, o Options) (why string, ofSettings bool) {
 // outcomes are what a probe and its control have come to.
 type outcomes struct{ with, without seen }
 
-func (p probe) besideControl(t *conformance.T) (both outcomes) {
+func (p featureProbe) besideControl(t *conformance.T) (both outcomes) {
 	var control sync.WaitGroup
 	if !p.Uncontrolled {
 		control.Go(func() { both.without = sharedControl(t, p.control()) })
@@ -129,7 +131,7 @@ func (p probe) besideControl(t *conformance.T) (both outcomes) {
 }
 
 // answer ends the case with what the outcomes mean.
-func (p probe) answer(s *wire.T, both outcomes) {
+func (p featureProbe) answer(s *check.T, both outcomes) {
 	with, without := both.with, both.without
 	s.Adopt(conformance.CaseResult{Transcript: with.transcript})
 	if with.Closed || without.Closed {

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/internal/casecontext"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 )
 
 // restartTime is what the deadline of a case allows for a restart.
@@ -17,10 +17,10 @@ type restartKey struct{}
 
 // acrossRestart returns the outcomes of a probe that restarts the broker. A restart takes seconds, so the first such case plays all
 // those probes and their controls around a single one. Each is played twice at once, in place of a repeat.
-func acrossRestart(s *wire.T, all []probe, o Options, own probe) outcomes {
-	known := casecontext.Shared[map[probe]seen](s.Context(), restartKey{}) // these cases run alone
+func acrossRestart(s *check.T, all []featureProbe, o Options, own featureProbe) outcomes {
+	known := casecontext.Shared[map[featureProbe]seen](s.Context(), restartKey{}) // these cases run alone
 	if *known == nil {
-		var probes []probe
+		var probes []featureProbe
 		for _, p := range all {
 			if why, _ := p.unfit(s, o); !p.Restarts() || why != "" || slices.ContainsFunc(p.Needs, func(option string) bool { return !s.Has(option) }) {
 				continue
@@ -38,7 +38,7 @@ func acrossRestart(s *wire.T, all []probe, o Options, own probe) outcomes {
 	return outcomes{(*known)[own], (*known)[own.control()]}
 }
 
-func playTogether(s *wire.T, probes []probe, o Options) map[probe]seen {
+func playTogether(s *check.T, probes []featureProbe, o Options) map[featureProbe]seen {
 	var done sync.WaitGroup
 	var err error
 	arrived, killed, restarted := make(chan struct{}, agreeing*len(probes)), make(chan struct{}), make(chan struct{})
@@ -76,7 +76,7 @@ func playTogether(s *wire.T, probes []probe, o Options) map[probe]seen {
 	}
 	close(restarted)
 	done.Wait()
-	found := map[probe]seen{}
+	found := map[featureProbe]seen{}
 	for i, p := range probes {
 		first, second := plays[i][0], plays[i][1]
 		if !first.same(second) {

@@ -8,9 +8,9 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/scenario"
+	"github.com/assay/assay/conformance/stomptest/internal/probe"
 	"github.com/assay/assay/conformance/stomptest/internal/scripted"
 	"github.com/assay/assay/conformance/stomptest/internal/server"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/spec"
 )
 
@@ -42,11 +42,11 @@ func Suite(o Options) (*conformance.Suite, error) {
 	if err != nil {
 		return nil, err
 	}
-	var probes []probe
+	var probes []featureProbe
 	var secrets []string
 	for _, sc := range all {
 		for i := range sc.Spellings {
-			p := probe{sc, &sc.Spellings[i]}
+			p := featureProbe{sc, &sc.Spellings[i]}
 			probes = append(probes, p)
 			secrets = append(secrets, scripted.Secrets(&scenario.Scenario{Steps: p.steps()})...)
 		}
@@ -64,8 +64,6 @@ func Suite(o Options) (*conformance.Suite, error) {
 	suite := server.Suite().WithCases(cases...)
 	suite.Laws, suite.Secrets = append(slices.Clip(suite.Laws), law), secrets
 	suite.Generators, suite.SelfTest = nil, nil
-	suite.Probe = func(_ context.Context, t *conformance.T) conformance.Capabilities {
-		return wire.ProbeBriefly(t, scripted.Experiment)
-	}
+	suite.Probe = probe.Briefly
 	return suite, nil
 }

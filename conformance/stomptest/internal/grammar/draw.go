@@ -6,7 +6,6 @@ import (
 	"math/rand/v2"
 	"strconv"
 	"strings"
-	"unicode"
 	"unicode/utf8"
 
 	"github.com/assay/assay/conformance/internal/vary"
@@ -149,25 +148,4 @@ func Body(r *rand.Rand, binary bool) string {
 // Suffix draws an end for the name of a destination. Their syntax is the server's, so it has only what names are made of everywhere.
 func Suffix(r *rand.Rand) string {
 	return text(r, []class{upper, digit, oneOf("_")}, longestID)
-}
-
-// Carries reports whether a header of that version can hold a text.
-func Carries(version, text string) bool {
-	switch version {
-	case "1.0":
-		return !strings.ContainsFunc(text, func(r rune) bool { return r < ' ' || r > '~' || r == ':' || r == '\\' }) && text == strings.TrimSpace(text)
-	case "1.1":
-		return IsText(text) && !strings.Contains(text, "\r")
-	}
-	return IsText(text)
-}
-
-// IsText reports whether a body is not binary.
-func IsText(body string) bool { return utf8.ValidString(body) && !strings.Contains(body, "\x00") }
-
-// IsSuffix reports whether a text can end a made-up destination without making it that of somebody else.
-func IsSuffix(text string) bool {
-	return !strings.ContainsFunc(text, func(r rune) bool {
-		return r >= utf8.RuneSelf || r != '_' && !unicode.IsLetter(r) && !unicode.IsDigit(r)
-	})
 }

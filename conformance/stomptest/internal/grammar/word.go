@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance/internal/words"
+	"github.com/assay/assay/conformance/stomptest/internal/codec"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 )
 
@@ -31,7 +32,7 @@ func NameWord(d *words.Dictionary, r *rand.Rand) string {
 // From returns a function like [ID] that draws words. That returns an empty text for a word that does not fit.
 func (source WordSource) From(d *words.Dictionary) func(r *rand.Rand, version string) string {
 	return func(r *rand.Rand, version string) string {
-		if word := source(d, r); IsShort(word) && Carries(version, word) {
+		if word := source(d, r); IsShort(word) && codec.Carries(version, word) {
 			return word
 		}
 		return ""

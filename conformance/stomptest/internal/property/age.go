@@ -11,6 +11,8 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/triage"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/judge"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -71,7 +73,7 @@ func ageCase() conformance.Case {
 	c.Before = func(_ context.Context, t *conformance.T) { newPlainSearch(t, p).playAtFirst() }
 	c.Run = func(_ context.Context, t *conformance.T) {
 		x := newPlainSearch(t, p)
-		t.Untested(slices.Concat(x.untested(wire.NewT(t)), p.unreachedLaws(), []string{wire.RefusalLaw, "STOMP-SUBSCRIBE-008"})...)
+		t.Untested(slices.Concat(x.untested(check.NewT(t)), p.unreachedLaws(), []string{judge.RefusalLaw, "STOMP-SUBSCRIBE-008"})...)
 		if raw := t.Replaying(); raw != nil {
 			x.replayAged(raw)
 		} else {
@@ -108,7 +110,7 @@ func (x *search) playAtTheEnd() {
 	if len(sessions) == 0 {
 		x.t.Unsupported("no basic session worked before the run")
 	}
-	age := wire.NewT(x.t).Known.Age()
+	age := check.NewT(x.t).Age()
 	x.t.Note("age", "%s", describeAge(age))
 	var unjudged []string
 	for i, o := range x.playEach(sessions) {
@@ -116,7 +118,7 @@ func (x *search) playAtTheEnd() {
 		want := agedFailure{Session: s.name, Age: age}
 		for _, f := range o.found {
 			// A broker that is full may say so.
-			if f.Law != wire.RefusalLaw && !slices.Contains(first[s.name], kindOf(f)) {
+			if f.Law != judge.RefusalLaw && !slices.Contains(first[s.name], kindOf(f)) {
 				want.Headlines = append(want.Headlines, f.Base())
 			}
 		}
@@ -194,9 +196,9 @@ func (x *search) replayAged(raw json.RawMessage) {
 	if x.failsAged(sessions[at], want) {
 		return
 	}
-	s, until := wire.NewT(x.t), time.Now().Add(growthTime)
+	s, until := check.NewT(x.t), time.Now().Add(growthTime)
 	for _, c := range slices.Backward(cycles) {
-		if lacks := want.Age[c.command] - s.Known.Age()[c.command]; lacks > 0 && s.OnThisMachine() && c.possible(x.abilities) {
+		if lacks := want.Age[c.command] - s.Age()[c.command]; lacks > 0 && s.OnThisMachine() && c.possible(x.abilities) {
 			c.grow(x, min(lacks, mostCycles), until)
 		}
 	}
@@ -204,7 +206,7 @@ func (x *search) replayAged(raw json.RawMessage) {
 		return
 	}
 	for command, count := range want.Age {
-		if s.Known.Age()[command] < count {
+		if s.Age()[command] < count {
 			x.t.Skipped("bringing the broker to the age of %s", describeAge(want.Age))
 			break
 		}

@@ -10,6 +10,8 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/generate"
 	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/judge"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
@@ -57,8 +59,8 @@ func (d *dialogue) visit(m move) {
 	if d.visitorsBeat {
 		beats = []string{"heart-beat", fmt.Sprint(visitorBeat.Milliseconds(), ",0")}
 	}
-	d.s.Unrecorded = true
-	unjudged := wire.NewT(d.s.T)
+	d.s.Lacking = true
+	unjudged := check.NewT(d.s.T)
 	for range m.More + 1 {
 		name := fmt.Sprint("visitor-", len(d.visitors)+1)
 		conn, err := unjudged.TryDial(name)
@@ -130,7 +132,7 @@ func (d *dialogue) dismiss(m move) {
 // inFlight is how many SENDs come right before the visitors leave, and right after.
 const inFlight = 8
 
-func beginLeaving(p *wire.Conn, m move) {
+func beginLeaving(p *check.Conn, m move) {
 	switch m.Leaves {
 	case byRefusal:
 		p.RawString(invalidFrame(m))
@@ -149,7 +151,7 @@ func beginLeaving(p *wire.Conn, m move) {
 }
 
 func (d *dialogue) visitorsEnded() bool {
-	return !slices.ContainsFunc(d.visitors, func(p *wire.Conn) bool {
+	return !slices.ContainsFunc(d.visitors, func(p *check.Conn) bool {
 		p.Drain(wire.AnyFrame)
 		how, _ := p.Socket.Ending()
 		return how == conformance.Open
@@ -200,14 +202,14 @@ func (d *dialogue) flood(send move) {
 
 // endedInFlood returns the finding about a subscriber that has read all of a flood, and is thrown out all the same. The monitor
 // excuses every connection once one has sent that much. It is lax, since even one batch may be over a limit of the broker.
-func (d *dialogue) endedInFlood(p *wire.Conn, seen string) *departure {
+func (d *dialogue) endedInFlood(p *check.Conn, seen string) *departure {
 	flood := fmt.Sprintf("sends %d messages to the topic; %s reads those that it gets, and the visitors read none", len(d.sent), p.Name)
 	symptom, end := monitor.DropsSubscriber, conformance.Record{Conn: p.Name, Dir: "-", Text: seen}
 	if o, _ := p.Rejection(); o.Error != nil {
 		symptom, end = monitor.EndsSubscriber, conformance.Record{Conn: p.Name, Dir: "<", Text: conformance.EscapeMax(o.Error.Raw, 1000), Octets: len(o.Error.Raw)}
 	}
 	return &departure{
-		law: wire.RefusalLaw, reason: "a subscriber that reads all its messages keeps its session, unless the server has a reason of its own",
+		law: judge.RefusalLaw, reason: "a subscriber that reads all its messages keeps its session, unless the server has a reason of its own",
 		expected: "the session of subscriber " + p.Name + " goes on", seen: seen, symptom: symptom, loose: true,
 		afterFlood: []conformance.Record{{Conn: d.flooder.Name, Dir: "-", Text: flood}, end},
 	}
@@ -287,7 +289,7 @@ func (x *search) departures() (sessions [][]move) {
 func (x *search) overflow() [][]move {
 	moves := x.amidVisitors(3, move{Leaves: byOverflow})
 	if moves == nil {
-		wire.NewT(x.t).NotSetUp("only a topic of a broker on this machine is flooded, and none that a profile lists")
+		check.NewT(x.t).NotSetUp("only a topic of a broker on this machine is flooded, and none that a profile lists")
 	}
 	return [][]move{moves, moves}
 }

@@ -11,7 +11,9 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/generate"
 	"github.com/assay/assay/conformance/internal/scenario"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/judge"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/spec"
 )
 
@@ -94,9 +96,9 @@ func (p preset) asCase() conformance.Case {
 	if p.once {
 		c.Waits = floodTime
 	}
-	c.Needs.Options = append([]string{wire.Delivery}, c.Needs.Options...)
+	c.Needs.Options = append([]string{traits.Delivery}, c.Needs.Options...)
 	if !p.anyVersion {
-		c.Versions = wire.AllVersions
+		c.Versions = traits.AllVersions
 	}
 	return c
 }
@@ -105,7 +107,7 @@ func (p preset) asCase() conformance.Case {
 var laws = []string{
 	"STOMP-CONNECT-007", "STOMP-SEND-003", "STOMP-SEND-004", "STOMP-SUBSCRIBE-001", "STOMP-SUBSCRIBE-002", "STOMP-SUBSCRIBE-005", "STOMP-SUBSCRIBE-006",
 	"STOMP-SUBSCRIBE-007", "STOMP-SUBSCRIBE-008", "STOMP-SUBSCRIBE-010", "STOMP-UNSUBSCRIBE-002", "STOMP-UNSUBSCRIBE-003", "STOMP-NACK-002",
-	"STOMP-TX-003", "STOMP-TX-004", "STOMP-TX-005", "STOMP-RECEIPT-001", "STOMP-ERROR-004", wire.RefusalLaw,
+	"STOMP-TX-003", "STOMP-TX-004", "STOMP-TX-005", "STOMP-RECEIPT-001", "STOMP-ERROR-004", judge.RefusalLaw,
 }
 
 // framingLaws are those about how frames are written, or cut off.
@@ -119,7 +121,7 @@ const sampled = 60
 func Cases() []conformance.Case {
 	over := func(name, title string, peers int) conformance.Case {
 		return preset{
-			id: "stomp/server/property/" + name, title: title, peers: peers, perRound: 4, plainFrames: true, needs: conformance.Needs{Options: []string{wire.Loopback}},
+			id: "stomp/server/property/" + name, title: title, peers: peers, perRound: 4, plainFrames: true, needs: conformance.Needs{Options: []string{traits.Loopback}},
 			narrow: func(w *swarm, _ *rand.Rand) { w.peers = peers },
 		}.asCase()
 	}
@@ -189,7 +191,7 @@ func Generators() (cases []conformance.Case) {
 		},
 		{
 			id: "acks", title: "valid ACKs and NACKs are accepted in any order, and settle their messages", peers: 3, perRound: 4,
-			needs: conformance.Needs{Options: []string{wire.Acks}}, migrate: migrating(storedConsumer.session),
+			needs: conformance.Needs{Options: []string{traits.Acks}}, migrate: migrating(storedConsumer.session),
 			narrow: func(w *swarm, _ *rand.Rand) {
 				w.weights[opAck] += 20
 				w.only(opSend, opSubscribe, opAck, opNack, opUnsubscribe, opDrop, opConnect)
@@ -304,26 +306,26 @@ func (w *swarm) only(kept ...string) {
 	maps.DeleteFunc(w.weights, func(op string, _ int) bool { return !slices.Contains(kept, op) })
 }
 
-func abilitiesOf(s *wire.T, conns int) abilities {
+func abilitiesOf(s *check.T, conns int) abilities {
 	v := cmp.Or(s.Version(), s.Best())
 	return abilities{
-		peers: conns, version: v, acks: s.Has(wire.Acks), individual: s.Has(wire.ClientIndividual) && v != "1.0",
-		nack: s.Has(wire.Nack) && s.Has(wire.Acks) && v != "1.0", txs: s.Has(wire.Transactions), topics: s.Has(wire.Topics),
-		reorders: s.Known.Reorders, noLoopback: !s.Has(wire.Loopback), binary: s.Has(wire.BinaryBodies) && v != "1.0",
-		stream: s.Has(wire.ByteStream), webSocket: strings.HasPrefix(s.Target().Scheme, "ws"), maxBody: s.Known.MaxBody, maxHeader: s.Known.MaxHeader,
-		maxHeaders: s.Known.MaxHeaders, beats: s.Has(wire.HeartBeats) && v != "1.0", floods: s.OnThisMachine() && s.MakesUpNames(),
+		peers: conns, version: v, acks: s.Has(traits.Acks), individual: s.Has(traits.ClientIndividual) && v != "1.0",
+		nack: s.Has(traits.Nack) && s.Has(traits.Acks) && v != "1.0", txs: s.Has(traits.Transactions), topics: s.Has(traits.Topics),
+		reorders: s.Known.Reorders, noLoopback: !s.Has(traits.Loopback), binary: s.Has(traits.BinaryBodies) && v != "1.0",
+		stream: s.Has(traits.ByteStream), webSocket: strings.HasPrefix(s.Target().Scheme, "ws"), maxBody: s.Known.MaxBody, maxHeader: s.Known.MaxHeader,
+		maxHeaders: s.Known.MaxHeaders, beats: s.Has(traits.HeartBeats) && v != "1.0", floods: s.OnThisMachine() && s.MakesUpNames(),
 	}
 }
 
 // untested returns the laws that no session can break on this target.
-func (a abilities) untested(s *wire.T) (untested []string) {
+func (a abilities) untested(s *check.T) (untested []string) {
 	// Only redelivery shows whether a message is settled.
-	settles := a.acks && s.Has(wire.Redelivery)
+	settles := a.acks && s.Has(traits.Redelivery)
 	drawn := s.Input() == nil
 	for law, tested := range map[string]bool{
 		"STOMP-SUBSCRIBE-005": settles, "STOMP-SUBSCRIBE-006": settles && !a.reorders, "STOMP-SUBSCRIBE-007": settles && a.individual,
 		"STOMP-SUBSCRIBE-008": settles, "STOMP-NACK-002": settles && a.nack, "STOMP-TX-004": settles && a.txs,
-		"STOMP-TX-003": a.txs, "STOMP-TX-005": a.txs, "STOMP-RECEIPT-001": s.Has(wire.Receipts),
+		"STOMP-TX-003": a.txs, "STOMP-TX-005": a.txs, "STOMP-RECEIPT-001": s.Has(traits.Receipts),
 		"STOMP-HDR-009": drawn && a.version != "1.0", "STOMP-SUBSCRIBE-004": drawn && settles && a.version != "1.0",
 		"STOMP-ERROR-004": false, // it needs an ERROR, which valid frames do not get
 		"STOMP-SEND-002":  a.version == "1.2", "STOMP-FRAME-006": a.version == "1.2", "STOMP-FRAME-010": a.version != "1.0", "STOMP-FRAME-012": a.stream,

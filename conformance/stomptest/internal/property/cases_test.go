@@ -1,7 +1,6 @@
 package property
 
 import (
-	"context"
 	"encoding/json"
 	"math/rand/v2"
 	"slices"
@@ -10,13 +9,14 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/stomptest/internal/diagnosis"
+	"github.com/assay/assay/conformance/stomptest/internal/judge"
+	"github.com/assay/assay/conformance/stomptest/internal/probe"
 	"github.com/assay/assay/conformance/stomptest/internal/reference"
-	"github.com/assay/assay/conformance/stomptest/internal/scripted"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
 )
@@ -46,7 +46,7 @@ func TestSessionsHaveEveryFeatureAndEndOnce(t *testing.T) {
 	counts := map[string]int{}
 	habits := append(slices.Clip(habits), application.repeatsSteps, application.hasVisitors)
 	for seed := range int64(200) {
-		for _, v := range wire.AllVersions {
+		for _, v := range traits.AllVersions {
 			moves := sequence(t, everything(v, maxPeers), seed)
 			app := application{abilities: everything(v, maxPeers), r: rand.New(rand.NewPCG(uint64(seed), 1)), parallel: 32}
 			moves = app.possible(habits[int(seed)%len(habits)](app, moves))
@@ -211,10 +211,8 @@ func TestStoredInputsBecomeSessions(t *testing.T) {
 // replayOn repeats steps on the reference.
 func replayOn(t *testing.T, steps, id string) conformance.CaseResult {
 	t.Helper()
-	suite := &conformance.Suite{Name: "stomp", Protocol: "stomp", Cases: Cases(), Reference: reference.Start, Invariants: wire.Invariants}
-	suite.Probe = func(_ context.Context, t *conformance.T) conformance.Capabilities {
-		return wire.Probe(t, scripted.Experiment)
-	}
+	suite := &conformance.Suite{Name: "stomp", Protocol: "stomp", Cases: Cases(), Reference: reference.Start, Invariants: judge.Invariants}
+	suite.Probe, suite.Diagnose = probe.Whole, diagnosis.Diagnose
 	return suitetest.One(t, suite, conformance.Config{Target: suitetest.Target(t, "ref"), Steps: json.RawMessage(steps)}, id)
 }
 

@@ -12,7 +12,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/shrink"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 )
 
 // A Difference is a shrunk session on which two brokers behave differently. A and B describe the behaviour of each.
@@ -37,7 +37,7 @@ type comparison struct {
 }
 
 func newComparison(a, b *conformance.T) *comparison {
-	left, right := wire.NewT(a), wire.NewT(b)
+	left, right := check.NewT(a), check.NewT(b)
 	both, other := abilitiesOf(left, 2), abilitiesOf(right, 2)
 	both.acks, both.individual, both.nack = both.acks && other.acks, both.individual && other.individual, both.nack && other.nack
 	both.txs, both.topics, both.reorders = both.txs && other.txs, both.topics && other.topics, both.reorders || other.reorders

@@ -9,19 +9,21 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/scenario"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 // A dialogue is one run of a sequence of moves over connections and destinations of its own.
 type dialogue struct {
-	s *wire.T
+	s *check.T
 	abilities
 	// mute holds the commands whose receipts the target does not give. The model then knows less of what it owes, and still refuses what
 	// it must not send.
 	mute   map[string]bool
-	judge  *judge
-	peers  []*wire.Conn // nil while closed
-	opened []int        // connections opened so far, by index
+	judge  *modelJudge
+	peers  []*check.Conn // nil while closed
+	opened []int         // connections opened so far, by index
 	dests  [propertyDests]string
 	played []move
 	over   string // why nothing more is played; empty while it goes on
@@ -34,11 +36,11 @@ type dialogue struct {
 	names    map[slot]string         // on the wire
 	messages map[string]*sentMessage // by body
 	sent     []*sentMessage
-	framed   map[*wire.Conn]string // the latest unusual framing of each connection
-	refused  bool                  // the target has ended a session
-	stuck    bool                  // a write has timed out, so that the target may have half a frame
-	heard    time.Time             // when the latest bytes came
-	reusable []string              // its destinations that later dialogues may have
+	framed   map[*check.Conn]string // the latest unusual framing of each connection
+	refused  bool                   // the target has ended a session
+	stuck    bool                   // a write has timed out, so that the target may have half a frame
+	heard    time.Time              // when the latest bytes came
+	reusable []string               // its destinations that later dialogues may have
 	observer observer
 
 	reserved    map[reservedName]bool
@@ -47,8 +49,8 @@ type dialogue struct {
 	resumed     time.Time       // when its pause ends; zero before a pause
 	mayExpire   map[string]bool // the keys of the messages that were not settled during a pause
 
-	flooder      *wire.Conn // the connection that has flooded the topic, if one has
-	visitors     []*wire.Conn
+	flooder      *check.Conn // the connection that has flooded the topic, if one has
+	visitors     []*check.Conn
 	visitorsBeat bool // they promise heart-beats
 	withholds    bool // a delivery that a move has awaited did not come
 	redeliveries redeliveries
@@ -70,7 +72,7 @@ type reservedName struct {
 }
 
 // newDialogue opens the connections that the moves use. reuses says that it may have the destinations of earlier ones.
-func newDialogue(s *wire.T, a abilities, moves []move, redelivers, reuses bool) *dialogue {
+func newDialogue(s *check.T, a abilities, moves []move, redelivers, reuses bool) *dialogue {
 	s.Recycle()
 	settings, sent := settingsOf(moves)
 	s.UseSettings(sent)
@@ -81,8 +83,8 @@ func newDialogue(s *wire.T, a abilities, moves []move, redelivers, reuses bool) 
 		a.peers = max(a.peers, m.Conn+1)
 	}
 	d := &dialogue{
-		s: s, abilities: a, mute: unreceipted(s), peers: make([]*wire.Conn, a.peers), opened: make([]int, a.peers),
-		names: map[slot]string{}, messages: map[string]*sentMessage{}, framed: map[*wire.Conn]string{},
+		s: s, abilities: a, mute: unreceipted(s), peers: make([]*check.Conn, a.peers), opened: make([]int, a.peers),
+		names: map[slot]string{}, messages: map[string]*sentMessage{}, framed: map[*check.Conn]string{},
 		reserved: map[reservedName]bool{}, mayExpire: map[string]bool{}, needless: func() bool { return false }, settings: settings,
 	}
 	d.visitorsBeat = slices.ContainsFunc(moves, fallsSilent)
@@ -93,7 +95,7 @@ func newDialogue(s *wire.T, a abilities, moves []move, redelivers, reuses bool) 
 		if !slices.ContainsFunc(moves, uses) {
 			continue
 		}
-		fresh, topic := s.Queue, dest == topicDest || !s.Has(wire.Queues)
+		fresh, topic := s.Queue, dest == topicDest || !s.Has(traits.Queues)
 		if topic {
 			fresh = s.Topic
 		}
@@ -124,7 +126,7 @@ func newDialogue(s *wire.T, a abilities, moves []move, redelivers, reuses bool) 
 	return d
 }
 
-func unreceipted(s *wire.T) map[string]bool {
+func unreceipted(s *check.T) map[string]bool {
 	mute := map[string]bool{}
 	for _, o := range ops {
 		if command := (move{Op: o.op}).command(); command != "" && !s.Receipts(command) {

@@ -4,7 +4,8 @@ import (
 	"encoding/json"
 	"math/rand/v2"
 
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 )
 
 // next returns the next session, and random numbers of its own.
@@ -64,7 +65,7 @@ func (x *search) draw(r *rand.Rand) []move {
 	}
 	if moves == nil {
 		var owed map[string]bool
-		if s := wire.NewT(x.t); s.Has(wire.Receipts) {
+		if s := check.NewT(x.t); s.Has(traits.Receipts) {
 			owed = unreceipted(s)
 		}
 		if moves = w.session(r); x.dropsPrecautions() {

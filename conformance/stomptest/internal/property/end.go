@@ -6,7 +6,9 @@ import (
 	"slices"
 	"time"
 
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -91,7 +93,7 @@ func (d *dialogue) flush() {
 
 // mark returns the key of a plain message that it has sent; empty if it could not.
 func (d *dialogue) mark(dest int) string {
-	return d.markFrom(slices.IndexFunc(d.peers, func(p *wire.Conn) bool { return p != nil }), dest)
+	return d.markFrom(slices.IndexFunc(d.peers, func(p *check.Conn) bool { return p != nil }), dest)
 }
 
 func (d *dialogue) markFrom(sender, dest int) string {
@@ -198,7 +200,7 @@ func (d *dialogue) demand(markers []string) {
 
 // catchUp is [wire.T.CatchUp] for all open connections.
 func (d *dialogue) catchUp() (prompt bool) {
-	return d.s.CatchUp(slices.DeleteFunc(slices.Clone(d.peers), func(p *wire.Conn) bool { return p == nil })...)
+	return d.s.CatchUp(slices.DeleteFunc(slices.Clone(d.peers), func(p *check.Conn) bool { return p == nil })...)
 }
 
 // overtaken reports whether a message that has never come was passed by a later one on each way that it could take.
@@ -214,8 +216,8 @@ func (d *dialogue) overtaken(owed *departure, markers []string) bool {
 // redelivers finds out, by an experiment of its own, whether the target makes an unsettled message available
 // again both when its consumer's connection is lost and at UNSUBSCRIBE. Only then can a message that does not
 // come back be missed: the laws leave redelivery to the server (STOMP-SUBSCRIBE-008).
-func redelivers(s *wire.T, a abilities) bool {
-	if !s.Receipts("SEND") || !s.Has(wire.Acks) || !s.Has(wire.Redelivery) || a.noLoopback {
+func redelivers(s *check.T, a abilities) bool {
+	if !s.Receipts("SEND") || !s.Has(traits.Acks) || !s.Has(traits.Redelivery) || a.noLoopback {
 		return false
 	}
 	d := newDialogue(s, a, []move{{Op: opSend, Conn: 1}}, false, false)

@@ -11,7 +11,8 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/words"
-	"github.com/assay/assay/conformance/stomptest/internal/grammar"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/codec"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
@@ -53,7 +54,7 @@ var framings = map[string]framing{
 }
 
 // emit writes the frames of a move in its framing.
-func (d *dialogue) emit(p *wire.Conn, m move, frames []*wire.Frame) {
+func (d *dialogue) emit(p *check.Conn, m move, frames []*wire.Frame) {
 	if m.Framing != "" {
 		d.framed[p] = m.Framing
 	}
@@ -78,7 +79,7 @@ func (d *dialogue) emit(p *wire.Conn, m move, frames []*wire.Frame) {
 		end := bytes.Index(octets, []byte("\n\n")) + 2
 		octets = append(bytes.ReplaceAll(octets[:end], []byte("\n"), []byte("\r\n")), octets[end:]...)
 	case "fragments", "ping":
-		if grammar.IsText(string(octets[:len(octets)-1])) {
+		if codec.IsText(string(octets[:len(octets)-1])) {
 			defer func() { p.Write = nil }()
 			// A failure shows as a missing answer.
 			p.Write = func([]byte) {
@@ -115,11 +116,11 @@ func (d *dialogue) sendFrame(m move) *wire.Frame {
 		body = key + body
 	}
 	f := wire.NewFrame("SEND", "destination", d.dests[m.Dest]).Carrying(body)
-	f.Uncounted = m.Uncounted && grammar.IsText(body)
+	f.Uncounted = m.Uncounted && codec.IsText(body)
 	switch {
 	case m.Type != "" && body == string(m.Body) && !d.profileHas("content-type"):
 		f.With("content-type", m.Type)
-	case !grammar.IsText(body):
+	case !codec.IsText(body):
 		f.With("content-type", "application/octet-stream")
 	case m.Typed:
 		f.With("content-type", madeUpType)

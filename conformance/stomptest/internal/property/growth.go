@@ -11,6 +11,8 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/triage"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/judge"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
@@ -49,8 +51,8 @@ const (
 // A growth is one session.
 type growth struct {
 	cycle
-	s                       *wire.T
-	sender, reader, visitor *wire.Conn
+	s                       *check.T
+	sender, reader, visitor *check.Conn
 	place                   string
 	done                    int // cycles
 	res                     conformance.CaseResult
@@ -59,7 +61,7 @@ type growth struct {
 // grow plays so many cycles, or until the time is over or something is wrong.
 func (c cycle) grow(x *search, count int, until time.Time) *growth {
 	g := &growth{cycle: c}
-	res := x.t.Try(wire.Run(func(s *wire.T) {
+	res := x.t.Try(check.Run(func(s *check.T) {
 		casecontext.PaceOf(s.Context()).Unrepeatable() // it is too long to begin anew after a stall, and what it finds is played again
 		s.Generated, g.s = true, s
 		g.open(x.abilities)
@@ -146,7 +148,7 @@ func (g *growth) send(count int) {
 }
 
 // receive takes so many messages. The monitor judges whether they are the right ones.
-func (g *growth) receive(p *wire.Conn, count int) {
+func (g *growth) receive(p *check.Conn, count int) {
 	lost := conformance.Break{
 		Law: "STOMP-SEND-004", Reason: "each SEND makes a MESSAGE for each subscriber", Symptom: monitor.Lost,
 		Expected: fmt.Sprintf("all messages up to number %d on %s", g.done+count, p.Name),
@@ -158,7 +160,7 @@ func (g *growth) receive(p *wire.Conn, count int) {
 	}
 }
 
-func (g *growth) await(p *wire.Conn, match wire.Match, missing conformance.Break) *wire.Frame {
+func (g *growth) await(p *check.Conn, match wire.Match, missing conformance.Break) *wire.Frame {
 	// Nothing else waits for this session, and the load of the others must not end it.
 	reply := p.Await(match, max(g.s.Timing().Reply, 2*g.s.WithoutUtmost(g.s.Timing().Reply)))
 	if reply.Frame != nil {
@@ -199,7 +201,7 @@ func growthCase() conformance.Case {
 	c := p.asCase()
 	c.Laws, c.Waits = []string{"STOMP-SEND-004", "STOMP-RECEIPT-001"}, growthTime
 	c.Run = func(_ context.Context, t *conformance.T) {
-		if s := wire.NewT(t); !s.OnThisMachine() || !s.MakesUpNames() {
+		if s := check.NewT(t); !s.OnThisMachine() || !s.MakesUpNames() {
 			s.NotSetUp("only a broker on this machine is grown, and none whose profile lists its destinations")
 		} else if !s.Receipts("SEND") {
 			t.Untested("STOMP-RECEIPT-001")
@@ -246,7 +248,7 @@ func (x *search) growAll() {
 // pursueGrowth reports a finding that a short session does not have, and another long one has. If the whole broker has become too old,
 // the short one fails too, and the end of the run reports that.
 func (x *search) pursueGrowth(g *growth) (reported bool) {
-	found := slices.DeleteFunc(triage.Deviations(g.res), func(f conformance.Finding) bool { return f.Law == wire.RefusalLaw || x.shared.TooLateFor(f) })
+	found := slices.DeleteFunc(triage.Deviations(g.res), func(f conformance.Finding) bool { return f.Law == judge.RefusalLaw || x.shared.TooLateFor(f) })
 	if len(found) == 0 || g.done < youngCycles {
 		return false
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/conformance/internal/words"
+	"github.com/assay/assay/conformance/stomptest/internal/judge"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
@@ -102,7 +103,7 @@ func headerIn(moves []move, match func(header) bool) (header, bool) {
 // refusesInterpreted reports whether the least session of a failure only gets an ERROR for a header that brokers interpret, and notes that.
 func (x *search) refusesInterpreted(least []move, f conformance.Finding) bool {
 	h, has := headerIn(least, func(h header) bool { return words.RoleOf(string(h.Name)) == words.Interpreted })
-	if !has || f.Law != wire.RefusalLaw || f.Verdict == conformance.Fail {
+	if !has || f.Law != judge.RefusalLaw || f.Verdict == conformance.Fail {
 		return false
 	}
 	interpretationsOf(x.t).note(string(h.Name), "it refuses the value "+string(h.Value))

@@ -42,8 +42,8 @@ type departure struct {
 	afterFlood []conformance.Record
 }
 
-// A judge follows one sequence with the broker machine. It does no I/O: it is told what was sent and seen.
-type judge struct {
+// A modelJudge follows one sequence with the broker machine. It does no I/O: it is told what was sent and seen.
+type modelJudge struct {
 	machine *stompmodel.Broker
 	acc     *brokerAcceptor // nil: the sequence is only recorded
 	book    *book
@@ -57,7 +57,7 @@ type judge struct {
 }
 
 // newJudge returns the judge of a sequence over that many connections, all of them open.
-func newJudge(version string, conns int, topics []string, redelivers bool) *judge {
+func newJudge(version string, conns int, topics []string, redelivers bool) *modelJudge {
 	machine, err := stompmodel.NewBroker(stompmodel.BrokerConfig{
 		Conns: conns, Version: stompmodel.Version(version), Redelivers: redelivers,
 		Topic: func(destination string) bool { return slices.Contains(topics, destination) },
@@ -67,11 +67,11 @@ func newJudge(version string, conns int, topics []string, redelivers bool) *judg
 	}
 	acc := model.NewAcceptor(machine, stompmodel.Match)
 	acc.MaxStates = maxPropertyStates
-	return &judge{machine: machine, acc: acc, book: newBook(version, topics, conns), mayLose: map[string]bool{}}
+	return &modelJudge{machine: machine, acc: acc, book: newBook(version, topics, conns), mayLose: map[string]bool{}}
 }
 
 // sent tells that the client writes f on conn; hand is the delivery that an ACK or NACK names.
-func (j *judge) sent(conn int, f *wire.Frame, hand *handed) {
+func (j *modelJudge) sent(conn int, f *wire.Frame, hand *handed) {
 	cf := stompmodel.ClientFrame{
 		Command: f.Command, Destination: f.Get("destination"), ID: f.Get("id"), Ack: f.Get("ack"),
 		Transaction: f.Get("transaction"), Receipt: f.Get("receipt"),
@@ -92,19 +92,19 @@ func (j *judge) sent(conn int, f *wire.Frame, hand *handed) {
 }
 
 // dropped tells that the client closes conn.
-func (j *judge) dropped(conn int) {
+func (j *modelJudge) dropped(conn int) {
 	j.own(stompmodel.Dropped(conn))
 	j.book.dropped(conn)
 }
 
 // closed tells that the target closed conn.
-func (j *judge) closed(conn int) {
+func (j *modelJudge) closed(conn int) {
 	j.own(stompmodel.Closed(conn))
 	j.book.dropped(conn)
 }
 
 // own takes a step that the machine allows whatever the target did.
-func (j *judge) own(step stompmodel.TraceStep) {
+func (j *modelJudge) own(step stompmodel.TraceStep) {
 	if j.acc == nil || j.lost {
 		return
 	}
@@ -117,7 +117,7 @@ func (j *judge) own(step stompmodel.TraceStep) {
 }
 
 // received tells that f arrived on conn and reports whether the machine allows it.
-func (j *judge) received(conn int, f *wire.Frame) bool {
+func (j *modelJudge) received(conn int, f *wire.Frame) bool {
 	if j.lost || j.found != nil {
 		return j.found == nil
 	}
@@ -150,10 +150,10 @@ func (j *judge) received(conn int, f *wire.Frame) bool {
 }
 
 // unmet returns what the target still owes in every state that is possible, nil if it may owe nothing.
-func (j *judge) unmet() *departure { return j.unmetExcept(func(*post) bool { return false }) }
+func (j *modelJudge) unmet() *departure { return j.unmetExcept(func(*post) bool { return false }) }
 
 // unmetExcept is like unmet, without the messages whose absence is excused.
-func (j *judge) unmetExcept(excused func(*post) bool) *departure {
+func (j *modelJudge) unmetExcept(excused func(*post) bool) *departure {
 	if j.lost || j.found != nil || j.acc == nil {
 		return nil
 	}

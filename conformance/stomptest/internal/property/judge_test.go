@@ -11,7 +11,7 @@ import (
 // must be allowed.
 type talk struct {
 	t *testing.T
-	*judge
+	*modelJudge
 	last bool // whether the latest frame was allowed
 }
 
@@ -20,7 +20,7 @@ const (
 )
 
 func newTalk(t *testing.T, version string) *talk {
-	return &talk{t: t, judge: newJudge(version, 2, []string{topicC}, true), last: true}
+	return &talk{t: t, modelJudge: newJudge(version, 2, []string{topicC}, true), last: true}
 }
 
 func (k *talk) send(conn int, f *wire.Frame) {

@@ -8,13 +8,13 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 )
 
 // outcome plays moves with a pause after each and says what came of them, without ids, order and timing. It is empty if the
 // session could not be played.
 func (c *comparison) outcome(t *conformance.T, moves []move, pause time.Duration) (seen string) {
-	res := t.Try(wire.Run(func(s *wire.T) {
+	res := t.Try(check.Run(func(s *check.T) {
 		d := newDialogue(s, c.abilities, moves, false, false)
 		d.mute, d.tardy, d.judge.acc = c.mute, true, nil
 		if d.over != "" {

@@ -6,7 +6,7 @@ import (
 	"sync"
 
 	"github.com/assay/assay/conformance/internal/words"
-	"github.com/assay/assay/conformance/stomptest/internal/grammar"
+	"github.com/assay/assay/conformance/stomptest/internal/codec"
 )
 
 // Most faults need one feature or two. Two rare ones meet late by chance, so a campaign draws several sessions and plays the one in which
@@ -38,10 +38,10 @@ var factors = []factor{
 	{"over 16 SENDs in a row", "body", anywhere, func(m move) bool { return m.Op == opSend && m.More >= 16 }},
 	{"an empty body", "body", anywhere, func(m move) bool { return m.Empty }},
 	{"a body of over 16 KiB", "body", func(a abilities) bool { return a.maxBody == 0 }, func(m move) bool { return m.Size > 16<<10 }},
-	{"a binary body", "body", func(a abilities) bool { return a.binary }, func(m move) bool { return !grammar.IsText(string(m.Body)) }},
+	{"a binary body", "body", func(a abilities) bool { return a.binary }, func(m move) bool { return !codec.IsText(string(m.Body)) }},
 	{"a body that fits its content-type", "body", anywhere, func(m move) bool { return m.Type != "" }},
 	{"a header that brokers interpret", "", anywhere, anyHeader(func(h header) bool { return words.RoleOf(string(h.Name)) == words.Interpreted })},
-	{"a header that STOMP 1.0 cannot carry", "", since11, anyHeader(func(h header) bool { return !grammar.Carries("1.0", string(h.Name+h.Value)) })},
+	{"a header that STOMP 1.0 cannot carry", "", since11, anyHeader(func(h header) bool { return !codec.Carries("1.0", string(h.Name+h.Value)) })},
 	{"over 16 subscriptions", "", since11, func(m move) bool { return m.Op == opSubscribe && m.More >= 16 }},
 	{"a drawn subscription id", "", anywhere, func(m move) bool { return m.Op == opSubscribe && m.Name != "" }},
 	{"a drawn transaction id", "", withTxs, func(m move) bool { return m.Op == opBegin && m.Name != "" }},

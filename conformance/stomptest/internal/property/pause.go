@@ -13,7 +13,7 @@ import (
 	"github.com/assay/assay/conformance/generate"
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/triage"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 )
 
 // A broker's timers fire only in a session that waits. The sessions of this file are short, apart from one pause.
@@ -114,7 +114,7 @@ func (x *search) slowSessions(r *rand.Rand) (sessions [][]move) {
 // exploreSlowly plays the same sessions with each pause that the campaign has time for, all at once. So the first to fail has the
 // shortest pause that will do. It reports whether it has a finding.
 func (x *search) exploreSlowly() bool {
-	if !wire.NewT(x.t).MakesUpNames() {
+	if !check.NewT(x.t).MakesUpNames() {
 		x.t.Unsupported("sessions that wait would keep the profile's destinations from all others")
 	}
 	sessions, began := x.slowSessions(x.t.Rand()), time.Now()

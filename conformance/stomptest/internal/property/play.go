@@ -8,8 +8,9 @@ import (
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/longlock"
 	"github.com/assay/assay/conformance/internal/triage"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/judge"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 // An outcome is what came of a session.
@@ -63,7 +64,7 @@ func (x *search) playOn(moves []move, hasty, reuses bool, needless func() bool) 
 	o := outcome{moves: moves, reused: reuses}
 	var d *dialogue
 	done := x.awaitTurn(moves)
-	o.res = x.trial(moves, wire.Run(func(s *wire.T) {
+	o.res = x.trial(moves, check.Run(func(s *check.T) {
 		s.Generated = true
 		d = newDialogue(s, x.abilities, moves, x.redelivers, reuses)
 		defer d.close()
@@ -99,7 +100,7 @@ func (x *search) playOn(moves []move, hasty, reuses bool, needless func() bool) 
 		// To the monitor, a redelivery with a changed body is another message with the same id.
 		o.found = slices.DeleteFunc(o.found, func(found conformance.Finding) bool { return found.Reason == monitor.UniqueMessageID })
 	}
-	if f := d.judge.found; f != nil && f.law == wire.RefusalLaw {
+	if f := d.judge.found; f != nil && f.law == judge.RefusalLaw {
 		if f.afterFlood != nil {
 			o.res.Transcript = append(beforeSends(o.res.Transcript), f.afterFlood...)
 		}

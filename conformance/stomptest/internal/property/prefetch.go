@@ -3,14 +3,14 @@ package property
 import (
 	"slices"
 
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 )
 
 // holding returns the connections on which a prefetch limit for the whole connection could explain that an idle subscriber of dest gets
 // nothing. STOMP leaves such limits to the broker, and the model knows only those for one subscription.
 func (d *dialogue) holding(dest string) (conns []int) {
 	b, smallestLimit := d.judge.book, 1
-	if d.s.Has(wire.Prefetch) {
+	if d.s.Has(traits.Prefetch) {
 		smallestLimit = 2
 	}
 	for _, s := range b.sessions {

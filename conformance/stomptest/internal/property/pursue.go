@@ -9,6 +9,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/triage"
+	"github.com/assay/assay/conformance/stomptest/internal/judge"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
@@ -233,7 +234,7 @@ func (x *search) overdue() bool { return time.Since(x.pursuing) > x.t.Timing().C
 func (x *search) steadier(o outcome) outcome {
 	moves, k := o.moves, kindOf(o.found[0])
 	switch {
-	case k.Law == wire.RefusalLaw:
+	case k.Law == judge.RefusalLaw:
 		moves = changed(moves, func(m *move) { m.Bare = false })
 	case k.Headline == monitor.BeforeCommit.Base():
 		moves = x.possible(changed(moves, instead(opCommit, opAbort)))
@@ -313,7 +314,7 @@ func (c counterexample) name(f conformance.Finding) conformance.Finding {
 	if f.Kind == conformance.SymptomRefused {
 		f.Symptom = f.After(c.faultsBehindRefusal()...)
 	}
-	f = wire.Conditioned(f, c.Needs)
+	f = Conditioned(f, c.Needs)
 	if c.spoiltByCommit(f) {
 		f.Symptom = f.After(f.Symptom)
 		f.Cause = "the COMMIT of an ACK affects other deliveries"
@@ -325,7 +326,7 @@ func (c counterexample) name(f conformance.Finding) conformance.Finding {
 // delivery is then lost, comes again or cannot be acknowledged depends on the ack mode and on the next frame.
 func (c counterexample) spoiltByCommit(f conformance.Finding) bool {
 	ack := slices.IndexFunc(c.Moves, func(m move) bool { return m.Op == opAck && m.Tx > 0 })
-	if ack < 0 || c.Racy || slices.ContainsFunc(c.Needs, func(n triage.Need) bool { return n.Of != "" || n.Character || wire.IsOfSetting(n) }) {
+	if ack < 0 || c.Racy || slices.ContainsFunc(c.Needs, func(n triage.Need) bool { return n.Of != "" || n.Character || IsOfSetting(n) }) {
 		return false
 	}
 	kinds := []conformance.SymptomKind{conformance.SymptomMissing, conformance.SymptomDuplicate, conformance.SymptomRefused}

@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 // await reads connection c, and no other, until the receipt of that id came.
@@ -57,7 +57,7 @@ func (d *dialogue) take(c int) {
 
 // judgeRefusal takes over the monitor's finding, so that it is shrunk like the model's. The model itself lets a broker refuse any frame.
 // The monitor does not follow an unusual framing, so a refusal after one is a suspicion that the same session in plain frames has to confirm.
-func (d *dialogue) judgeRefusal(p *wire.Conn, seen string) {
+func (d *dialogue) judgeRefusal(p *check.Conn, seen string) {
 	d.refused = true
 	switch r, how := p.TakeRefusal(), framings[d.framed[p]]; {
 	case d.judge.acc == nil || !d.held():

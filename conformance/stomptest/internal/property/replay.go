@@ -7,7 +7,8 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/triage"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 )
 
 // replay plays the steps of a replay file: a counterexample, or the sessions that came before a crash.
@@ -31,7 +32,7 @@ func (x *search) replay(raw json.RawMessage) {
 			x.t.Inconclusive("the steps of the replay cannot be read: %v", err)
 		}
 		// Those releases asked for every receipt. Their finding may be the missing RECEIPT of the last move, so that move still asks for it.
-		if s, last := wire.NewT(x.t), &found.Moves[len(found.Moves)-1]; s.Has(wire.Receipts) {
+		if s, last := check.NewT(x.t), &found.Moves[len(found.Moves)-1]; s.Has(traits.Receipts) {
 			last.Insists = unreceipted(s)[last.command()]
 		}
 	}
@@ -83,7 +84,7 @@ func (x *search) repeat(want counterexample, sessions [][]move, within time.Dura
 				}
 			}
 			x.t.Adopt(last.res)
-			if !x.t.Try(wire.Alive).Verdict.Decided() {
+			if !x.t.Try(check.Alive).Verdict.Decided() {
 				return // another try would replace the evidence of a crash, which the runner judges
 			}
 		}

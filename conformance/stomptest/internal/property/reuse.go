@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/internal/casecontext"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 )
 
 // STOMP cannot delete a destination, and a broker that keeps tens of thousands runs out of memory. So most sessions of a campaign use
@@ -27,7 +27,7 @@ type restingDestination struct {
 // freshEvery is how often a session gets new destinations all the same, since a broker may treat those differently.
 const freshEvery = 8
 
-func emptiedOf(s *wire.T) *emptied { return casecontext.Shared[emptied](s.Context(), emptiedKey{}) }
+func emptiedOf(s *check.T) *emptied { return casecontext.Shared[emptied](s.Context(), emptiedKey{}) }
 
 // take returns one whose consumers the broker has had the time to forget; empty if there is none.
 func (e *emptied) take(topic bool, rest time.Duration) string {
@@ -54,7 +54,7 @@ func (e *emptied) put(topic bool, name string) {
 func (d *dialogue) giveBack() {
 	b := d.judge.book
 	for _, name := range d.reusable {
-		holds := d.judge.mayLose[name] || b.isTopic(name) && d.s.Known.TopicsRetain()
+		holds := d.judge.mayLose[name] || b.isTopic(name) && d.s.Known.TopicsRetain
 		for key, p := range b.posts {
 			holds = holds || p.dest == name && !b.isTopic(name) && p.fate != postStaged && p.fate < postAborted && b.deliveries(key) == 0
 		}

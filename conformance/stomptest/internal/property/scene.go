@@ -5,7 +5,8 @@ import (
 
 	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/internal/vary"
-	"github.com/assay/assay/conformance/stomptest/internal/grammar"
+	"github.com/assay/assay/conformance/stomptest/internal/codec"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 )
 
 // abilities are what the generator may use: connections, version, and what the target can do.
@@ -170,8 +171,8 @@ func (a abilities) carries(m move) bool {
 			return false
 		}
 	}
-	return !slices.ContainsFunc(texts, func(text vary.Text) bool { return !grammar.Carries(a.version, string(text)) }) &&
-		grammar.IsSuffix(string(m.Suffix)) && (a.binary || grammar.IsText(string(m.Body))) && (a.maxBody == 0 || m.Size <= a.maxBody) &&
+	return !slices.ContainsFunc(texts, func(text vary.Text) bool { return !codec.Carries(a.version, string(text)) }) &&
+		traits.IsSuffix(string(m.Suffix)) && (a.binary || codec.IsText(string(m.Body))) && (a.maxBody == 0 || m.Size <= a.maxBody) &&
 		a.mayLeave(m)
 }
 

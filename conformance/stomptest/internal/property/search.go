@@ -10,11 +10,13 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 )
 
 // A search is one round of a preset, or the sample with which a plain run ends.
@@ -43,19 +45,24 @@ type search struct {
 	pursuing      time.Time // since when
 }
 
+type redeliversKey struct{ version string }
+
 func newSearch(t *conformance.T, p preset) *search {
 	x := newPlainSearch(t, p)
-	x.redelivers = wire.NewT(t).Known.Once("redelivers in "+x.version, func() (does bool) {
-		t.Try(wire.Run(func(s *wire.T) { does = redelivers(s, x.abilities) }))
-		return does
-	})
+	known := casecontext.Shared[atomic.Pointer[bool]](t.Context(), redeliversKey{x.version})
+	if known.Load() == nil {
+		does := false
+		t.Try(check.Run(func(s *check.T) { does = redelivers(s, x.abilities) }))
+		known.CompareAndSwap(nil, &does)
+	}
+	x.redelivers = *known.Load()
 	return x
 }
 
 // newPlainSearch leaves out the experiment on redelivery, which may take a second. Its sessions demand none.
 func newPlainSearch(t *conformance.T, p preset) *search {
-	s := wire.NewT(t)
-	if !s.Has(wire.Queues) && !s.Has(wire.Topics) {
+	s := check.NewT(t)
+	if !s.Has(traits.Queues) && !s.Has(traits.Topics) {
 		s.Unsupported("the model knows queues and topics, and the target's destinations are neither")
 	}
 	x := &search{
@@ -114,7 +121,7 @@ func (x *search) explore() {
 	case planned.size() > 0:
 		count = x.t.Sessions(planned.size())
 		limit = min(limit, planTurn)
-		if x.version != wire.NewT(x.t).Best() {
+		if x.version != check.NewT(x.t).Best() {
 			width = 1
 		}
 	default:
@@ -125,7 +132,7 @@ func (x *search) explore() {
 		x.shared.Coverage.Aim(x.possiblePairs().names()...)
 	}
 	var wg sync.WaitGroup
-	reuses := !x.shared.Until.IsZero() && wire.NewT(x.t).MakesUpNames()
+	reuses := !x.shared.Until.IsZero() && check.NewT(x.t).MakesUpNames()
 	running, unconnected := make(chan struct{}, width), 0
 	for n := range count {
 		running <- struct{}{}
@@ -194,7 +201,7 @@ func (p preset) run(_ context.Context, t *conformance.T) { newSearch(t, p).run()
 
 func (x *search) run() {
 	p, t := x.preset, x.t
-	t.Untested(x.untested(wire.NewT(t))...)
+	t.Untested(x.untested(check.NewT(t))...)
 	t.Untested(p.unreachedLaws()...)
 	if raw := t.Replaying(); raw != nil {
 		x.replay(raw)
@@ -230,7 +237,7 @@ func (x *search) run() {
 		// Each failure with a setting takes a control, and a broker with another defect may fail every session.
 		if i > 0 && x.sample && x.settings != nil && time.Since(x.pursuing) > x.t.Timing().Case/6 {
 			x.t.Note("not examined", "%d further sessions that failed", len(x.failed)-i)
-			x.t.Untested(wire.SettingLaw)
+			x.t.Untested(SettingLaw)
 			break
 		}
 		if x.pursue(o) {
@@ -280,7 +287,7 @@ func (x *search) conclude() {
 		x.t.Untested(x.laws()...)
 	}
 	if x.settings != nil && (x.ended == 0 || x.sample && !x.complete) {
-		x.t.Untested(wire.SettingLaw)
+		x.t.Untested(SettingLaw)
 	}
 	if x.recordsInterpreted && x.version != "1.0" {
 		interpretationsOf(x.t).report(x.t)

@@ -11,7 +11,10 @@ import (
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/internal/triage"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/cleanup"
+	"github.com/assay/assay/conformance/stomptest/internal/probe"
+	"github.com/assay/assay/conformance/stomptest/internal/setting"
 )
 
 // A session may begin with settings that should change nothing. The model does not know of them. The session is drawn so that they stay
@@ -19,7 +22,7 @@ import (
 
 // SettingCases returns one for each kind of setting, which plays a few short sessions with each setting of that kind.
 func SettingCases(all []scenario.Setting) (cases []conformance.Case) {
-	for _, ofKind := range wire.ByKind(all) {
+	for _, ofKind := range setting.ByKind(all) {
 		kind := ofKind[0].Kind
 		p := preset{
 			id: "stomp/server/settings/" + kind, title: "a setting of the kind " + kind + " changes nothing where it cannot matter",
@@ -28,7 +31,7 @@ func SettingCases(all []scenario.Setting) (cases []conformance.Case) {
 		}
 		// A finding rests on its own control, and not on what other cases have found. So it can be confirmed while they run.
 		c := p.asCase()
-		c.Last, c.Apart, c.Long, c.Laws, c.Run = false, true, true, []string{wire.SettingLaw}, p.runOrRepeat
+		c.Last, c.Apart, c.Long, c.Laws, c.Run = false, true, true, []string{SettingLaw}, p.runOrRepeat
 		cases = append(cases, c)
 	}
 	return cases
@@ -43,7 +46,7 @@ func SettingGenerator(all []scenario.Setting) conformance.Case {
 			return x.withEachSetting(burstSession, againSession, returnSession, transactionSession)
 		},
 	}.asCase()
-	c.Endless, c.Opens, c.Laws = true, true, []string{wire.SettingLaw}
+	c.Endless, c.Opens, c.Laws = true, true, []string{SettingLaw}
 	return c
 }
 
@@ -63,21 +66,21 @@ func (p preset) runOrRepeat(ctx context.Context, t *conformance.T) {
 
 // findUsableSettings ends the case if the target accepts none.
 func (x *search) findUsableSettings() {
-	s := wire.NewT(x.t)
-	usable, unused := s.Usable(x.version, x.settings)
+	s := check.NewT(x.t)
+	usable, unused := probe.Usable(s.Client, x.version, x.settings)
 	if !x.sample {
-		s.AimAtSettings(x.settings)
-		s.UndoSoFar()
+		AimAtSettings(s, x.settings)
+		cleanup.SoFar(s.Client)
 	}
 	for _, setting := range x.settings {
-		if unused[setting.Name()] == wire.BrokerDown {
-			x.t.Inconclusive("%s: %s", setting.Label, wire.BrokerDown)
+		if unused[setting.Name()] == probe.BrokerDown {
+			x.t.Inconclusive("%s: %s", setting.Label, probe.BrokerDown)
 		}
 		if why := unused[setting.Name()]; why != "" {
 			x.t.Note("not used", "%s: %s", setting.Label, why)
 		}
-		if unused[setting.Name()] == wire.Unanswered && x.sample {
-			x.t.Untested(wire.SettingLaw) // a finding that the baseline lists may need this setting
+		if unused[setting.Name()] == probe.Unanswered && x.sample {
+			x.t.Untested(SettingLaw) // a finding that the baseline lists may need this setting
 		}
 	}
 	if usable == nil {
@@ -115,13 +118,13 @@ func settingFeatures(moves []move) (features []feature) {
 	_, sent := settingsOf(moves)
 	for _, setting := range sent {
 		f := ofMoves("", "", nil, func(m *move) { m.Omitted = m.Omitted || m.Setting == setting.Text })
-		f.Need = wire.NeedOf(setting)
+		f.Need = NeedOf(setting)
 		features = append(features, f)
 	}
 	return features
 }
 
-func isOfSetting(f feature) bool { return wire.IsOfSetting(f.Need) }
+func isOfSetting(f feature) bool { return IsOfSetting(f.Need) }
 
 // The planned sessions. Connection 0 sends, and connection 1 subscribes.
 
@@ -181,7 +184,7 @@ func (x *search) withEachSetting(sessions ...func(mode string) []move) (all [][]
 // drawWithSettings returns a session with one setting, with two, or now and then with more.
 func (x *search) drawWithSettings(r *rand.Rand) []move {
 	var settings []scenario.Setting
-	kinds := wire.ByKind(x.settings)
+	kinds := setting.ByKind(x.settings)
 	for range generate.OneOf(r, 1, 2, 2, 2, 3, 5) {
 		setting := generate.OneOf(r, generate.OneOf(r, kinds...)...)
 		if !slices.ContainsFunc(settings, func(other scenario.Setting) bool { return !setting.Meets(other) }) {
@@ -302,7 +305,7 @@ func (x *search) settingsNeeded(f *failure, learnt triage.Result[feature]) (need
 func besideSettings(needs []triage.Need, moves []move) []triage.Need {
 	_, sent := settingsOf(moves)
 	return slices.DeleteFunc(needs, func(n triage.Need) bool {
-		return wire.IsOfSetting(n) || n.When == "" || n.Family == "topic" && anyNeeds(sent, scenario.Topics)
+		return IsOfSetting(n) || n.When == "" || n.Family == "topic" && anyNeeds(sent, scenario.Topics)
 	})
 }
 

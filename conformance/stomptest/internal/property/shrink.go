@@ -8,6 +8,7 @@ import (
 	"github.com/assay/assay/conformance/internal/shrink"
 	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/internal/vary"
+	"github.com/assay/assay/conformance/stomptest/internal/codec"
 	"github.com/assay/assay/conformance/stomptest/internal/grammar"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 )
@@ -123,7 +124,7 @@ func (s shrinker) dropAdornments() {
 		func(m *move) { m.Name, m.Suffix, m.Receipt = "", "", "" },
 		func(m *move) { m.Headers, m.Tagged = nil, false },
 		func(m *move) { m.Body, m.Empty, m.Typed, m.Uncounted = "", false, false, false },
-		func(m *move) { m.Body, m.Typed = "", m.Typed || !grammar.IsText(string(m.Body)) }, // a binary body brings a content-type along
+		func(m *move) { m.Body, m.Typed = "", m.Typed || !codec.IsText(string(m.Body)) }, // a binary body brings a content-type along
 		func(m *move) { m.Bare = false },
 	} {
 		s.edit(drop)

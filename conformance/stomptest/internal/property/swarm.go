@@ -9,7 +9,6 @@ import (
 	"github.com/assay/assay/conformance/generate"
 	"github.com/assay/assay/conformance/internal/vary"
 	"github.com/assay/assay/conformance/stomptest/internal/grammar"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 // A swarm is the part of the protocol that one session draws from. Features get in each other's way: a session that often commits
@@ -294,7 +293,7 @@ func (w *swarm) adornSend(m *move, with func(float64) bool, r *rand.Rand) {
 		switch n := r.IntN(4); {
 		case m.Empty:
 		case n == 0:
-			m.Body = vary.Text(generate.OneOf(r, wire.KindsOf(wire.BodyKinds, w.version, w.binary)...).Text)
+			m.Body = vary.Text(generate.OneOf(r, grammar.KindsOf(grammar.BodyKinds, w.version, w.binary)...).Text)
 		default:
 			m.Body = vary.Text(grammar.Body(r, w.binary))
 		}
@@ -313,7 +312,7 @@ func (w *swarm) header(r *rand.Rand) (h header) {
 	}
 	h.Value = vary.Text(grammar.Value(r, w.version, 4<<10+1))
 	if r.IntN(4) == 0 {
-		h.Value = vary.Text(generate.OneOf(r, wire.KindsOf(wire.HeaderKinds, w.version, false)...).Text)
+		h.Value = vary.Text(generate.OneOf(r, grammar.KindsOf(grammar.HeaderKinds, w.version, false)...).Text)
 	}
 	return h
 }

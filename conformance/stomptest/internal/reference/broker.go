@@ -9,7 +9,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/network"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/impl/stomp/broker"
 	"github.com/assay/assay/impl/stomp/heartbeat"
 )
@@ -26,8 +26,8 @@ func Config() broker.Config {
 // Profile is the profile that goes with Config.
 func Profile() conformance.Profile {
 	return conformance.Profile{
-		Name: "ref", Title: "Assay's reference broker", Versions: wire.AllVersions,
-		Sections: []conformance.Section{wire.Section{Login: "assay", Passcode: "passcode", Host: "assay.test"}},
+		Name: "ref", Title: "Assay's reference broker", Versions: traits.AllVersions,
+		Sections: []conformance.Section{traits.Section{Login: "assay", Passcode: "passcode", Host: "assay.test"}},
 	}
 }
 

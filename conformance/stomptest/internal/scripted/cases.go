@@ -12,17 +12,18 @@ import (
 	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/internal/suitedef"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/spec"
 )
 
 // A Library has what scenarios name and Go defines.
 type Library struct {
 	Symptoms  map[string]conformance.Symptom
-	Checks    map[string]func(s *wire.T, argument string)
+	Checks    map[string]func(s *check.T, argument string)
 	CheckLaws map[string]string // by the checks that can break one
 	// Unrelayed is told of raw bytes whose message has rightly stayed away.
-	Unrelayed func(s *wire.T, raw string)
+	Unrelayed func(s *check.T, raw string)
 }
 
 // noError names the symptom of an invalid frame that gets no ERROR, which depends on what it gets instead.
@@ -39,8 +40,8 @@ func (lib Library) Vocabulary() scenario.Vocabulary {
 	v := scenario.Vocabulary{
 		Symptoms: append(slices.Sorted(maps.Keys(lib.Symptoms)), noError), Checks: slices.Sorted(maps.Keys(lib.Checks)),
 		Options: []string{
-			wire.Delivery, wire.Queues, wire.Topics, wire.Transactions, wire.Acks, wire.ClientIndividual, wire.Nack, wire.HeartBeats,
-			wire.Receipts, wire.Loopback, wire.Redelivery, wire.BinaryBodies, wire.Prefetch, wire.ByteStream,
+			traits.Delivery, traits.Queues, traits.Topics, traits.Transactions, traits.Acks, traits.ClientIndividual, traits.Nack, traits.HeartBeats,
+			traits.Receipts, traits.Loopback, traits.Redelivery, traits.BinaryBodies, traits.Prefetch, traits.ByteStream,
 		},
 	}
 	for _, law := range suitedef.LawsOf("stomp") {
@@ -81,13 +82,13 @@ func (lib Library) caseOf(prefix string, forms []*scenario.Scenario, ofUser bool
 	if ofUser {
 		c.Laws = append(c.Laws, UserLaw.ID)
 	}
-	run := wire.Run
+	run := check.Run
 	if ofUser && slices.ContainsFunc(forms, func(sc *scenario.Scenario) bool {
 		return sc.Recording != nil || slices.ContainsFunc(sc.Steps, goesBeyondSTOMP)
 	}) {
-		run = wire.RunShared
+		run = check.RunShared
 	}
-	c.Run = run(func(s *wire.T) {
+	c.Run = run(func(s *check.T) {
 		// A generator also plays a case in versions that it does not list.
 		form := max(0, slices.IndexFunc(forms, func(sc *scenario.Scenario) bool { return slices.Contains(sc.Versions, s.Version()) }))
 		x := &player{

@@ -91,13 +91,13 @@ func (x *player) window(st *scenario.Step, mayStayAway bool) time.Duration {
 	stated := x.duration(st.Time)
 	switch {
 	case mayStayAway && stated > 0 && x.observer != nil:
-		return stated + x.Known.RedeliveryDelay()
+		return stated + x.Known.RedeliveryDelay
 	case mayStayAway && stated > 0:
 		return stated
 	case len(st.Outcomes) == 1 && st.Outcomes[0].Event == scenario.Nothing:
 		return x.Timing().Quiet
 	case mayStayAway && x.observer != nil:
-		return x.Patience()/2 + 2*x.Known.RedeliveryDelay() // a second play has to see the same silence
+		return x.Patience()/2 + 2*x.Known.RedeliveryDelay // a second play has to see the same silence
 	case len(st.Outcomes) == 1 && st.Outcomes[0].Event == scenario.Closes:
 		return stated + x.Timing().Close // a longer wait would meet the broker's idle timeout
 	case !x.ofUser && x.sender != nil && x.sender.raw != "" && x.sender.answer.Frame == nil:

@@ -1,6 +1,7 @@
 package scripted
 
 import (
+	"context"
 	"fmt"
 	"io/fs"
 	"maps"
@@ -9,6 +10,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/internal/scenario"
+	"github.com/assay/assay/conformance/stomptest/internal/cleanup"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/corpus"
 )
@@ -57,12 +59,12 @@ var OwnFeatures = sync.OnceValue(func() (all []*scenario.Scenario) {
 const longestDelay = 5 * time.Second
 
 // UndoAtCleanup has the last steps of a feature played at the end of the run. spelling is nil for a control.
-func (p Play) UndoAtCleanup(known *wire.Behaviour, spelling *scenario.Spelling, o *Observation) {
+func (p Play) UndoAtCleanup(ctx context.Context, spelling *scenario.Spelling, o *Observation) {
 	sc := p.Scenario
 	if o.Course == Undecided && sc.Waiting > 0 {
 		// The delayed messages of an interrupted play have to be in their queues before those are emptied.
 		due := time.Now().Add(min(sc.Waiting, longestDelay))
-		known.AtCleanup(func(*wire.T) []string {
+		cleanup.Later(ctx, func(*wire.Client) []string {
 			time.Sleep(time.Until(due))
 			return nil
 		})
@@ -71,7 +73,7 @@ func (p Play) UndoAtCleanup(known *wire.Behaviour, spelling *scenario.Spelling, 
 		return
 	}
 	play, held := Play{Scenario: sc, Steps: scenario.Spelled(sc.Cleanup, spelling), Names: maps.Clone(p.Names), Undoes: true}, o.Course == Held
-	known.AtCleanup(func(s *wire.T) []string {
+	cleanup.Later(ctx, func(s *wire.Client) []string {
 		var undone Observation
 		s.Try(Observe(play, &undone))
 		// A broker that lacks the feature may well refuse to undo it.

@@ -10,6 +10,8 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/scenario"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/judge"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
@@ -50,7 +52,7 @@ func (x *player) symptom(r wire.Reply) conformance.Symptom {
 	case rule.Symptom == "":
 		return conformance.Symptom{Headline: rule.Detail, Consequence: conformance.Misbehaves}
 	case rule.Symptom == noError:
-		return wire.NoError(rule.Detail, r)
+		return check.NoError(rule.Detail, r)
 	case rule.Detail != "":
 		return x.lib.Symptoms[rule.Symptom].For(rule.Detail)
 	default:
@@ -94,7 +96,7 @@ func (x *player) asUsers(b *conformance.Break) {
 		b.ID += fmt.Sprint("-", n+1)
 	}
 	b.Symptom = conformance.Symptom{
-		Subject: wire.OfUser, Consequence: conformance.Misbehaves, Cause: x.scenario.Name + " " + b.ID,
+		Subject: judge.OfUser, Consequence: conformance.Misbehaves, Cause: x.scenario.Name + " " + b.ID,
 		Headline: cmp.Or(x.symptom(wire.Reply{}).Headline, x.replay.headline(), "Fails the scenario: "+x.title),
 	}
 	if len(st.Outcomes) == 1 && st.Outcomes[0].Event == scenario.Closes && b.Timed {

@@ -10,6 +10,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/scenario"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -69,7 +70,7 @@ type observer struct {
 
 // Observe returns the body of a trial that plays p and fills in seen.
 func Observe(p Play, seen *Observation) func(context.Context, *conformance.T) {
-	return wire.RunShared(func(s *wire.T) {
+	return check.RunShared(func(s *check.T) {
 		*seen = Observation{}
 		played := *p.Scenario
 		played.Steps = p.Steps
@@ -110,7 +111,7 @@ func (x *player) conclude() {
 	for _, destination := range o.destinations {
 		// The count of what is left knows only the plain names, and takes a browsed message for consumed.
 		if o.Course == Undecided || o.Course != Refused && !slices.Contains([]string{x.names["queue"], x.names["topic"], x.names["place"]}, destination) {
-			x.Known.MayHold(destination)
+			x.MayHold(destination)
 		}
 	}
 }

@@ -8,12 +8,13 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/internal/scenario"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 // A player plays one scenario once.
 type player struct {
-	*wire.T
+	*check.T
 	lib      Library
 	scenario *scenario.Scenario
 	title    string
@@ -33,7 +34,7 @@ type player struct {
 }
 
 type conn struct {
-	*wire.Conn
+	*check.Conn
 	unsynced  *wire.Frame   // the last frame, if the broker may not have dealt with it yet
 	answer    *wire.Reply   // to the last write, if that has been asked for
 	raw       string        // the last write, if it was raw and ordered
@@ -109,7 +110,7 @@ func (x *player) do(st *scenario.Step) {
 	case scenario.Require:
 		x.lib.Checks[st.Of](x.T, st.Argument)
 	case scenario.Control:
-		x.Control(st.Source, func(s *wire.T) { x.lib.Checks[st.Of](s, st.Argument) })
+		x.Control(st.Source, func(s *check.T) { x.lib.Checks[st.Of](s, st.Argument) })
 	}
 }
 
@@ -147,7 +148,7 @@ func (x *player) conn(name string) *conn {
 	return nil
 }
 
-func (x *player) add(c *wire.Conn) *conn {
+func (x *player) add(c *check.Conn) *conn {
 	x.conns = append(x.conns, &conn{Conn: c})
 	return x.conns[len(x.conns)-1]
 }

@@ -11,6 +11,8 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/result"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -78,7 +80,7 @@ func (r Replayed) Held() bool { return r.Difference == nil && r.Doubt == "" }
 func Replay(t *conformance.T, sc *scenario.Scenario, patience time.Duration) (r Replayed) {
 	finished := false
 	res := t.Try(func(ctx context.Context, t *conformance.T) {
-		wire.RunShared(func(s *wire.T) {
+		check.RunShared(func(s *check.T) {
 			x := &player{T: s, scenario: sc, title: sc.Title, ofUser: true, names: map[string]string{}, captures: map[string]*capture{}}
 			x.replay, finished = &replay{patience: patience}, false
 			defer func() { r.Difference = x.replay.difference }()
@@ -97,12 +99,12 @@ func Replay(t *conformance.T, sc *scenario.Scenario, patience time.Duration) (r 
 }
 
 // usesRealNames needs no flag on the reference broker, which has no other clients.
-func usesRealNames(s *wire.T, sc *scenario.Scenario) bool {
+func usesRealNames(s *check.T, sc *scenario.Scenario) bool {
 	return s.Section().RealNames || s.Target().Reference() && len(sc.SharedNames()) > 0
 }
 
 // NeedsRealNames says why a recording, or the part of it at some lines, cannot be played with the run's settings; empty if all of it can.
-func NeedsRealNames(s *wire.T, sc *scenario.Scenario) (why string, lines []int) {
+func NeedsRealNames(s *check.T, sc *scenario.Scenario) (why string, lines []int) {
 	const remedy = "; if this broker is a test instance, pass --real-names"
 	shared := sc.SharedNames()
 	switch {
@@ -130,8 +132,8 @@ func (x *player) playRecording() {
 	x.AsWritten()
 	if usesRealNames(x.T, x.scenario) {
 		x.scenario = x.scenario.WithRealNames()
-		x.Known.RealNames.Lock()
-		defer x.Known.RealNames.Unlock()
+		realNames(x.Context()).Lock()
+		defer realNames(x.Context()).Unlock()
 		r.planned().remove(x.T) // what waits there would be taken for an extra message
 	}
 	defer r.leave()
@@ -209,7 +211,7 @@ func (r *replay) attend(p *conn) {
 		return
 	}
 	p.TakeIn()
-	p.Inbox = slices.DeleteFunc(p.Inbox, wire.IsOwn)
+	p.Inbox = slices.DeleteFunc(p.Inbox, traits.IsOwn)
 	if beat := r.session(p).beat; beat > 0 && !p.left && p.Silence() >= beat/2 {
 		p.RawString("\n")
 	}

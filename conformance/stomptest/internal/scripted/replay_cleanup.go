@@ -8,7 +8,11 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/longlock"
 	"github.com/assay/assay/conformance/internal/scenario"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/cleanup"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -115,17 +119,17 @@ func (r *replay) leave() {
 	}
 	l.places = slices.DeleteFunc(l.places, func(p place) bool { return !p.durable && !holdsMessages })
 	l.clients = nil
-	r.Known.AtCleanup(func(s *wire.T) []string {
+	cleanup.Later(r.Context(), func(s *wire.Client) []string {
 		if s.Section().RealNames {
-			s.Known.RealNames.Lock()
-			defer s.Known.RealNames.Unlock()
+			realNames(s.Context()).Lock()
+			defer realNames(s.Context()).Unlock()
 		}
-		return l.remove(s)
+		return l.remove(check.NewT(s.T))
 	})
 }
 
 // remove empties the queues and removes the durable subscriptions. It returns those of the latter that the broker has kept.
-func (l *leftovers) remove(s *wire.T) (remains []string) {
+func (l *leftovers) remove(s *check.T) (remains []string) {
 	for _, p := range l.places {
 		exists, removed := p.visit(s, true)
 		// ActiveMQ Classic removes a durable subscription only while it is not active.
@@ -140,9 +144,9 @@ func (l *leftovers) remove(s *wire.T) (remains []string) {
 
 // visit takes the messages of a place if subscribes is set, and then ends a durable subscription for good. A broker that refuses the
 // SUBSCRIBE has refused it in the play too.
-func (p place) visit(s *wire.T, subscribes bool) (exists, removed bool) {
+func (p place) visit(s *check.T, subscribes bool) (exists, removed bool) {
 	s.Try(func(_ context.Context, t *conformance.T) {
-		x := &player{T: wire.NewT(t), undoes: true}
+		x := &player{T: check.NewT(t), undoes: true}
 		c := x.open("cleanup")
 		connect := x.ConnectFrame(x.version())
 		if p.client != "" {
@@ -168,4 +172,11 @@ func (p place) visit(s *wire.T, subscribes bool) (exists, removed bool) {
 		c.Ask(wire.NewFrame("DISCONNECT"))
 	})
 	return exists, removed
+}
+
+type realNamesKey struct{}
+
+// realNames is held by the one play that uses an application's own destinations.
+func realNames(ctx context.Context) *longlock.Mutex {
+	return casecontext.Shared[longlock.Mutex](ctx, realNamesKey{})
 }

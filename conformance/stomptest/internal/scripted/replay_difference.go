@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/dustin/go-humanize/english"
-
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/result"

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/internal/scenario"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -65,7 +66,7 @@ func (x *player) send(p *conn, st *scenario.Step) {
 			p.unsynced = f
 		}
 		if command == "SUBSCRIBE" && x.undoes {
-			x.Known.Emptied(f.Get("destination"))
+			x.Emptied(f.Get("destination"))
 		}
 	}
 }
@@ -110,14 +111,14 @@ func (x *player) frame(p *conn, written scenario.Frame) *wire.Frame {
 			f.Uncounted = true
 		}
 	}
-	if !x.ofUser && !x.Has(wire.Receipts) {
+	if !x.ofUser && !x.Has(traits.Receipts) {
 		f.Without("receipt") // a scenario that depends on it says so under needs
 	}
 	return f.Carrying(x.text(written.Body))
 }
 
 func (x *player) connect(p *conn, f *wire.Frame, mayBeRefused bool) {
-	if v := f.Get("accept-version"); !mayBeRefused && !x.undoes && slices.Contains(wire.AllVersions, v) && !slices.Contains(x.Capabilities().Versions, v) {
+	if v := f.Get("accept-version"); !mayBeRefused && !x.undoes && slices.Contains(traits.AllVersions, v) && !slices.Contains(x.Capabilities().Versions, v) {
 		x.unsupported("the target does not negotiate version " + v)
 	}
 	p.Send(f)

@@ -13,6 +13,8 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/impl/stomp/broker"
@@ -132,21 +134,21 @@ func (th *throttle) withholds(f *wire.Frame, text string, client net.Conn) bool 
 func TestWithheldReceiptIsNotLost(t *testing.T) {
 	send := func(queue string) *wire.Frame { return wire.NewFrame("SEND", "destination", queue).Carrying("m") }
 	// Each returns the frame that is to be confirmed once the queue is full.
-	situations := map[string]func(p *wire.Conn, queue string) *wire.Frame{
-		"no consumer": func(_ *wire.Conn, queue string) *wire.Frame { return send(queue) },
-		"commit": func(p *wire.Conn, queue string) *wire.Frame {
+	situations := map[string]func(p *check.Conn, queue string) *wire.Frame{
+		"no consumer": func(_ *check.Conn, queue string) *wire.Frame { return send(queue) },
+		"commit": func(p *check.Conn, queue string) *wire.Frame {
 			p.SendAll(wire.NewFrame("BEGIN", "transaction", "t"), send(queue).With("transaction", "t"))
 			return wire.NewFrame("COMMIT", "transaction", "t")
 		},
-		"a consumer does not acknowledge": func(p *wire.Conn, queue string) *wire.Frame {
+		"a consumer does not acknowledge": func(p *check.Conn, queue string) *wire.Frame {
 			p.T.Connect("consumer").Subscribe("c", queue, "client")
 			return send(queue)
 		},
-		"the producer does not acknowledge": func(p *wire.Conn, queue string) *wire.Frame {
+		"the producer does not acknowledge": func(p *check.Conn, queue string) *wire.Frame {
 			p.Subscribe("c", queue, "client")
 			return send(queue)
 		},
-		"an idle consumer would take over": func(p *wire.Conn, queue string) *wire.Frame {
+		"an idle consumer would take over": func(p *check.Conn, queue string) *wire.Frame {
 			holder := p.T.Connect("holder")
 			holder.Subscribe("c", queue, "client")
 			p.Deliver(queue, wire.NumberedBodies("held", 4)...)
@@ -160,8 +162,8 @@ func TestWithheldReceiptIsNotLost(t *testing.T) {
 	var cases []conformance.Case
 	for name, prepare := range situations {
 		cases = append(cases, conformance.Case{
-			ID: "stomp/server/receipt/" + strings.ReplaceAll(name, " ", "-"), Title: name, Laws: []string{"STOMP-RECEIPT-001"}, Versions: wire.Only12,
-			Run: wire.Run(func(s *wire.T) {
+			ID: "stomp/server/receipt/" + strings.ReplaceAll(name, " ", "-"), Title: name, Laws: []string{"STOMP-RECEIPT-001"}, Versions: traits.Only12,
+			Run: check.Run(func(s *check.T) {
 				p, queue := s.Connect("producer"), s.Queue()
 				last := prepare(p, queue)
 				p.Deliver(queue, wire.NumberedBodies("m", 4)...)
@@ -195,8 +197,8 @@ func TestWithheldReceiptIsNotLost(t *testing.T) {
 func TestResourceAlarmIsNoLostReceipt(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		s := setup{backpressure: backpressure{alarm: new(syncatomic.Bool)}}
-		c := conformance.Case{ID: "stomp/server/receipt/alarm", Laws: []string{"STOMP-RECEIPT-001"}, Versions: wire.Only12}
-		c.Run = wire.Run(func(w *wire.T) {
+		c := conformance.Case{ID: "stomp/server/receipt/alarm", Laws: []string{"STOMP-RECEIPT-001"}, Versions: traits.Only12}
+		c.Run = check.Run(func(w *check.T) {
 			s.backpressure.alarm.Store(true)
 			p, queue := w.Connect("producer"), w.Queue()
 			p.Confirmed(wire.NewFrame("SEND", "destination", queue).Carrying("m"))
@@ -211,7 +213,7 @@ func TestResourceAlarmIsNoLostReceipt(t *testing.T) {
 
 func TestVeryLargeFrameMayWaitForAConsumer(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
-		s := setup{backpressure: backpressure{bytes: 300 << 10, stopsReading: true}, section: wire.Section{Topic: "/queue/{name}"}}
+		s := setup{backpressure: backpressure{bytes: 300 << 10, stopsReading: true}, section: traits.Section{Topic: "/queue/{name}"}}
 		if c := suitetest.One(t, Suite(), s.start(t), "stomp/server/limit/20-mib-counted-body@1.2"); c.Verdict != conformance.Unsupported {
 			t.Error(c.Verdict, c.Reason)
 		}

@@ -10,7 +10,7 @@ import (
 	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/report"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/impl/stomp/broker"
 	"github.com/assay/assay/impl/stomp/frame"
@@ -86,7 +86,7 @@ func TestQueuesAreLeftEmpty(t *testing.T) {
 		res := suitetest.Whole(t, Suite(), conformance.Config{
 			Target: suitetest.Target(t, "tcp://"+address), Selection: conformance.Selection{Only: []string{"stomp/server/{unsubscribe,subscribe}/*"}},
 		}, time.Minute)
-		if n := b.Stats().Messages; n != 0 || !strings.Contains(res.Footer.Remains, strings.TrimSuffix(wire.Prefix, "-")+" in their names") {
+		if n := b.Stats().Messages; n != 0 || !strings.Contains(res.Footer.Remains, strings.TrimSuffix(traits.Prefix, "-")+" in their names") {
 			t.Errorf("%d messages remain: %s", n, res.Footer.Remains)
 		}
 	})

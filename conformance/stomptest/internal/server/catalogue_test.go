@@ -3,7 +3,7 @@ package server
 import (
 	"testing"
 
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec"
 )
@@ -22,8 +22,8 @@ func TestCatalogue(t *testing.T) {
 		},
 		Roles: []string{"codec", "server"}, Levels: []spec.Level{spec.Must, spec.Should},
 		Options: []string{
-			wire.Queues, wire.Topics, wire.Transactions, wire.Nack, wire.ClientIndividual, wire.Acks, wire.HeartBeats, wire.Receipts, wire.Loopback, wire.Redelivery, wire.BinaryBodies, wire.Prefetch,
-			wire.Delivery, wire.ByteStream,
+			traits.Queues, traits.Topics, traits.Transactions, traits.Nack, traits.ClientIndividual, traits.Acks, traits.HeartBeats, traits.Receipts, traits.Loopback, traits.Redelivery, traits.BinaryBodies, traits.Prefetch,
+			traits.Delivery, traits.ByteStream,
 		},
 		Records: map[string]string{
 			"stomp/server/ambiguity/*":                                              "what is left open is recorded in every version",

@@ -10,7 +10,7 @@ import (
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/property"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/suitetest"
 )
 
@@ -19,7 +19,7 @@ func inCase(t *testing.T, target conformance.Target, use func(*conformance.T)) {
 	used := false
 	got := suitetest.One(t, Suite().WithCases(conformance.Case{
 		ID: "stomp/server/diff/sessions", Laws: []string{"STOMP-SEND-004"}, Versions: []string{"1.2"},
-		Needs: conformance.Needs{Options: []string{wire.Delivery}},
+		Needs: conformance.Needs{Options: []string{traits.Delivery}},
 		Run: func(ctx context.Context, t *conformance.T) {
 			if !casecontext.PaceOf(ctx).Patient() {
 				t.Broken(conformance.Break{Law: "STOMP-SEND-004", Reason: "the case is repeated", Timed: true, Symptom: monitor.Lost})

@@ -1,2 +1,2 @@
-// Package server holds the cases for STOMP servers, by law group.
+// Package server puts the suite for STOMP servers together from its probe, its cases and their diagnosis.
 package server

@@ -15,6 +15,9 @@ import (
 	"github.com/assay/assay/conformance/internal/scripttest"
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/conformance/stomptest/internal/cases"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
@@ -86,19 +89,19 @@ func TestADestinationThatStopsWorkingIsOneDefect(t *testing.T) {
 	queues, topics := []string{"/queue/a", "/queue/b", "/queue/c"}, []string{"/topic/a", "/topic/b"}
 	for name, c := range map[string]struct {
 		target  *vanishing
-		listed  *wire.Destinations
+		listed  *traits.Destinations
 		verdict conformance.Verdict
 	}{
 		"refused topic":      {&vanishing{prefix: "/topic/"}, nil, conformance.Lax},
 		"silent topic":       {&vanishing{prefix: "/topic/", silent: true}, nil, conformance.Fail},
 		"refused queue":      {&vanishing{prefix: "/queue/"}, nil, conformance.Lax},
-		"listed topics":      {&vanishing{prefix: "/topic/"}, &wire.Destinations{Queues: queues, Topics: topics}, conformance.Lax},
-		"only listed topics": {&vanishing{prefix: "/topic/"}, &wire.Destinations{Topics: topics}, conformance.Lax},
+		"listed topics":      {&vanishing{prefix: "/topic/"}, &traits.Destinations{Queues: queues, Topics: topics}, conformance.Lax},
+		"only listed topics": {&vanishing{prefix: "/topic/"}, &traits.Destinations{Topics: topics}, conformance.Lax},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			cfg := configOf(t, c.target.apply, "subscribe/after-*", "header/first-destination-wins@1.2", "unsubscribe/no-message-after-the-receipt@1.2")
-			cfg.Profile.Sections, cfg.Revive = []conformance.Section{wire.Section{Destinations: c.listed}}, c.target.restart
+			cfg.Profile.Sections, cfg.Revive = []conformance.Section{traits.Section{Destinations: c.listed}}, c.target.restart
 			res, defects := stored(t, cfg)
 			if len(defects) != 1 || !strings.HasPrefix(defects[0].Headline, stoppageHeadline) || defects[0].Verdict != c.verdict || res.Footer.Stopped != "" {
 				t.Fatalf("want one %s about the destination; stopped: %q%s", c.verdict, res.Footer.Stopped, headlines(defects))
@@ -117,7 +120,7 @@ func TestADestinationThatStopsWorkingIsOneDefect(t *testing.T) {
 func TestARepeatedProbeKnowsThatADestinationHasWorked(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		cfg := configOf(t, (&vanishing{prefix: "/topic/"}).apply, "subscribe/after-*")
-		cfg.Profile.Sections = []conformance.Section{wire.Section{Destinations: &wire.Destinations{Topics: []string{"/topic/a", "/topic/b"}}}}
+		cfg.Profile.Sections = []conformance.Section{traits.Section{Destinations: &traits.Destinations{Topics: []string{"/topic/a", "/topic/b"}}}}
 		virtual.Inject(t, virtual.Pause{Of: virtual.Assay, Connection: 1, After: time.Millisecond, Length: 200 * time.Millisecond})
 		if res, defects := stored(t, cfg); len(defects) != 1 || !strings.HasPrefix(defects[0].Headline, stoppageHeadline) {
 			t.Errorf("stopped: %q%s", res.Footer.Stopped, headlines(defects))
@@ -147,9 +150,9 @@ func TestARefusedSetUpCannotTell(t *testing.T) {
 func TestAScriptDoesNotBlameAnotherRefusal(t *testing.T) {
 	t.Parallel()
 	suite := Suite().WithCases(conformance.Case{
-		ID: "stomp/server/header/twice", Title: "twice", Laws: []string{"STOMP-HDR-009"}, Versions: wire.Only12,
-		Run: wire.Run(func(s *wire.T) {
-			repeatHeader(s, clientFrame{command: "UNSUBSCRIBE", valid: func(p *wire.Conn) *wire.Frame {
+		ID: "stomp/server/header/twice", Title: "twice", Laws: []string{"STOMP-HDR-009"}, Versions: traits.Only12,
+		Run: check.Run(func(s *check.T) {
+			cases.RepeatHeader(s, cases.ClientFrame{Command: "UNSUBSCRIBE", Valid: func(p *check.Conn) *wire.Frame {
 				p.Send(wire.NewFrame("SUBSCRIBE", "id", "1", "destination", s.Queue()))
 				return wire.NewFrame("UNSUBSCRIBE", "id", "1")
 			}}, "id")
@@ -293,10 +296,10 @@ func TestVariantsThatAreLeftOutLeaveTheLawsUntested(t *testing.T) {
 				_, f.drop = muted.Load(l)
 			})
 			c := conformance.Case{
-				ID: "stomp/server/header/three", Versions: wire.Only12, Laws: []string{"STOMP-HDR-003", "STOMP-SEND-001"},
-				Run: wire.Run(func(s *wire.T) {
-					r := newRelay(s)
-					r.try(r.lines("a", "mute:a\n"), r.lines("b", "mute:b\n"), r.lines("c", "mute:c\n"))
+				ID: "stomp/server/header/three", Versions: traits.Only12, Laws: []string{"STOMP-HDR-003", "STOMP-SEND-001"},
+				Run: check.Run(func(s *check.T) {
+					r := cases.NewRelay(s)
+					r.Try(r.Lines("a", "mute:a\n"), r.Lines("b", "mute:b\n"), r.Lines("c", "mute:c\n"))
 				}),
 			}
 			got := suitetest.One(t, Suite().WithCases(c), cfg, c.ID+"@1.2")

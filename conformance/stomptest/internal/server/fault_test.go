@@ -15,6 +15,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/model/stompmodel"
 	"github.com/assay/assay/spec/testtier"
@@ -155,7 +156,7 @@ var faults = []fault{
 		}
 	})},
 	{"lowest-version", "^Does not choose the highest", on("CONNECT", func(l *link, f *passing) {
-		if first, _, several := strings.Cut(f.Get("accept-version"), ","); several && slices.Contains(wire.AllVersions, first) {
+		if first, _, several := strings.Cut(f.Get("accept-version"), ","); several && slices.Contains(traits.AllVersions, first) {
 			f.set("accept-version", first)
 			l.version = first
 		}
@@ -306,7 +307,7 @@ func TestAMovedFindingKeepsItsBaselineAndItsSecret(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		const passcode = "s3cr3t-passcode"
 		cfg := conformance.Config{Target: faulty(t, faultNamed("refuses-hyphens")), Selection: conformance.Selection{Only: []string{"body/line-ends@1.2"}}}
-		cfg.Profile.Sections = []conformance.Section{wire.Section{Login: "user", Passcode: passcode}}
+		cfg.Profile.Sections = []conformance.Section{traits.Section{Login: "user", Passcode: passcode}}
 		cfg.Profile.Deadlines = shortDeadlines
 		res, err := conformance.Run(virtual.Context(t), Suite(), cfg)
 		if err != nil {

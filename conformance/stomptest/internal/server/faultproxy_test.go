@@ -18,6 +18,7 @@ import (
 	"github.com/assay/assay/conformance/internal/neterr"
 	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/impl/stomp/broker"
 )
@@ -165,7 +166,7 @@ func (l *link) relay(to, from network.Conn, faults []fault) {
 func (l *link) edit(f *passing, raw []byte, faults []fault) []byte {
 	if f.is("CONNECT", "STOMP") {
 		l.version = "1.0"
-		for _, v := range wire.Since11 {
+		for _, v := range traits.Since11 {
 			if strings.Contains(f.Get("accept-version"), v) {
 				l.version = v
 			}

@@ -13,7 +13,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/virtual"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/impl/stomp/broker"
 	"github.com/assay/assay/impl/stomp/heartbeat"
@@ -69,7 +69,7 @@ func TestPacingLeavesASplitFrameToItsOwnCases(t *testing.T) {
 			"stomp/server/limit/100000-headers@1.2":      conformance.Blocked,
 		}
 		cfg := conformance.Config{Target: readingLate(t, endsInHeaders)}
-		cfg.Profile.Sections = []conformance.Section{wire.Section{Paced: true}}
+		cfg.Profile.Sections = []conformance.Section{traits.Section{Paced: true}}
 		cfg.Selection.Only = slices.Collect(maps.Keys(want))
 		for _, c := range suitetest.Whole(t, Suite(), cfg, 2*time.Minute).Cases {
 			if verdict, chosen := want[c.ID]; chosen && c.Verdict != verdict {

@@ -10,7 +10,9 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/virtual"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/cases"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/suitetest"
 )
 
@@ -26,9 +28,9 @@ func TestMissingBeatsAreChargedOnlyToABrokerWithALiveClient(t *testing.T) {
 		})
 		cfg := conformance.Config{Target: suitetest.Target(t, "tcp://"+address)}
 		cfg.Profile.Deadlines.HeartBeat = conformance.Duration(100 * time.Millisecond)
-		for in, want := range map[idleSession]conformance.Verdict{{Send: 1, Want: 1}: conformance.Pass, {Want: 1}: conformance.Fail} {
+		for in, want := range map[cases.IdleSession]conformance.Verdict{{Send: 1, Want: 1}: conformance.Pass, {Want: 1}: conformance.Fail} {
 			suite := Suite().WithCases(conformance.Case{
-				ID: "stomp/server/idle", Laws: []string{"STOMP-HEARTBEAT-004"}, Versions: wire.Only12, Run: wire.Run(func(s *wire.T) { checkIdleSession(s, in) }),
+				ID: "stomp/server/idle", Laws: []string{"STOMP-HEARTBEAT-004"}, Versions: traits.Only12, Run: check.Run(func(s *check.T) { cases.CheckIdleSession(s, in) }),
 			})
 			suite.Probe = func(context.Context, *conformance.T) conformance.Capabilities { return conformance.Capabilities{} }
 			suite.Alive, suite.Cleanup = nil, nil

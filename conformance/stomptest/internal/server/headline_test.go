@@ -10,6 +10,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
@@ -48,11 +49,11 @@ func hangingAt(match func(*passing) bool) func(*link, *passing) {
 
 // defectsOfSend returns those that one message shows.
 func defectsOfSend(t *testing.T, f fault, h wire.Header, body string) []report.Defect {
-	one := conformance.Case{ID: "stomp/server/test/send", Laws: []string{lawDelivered}, Monitored: true, Run: wire.Run(func(s *wire.T) {
+	one := conformance.Case{ID: "stomp/server/test/send", Laws: []string{"STOMP-SEND-004"}, Monitored: true, Run: check.Run(func(s *check.T) {
 		p, queue := s.Connect("a"), s.Queue()
 		p.Subscribe("s", queue, "auto")
 		p.Send(wire.NewFrame("SEND", "destination", queue, h.Name, h.Value).Carrying(body))
-		p.Message(lawDelivered, "it arrives")
+		p.Message("STOMP-SEND-004", "it arrives")
 	})}
 	res := suitetest.Whole(t, Suite().WithCases(one), conformance.Config{Target: faulty(t, f)}, time.Hour)
 	return report.Join(nil, res).Summary().Targets[0].Defects

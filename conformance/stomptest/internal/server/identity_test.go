@@ -11,6 +11,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
@@ -251,18 +252,18 @@ func TestTheHeadlineNamesTheFrameThatIsAtFault(t *testing.T) {
 	})}
 	for want, c := range map[string]struct {
 		fault fault
-		play  func(p *wire.Conn, queue string)
+		play  func(p *check.Conn, queue string)
 	}{
-		"Answers a valid ABORT with ERROR": {faultNamed("refuses-abort"), func(p *wire.Conn, queue string) {
+		"Answers a valid ABORT with ERROR": {faultNamed("refuses-abort"), func(p *check.Conn, queue string) {
 			p.SendAll(wire.NewFrame("ABORT", "transaction", "t", "receipt", "r"), wire.NewFrame("SEND", "destination", queue).Carrying("behind"))
 		}},
-		"Delivers a message twice": {copies, func(p *wire.Conn, queue string) {
+		"Delivers a message twice": {copies, func(p *check.Conn, queue string) {
 			p.Subscribe("s", queue, "auto")
 			p.SendAll(wire.NewFrame("SEND", "destination", queue, "transaction", "t").Carrying("\x01j"), wire.NewFrame("SEND", "destination", queue))
 		}},
 	} {
 		virtual.Run(t, want, func(t *testing.T) {
-			session := wire.Run(func(s *wire.T) {
+			session := check.Run(func(s *check.T) {
 				s.Generated = true
 				p := s.Connect("a")
 				p.Confirmed(wire.NewFrame("BEGIN", "transaction", "t"))
@@ -271,7 +272,7 @@ func TestTheHeadlineNamesTheFrameThatIsAtFault(t *testing.T) {
 			})
 			// As in a generator, the session is a trial, whose headline no later experiment corrects.
 			var got conformance.CaseResult
-			one := conformance.Case{ID: "stomp/server/test/session", Laws: []string{lawDelivered}, Monitored: true}
+			one := conformance.Case{ID: "stomp/server/test/session", Laws: []string{"STOMP-SEND-004"}, Monitored: true}
 			one.Run = func(_ context.Context, t *conformance.T) { got = t.Try(session) }
 			suitetest.One(t, Suite().WithCases(one), conformance.Config{Target: faulty(t, c.fault)}, one.ID)
 			if len(got.Findings) != 1 || got.Findings[0].Base() != want {

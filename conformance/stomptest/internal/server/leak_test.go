@@ -15,6 +15,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/stomptest/internal/cases"
 	"github.com/assay/assay/conformance/stomptest/internal/reference"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
@@ -94,7 +95,7 @@ func TestLeakCyclesReuseTheirDestinations(t *testing.T) {
 				names.Store(string(name), true)
 			}
 		})
-		c := leakCase()
+		c := cases.LeakCase()
 		run, count := c.Run, 0
 		c.Run = func(ctx context.Context, t *conformance.T) {
 			names.Clear() // of the probe

@@ -11,6 +11,8 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
@@ -21,13 +23,13 @@ func listing(queues ...string) *setup {
 	s := refusingHeader(func(h wire.Header) bool {
 		return h.Name == "destination" && h.Value != "/topic/own" && !slices.Contains(queues, h.Value)
 	})
-	s.section.Destinations = &wire.Destinations{Queues: queues, Topics: []string{"/topic/own"}}
+	s.section.Destinations = &traits.Destinations{Queues: queues, Topics: []string{"/topic/own"}}
 	return s
 }
 
 // using returns a case that takes n queues, expects them empty, and leaves a message in each.
-func using(name string, n int, then func(s *wire.T, p *wire.Conn, q string)) conformance.Case {
-	return conformance.Case{ID: "stomp/server/listed/" + name, Title: name, Laws: []string{"STOMP-SEND-004"}, Run: wire.Run(func(s *wire.T) {
+func using(name string, n int, then func(s *check.T, p *check.Conn, q string)) conformance.Case {
+	return conformance.Case{ID: "stomp/server/listed/" + name, Title: name, Laws: []string{"STOMP-SEND-004"}, Run: check.Run(func(s *check.T) {
 		p := s.Connect("a")
 		for i := range n {
 			q := s.Queue()
@@ -39,12 +41,12 @@ func using(name string, n int, then func(s *wire.T, p *wire.Conn, q string)) con
 	})}
 }
 
-func nothing(*wire.T, *wire.Conn, string) {}
+func nothing(*check.T, *check.Conn, string) {}
 
 func TestListedDestinationsServeOneCaseAtATime(t *testing.T) {
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
-		inTrial := using("in-a-trial", 1, func(s *wire.T, _ *wire.Conn, _ string) {
+		inTrial := using("in-a-trial", 1, func(s *check.T, _ *check.Conn, _ string) {
 			if res := s.Try(using("trial", 1, nothing).Run); res.Verdict != conformance.Pass {
 				s.Inconclusive("the trial is %s: %s", res.Verdict, res.Reason)
 			}
@@ -67,7 +69,7 @@ func TestMessageThatOutlastsADrainAccusesNobody(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		cfg := listing("/queue/a").start(t)
 		cfg.Parallel = 1
-		suite := Suite().WithCases(using("earlier", 1, nothing), using("later", 1, func(s *wire.T, _ *wire.Conn, q string) {
+		suite := Suite().WithCases(using("earlier", 1, nothing), using("later", 1, func(s *check.T, _ *check.Conn, q string) {
 			p := s.Connect("redelivery")
 			_, _ = p.Socket.Write(p.Encode(wire.NewFrame("SEND", "destination", q).Carrying("earlier"))) // as the broker would, unseen
 			p.Sync()
@@ -140,7 +142,7 @@ func TestALimitOnSubscriptionsDoesNotStopADrain(t *testing.T) {
 		})}
 		cfg := conformance.Config{Target: faulty(t, limit)}
 		cfg.Profile.Deadlines = shortDeadlines
-		cfg.Profile.Sections = []conformance.Section{wire.Section{Destinations: &wire.Destinations{Queues: queues, Topics: []string{"/topic/own"}}}}
+		cfg.Profile.Sections = []conformance.Section{traits.Section{Destinations: &traits.Destinations{Queues: queues, Topics: []string{"/topic/own"}}}}
 		suite := Suite().WithCases(using("one", 1, nothing))
 		res, err := conformance.Run(virtual.Context(t), suite, cfg)
 		if err != nil {

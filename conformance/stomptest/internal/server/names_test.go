@@ -8,6 +8,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 )
@@ -56,7 +57,7 @@ func TestLateCloseNamesItsDeadline(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		cfg := refusingHeader(func(wire.Header) bool { return false }).start(t)
 		cfg.Profile.Deadlines.Close = conformance.Duration(50 * time.Millisecond)
-		late := conformance.Case{ID: "stomp/server/error/late", Title: "late", Laws: []string{"STOMP-ERROR-001"}, Run: wire.Run(func(s *wire.T) {
+		late := conformance.Case{ID: "stomp/server/error/late", Title: "late", Laws: []string{"STOMP-ERROR-001"}, Run: check.Run(func(s *check.T) {
 			// An attempt with twice the time would see the end.
 			if s.Timing().Close <= s.Profile().Timing().Measured(s.Timing().RTT).Close {
 				s.Connect("a").End("STOMP-ERROR-001", "the connection ends")

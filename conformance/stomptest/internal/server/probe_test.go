@@ -15,6 +15,8 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/stomptest/internal/probe"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
@@ -48,7 +50,7 @@ func TestTheRoundTripIsNotTheFirstOne(t *testing.T) {
 		suite.Alive = nil
 		suite.Probe = func(_ context.Context, t *conformance.T) conformance.Capabilities {
 			caps := conformance.Capabilities{Settings: map[string]string{}}
-			wire.NewT(t).ProbeVersions(&caps)
+			probe.Versions(wire.NewClient(t), &caps)
 			return caps
 		}
 		res, err := conformance.Run(virtual.Context(t), suite, conformance.Config{
@@ -97,7 +99,7 @@ func TestOneSlowConnectionDoesNotMisleadTheProbe(t *testing.T) {
 // A broker that has no queues refuses them, or the profile says so. One that confirms their messages and delivers none is not green.
 func TestDestinationsThatDeliverNothingAreNotGreen(t *testing.T) {
 	t.Parallel()
-	for option, prefix := range map[string]string{wire.Queues: "/queue/", wire.Topics: "/topic/"} {
+	for option, prefix := range map[string]string{traits.Queues: "/queue/", traits.Topics: "/topic/"} {
 		under := func(f *passing) bool { return strings.HasPrefix(f.Get("destination"), prefix) }
 		loses := fault{apply: on("MESSAGE", func(_ *link, f *passing) { f.drop = under(f) })}
 		refuses := fault{apply: refusingIf(func(_ *link, f *passing) bool { return f.is("SEND", "SUBSCRIBE") && under(f) })}

@@ -12,6 +12,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/conformance/stomptest/internal/judge"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
@@ -60,12 +61,12 @@ func TestRefusalOfValidFramesIsAFinding(t *testing.T) {
 		id, law string
 		want    conformance.Verdict
 	}{
-		"UNSUBSCRIBE":            {hasty(refusing(2, wire.Is("UNSUBSCRIBE"))), "unsubscribe/subscribe-again", wire.RefusalLaw, conformance.Fail},
-		"UNSUBSCRIBE under load": {hasty(refusing(1, wire.Is("UNSUBSCRIBE", "receipt", "gone"))), "unsubscribe/with-messages-in-flight", wire.RefusalLaw, conformance.Fail},
-		"a second ACK":           {hasty(refusing(2, transactionalAck)), "transaction/one-ack-after-another", wire.RefusalLaw, conformance.Fail},
-		"an ACK nobody awaits":   {hasty(refusing(1, wire.Is("ACK"))), "subscribe/every-ack-mode-is-accepted", wire.RefusalLaw, conformance.Fail},
-		"SEND, with ERROR":       {hasty(refusing(1, wire.Is("SEND", "x-user", "1"))), "ambiguity/headers-of-message", wire.RefusalLaw, conformance.Lax},
-		"SEND, without ERROR":    {closingSilently(hasty(refusing(1, wire.Is("SEND", "x-user", "1")))), "ambiguity/headers-of-message", wire.RefusalLaw, conformance.Fail},
+		"UNSUBSCRIBE":            {hasty(refusing(2, wire.Is("UNSUBSCRIBE"))), "unsubscribe/subscribe-again", judge.RefusalLaw, conformance.Fail},
+		"UNSUBSCRIBE under load": {hasty(refusing(1, wire.Is("UNSUBSCRIBE", "receipt", "gone"))), "unsubscribe/with-messages-in-flight", judge.RefusalLaw, conformance.Fail},
+		"a second ACK":           {hasty(refusing(2, transactionalAck)), "transaction/one-ack-after-another", judge.RefusalLaw, conformance.Fail},
+		"an ACK nobody awaits":   {hasty(refusing(1, wire.Is("ACK"))), "subscribe/every-ack-mode-is-accepted", judge.RefusalLaw, conformance.Fail},
+		"SEND, with ERROR":       {hasty(refusing(1, wire.Is("SEND", "x-user", "1"))), "ambiguity/headers-of-message", judge.RefusalLaw, conformance.Lax},
+		"SEND, without ERROR":    {closingSilently(hasty(refusing(1, wire.Is("SEND", "x-user", "1")))), "ambiguity/headers-of-message", judge.RefusalLaw, conformance.Fail},
 		"a case that says so":    {hasty(refusing(1, secondRound)), "unsubscribe/subscribe-again", "STOMP-SEND-004", conformance.Fail},
 		"an id of another":       {hasty(globalTransactions()), "transaction/belongs-to-its-connection", "STOMP-TX-003", conformance.Fail},
 		"a forged subscription": {
@@ -124,7 +125,7 @@ func TestGeneratedSessionThatIsRefusedIsShrunk(t *testing.T) {
 		i := slices.IndexFunc(res.Cases, func(c conformance.CaseResult) bool { return c.Verdict != conformance.NotRun })
 		c := res.Cases[i]
 		moves := slices.DeleteFunc(slices.Clone(c.Notes), func(n conformance.Note) bool { return !strings.HasPrefix(n.Key, "move") })
-		if c.Verdict != conformance.Fail || c.Findings[0].Law != wire.RefusalLaw || len(moves) > 3 {
+		if c.Verdict != conformance.Fail || c.Findings[0].Law != judge.RefusalLaw || len(moves) > 3 {
 			t.Errorf("%v: %s", moves, suitetest.Told(c))
 		}
 	})

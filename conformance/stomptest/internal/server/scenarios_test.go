@@ -115,15 +115,6 @@ func TestTheScenarioOfAFindingFailsUntilItIsFixed(t *testing.T) {
 	}
 }
 
-func TestTheOrderListsOnlyCases(t *testing.T) {
-	cases := Suite().Cases
-	for i, name := range strings.Fields(order) {
-		if cases[i].ID != casePrefix+name {
-			t.Fatalf("order.txt has %s where the suite has %s", name, cases[i].ID)
-		}
-	}
-}
-
 func TestAQueueThatAScenarioNamesMayHoldMessagesOfOthers(t *testing.T) {
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {

@@ -1,16 +1,18 @@
 package server
 
 import (
-	"context"
-	"slices"
-
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/internal/suitedef"
-	"github.com/assay/assay/conformance/internal/vary"
-	"github.com/assay/assay/conformance/stomptest/internal/property"
+	"github.com/assay/assay/conformance/stomptest/internal/cases"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/cleanup"
+	"github.com/assay/assay/conformance/stomptest/internal/diagnosis"
+	"github.com/assay/assay/conformance/stomptest/internal/judge"
+	"github.com/assay/assay/conformance/stomptest/internal/probe"
 	"github.com/assay/assay/conformance/stomptest/internal/reference"
 	"github.com/assay/assay/conformance/stomptest/internal/scripted"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -25,69 +27,30 @@ func Suite() *conformance.Suite {
 
 // withFeatures returns the suite whose sessions get the settings of those features.
 func withFeatures(features []*scenario.Scenario) (*conformance.Suite, error) {
-	settings, err := scenario.SettingsOf(features)
+	fixed, generated, err := cases.All(features)
 	if err != nil {
 		return nil, err
 	}
-	written := inListedOrder(slices.Concat(
-		library.Cases(casePrefix, ownScenarios(), false),
-		connectCases(),
-		negotiateCases(),
-		heartBeatCases(),
-		receiptCases(),
-		errorCases(),
-		disconnectCases(),
-		sendCases(),
-		subscribeCases(),
-		unsubscribeCases(),
-		ackCases(),
-		frameCases(),
-		framePacketCases(),
-		frameServerCases(),
-		headerCases(),
-		headerTextCases(),
-		escapeCases(),
-		bodyServerCases(),
-		bodyForbiddenCases(),
-		limitCases(),
-		robustCases(),
-		cutCases(),
-		nackCases(),
-		transactionCases(),
-		interopCases(),
-		deliveryCases(),
-		crossedCases(),
-		webSocketCases(),
-	))
-	varied := vary.Cases{
-		Group: "stomp/server/varied", Law: "STOMP-SEND-004", All: written, Dimensions: wire.Dimensions(), Versions: wire.AllVersions, Sampled: 30, AtOnce: 20,
-	}
-	ofSettings := append([]conformance.Case{property.SettingGenerator(settings)}, settingGenerators(written, features, settings)...)
 	return &conformance.Suite{
 		Name: "stomp", Protocol: "stomp", Title: "STOMP",
 		Laws:         suitedef.LawsOf("stomp"),
-		Section:      wire.Section{},
+		Section:      traits.Section{},
 		Schemes:      []string{"tcp", "tls", "ws", "wss"},
-		Cases:        slices.Concat(written, property.SettingCases(settings), property.Cases(), []conformance.Case{varied.Sample(), leakCase()}),
-		Generators:   slices.Concat(generators(), []conformance.Case{varied.Generator()}, ofSettings),
-		Subprotocols: wire.Subprotocols,
+		Cases:        fixed,
+		Generators:   generated,
+		Subprotocols: traits.Subprotocols,
 		Reference:    reference.Start,
 		SelfTest:     []string{"stomp/server/{negotiate,send,subscribe}/*"},
-		Probe:        probe,
-		Alive:        wire.Alive,
-		Responds:     wire.Responds,
-		Greeting:     wire.Greeting,
-		Refusal:      wire.RefusalOfSession,
-		Invariants:   wire.Invariants,
+		Probe:        probe.Whole,
+		Diagnose:     diagnosis.Diagnose,
+		Alive:        check.Alive,
+		Responds:     check.Responds,
+		Greeting:     traits.Greeting,
+		Refusal:      probe.RefusalOfSession,
+		Invariants:   judge.Invariants,
 		Share:        wire.Share,
-		Cleanup:      wire.Cleanup,
+		Cleanup:      cleanup.All,
 		Parallel:     32,
 		Death:        "STOMP-DISCONNECT-004",
 	}, nil
-}
-
-func probe(ctx context.Context, t *conformance.T) conformance.Capabilities {
-	caps := wire.Probe(t, scripted.Experiment)
-	caps.State.(*wire.Behaviour).Reference = reference.Start
-	return caps
 }

@@ -20,6 +20,7 @@ import (
 	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/stomptest/internal/stress"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/impl/stomp/broker"
@@ -30,7 +31,7 @@ import (
 // A setup is the reference broker behind a proxy that changes how it behaves.
 type setup struct {
 	config  broker.Config
-	section wire.Section
+	section traits.Section
 	profile conformance.Profile
 
 	backpressure backpressure
@@ -289,17 +290,17 @@ func TestNoCaseUsesWhatIsDeclaredUnsupported(t *testing.T) {
 	testtier.Slow(t)
 	t.Parallel()
 	signs := map[string]string{
-		wire.Receipts: `\nreceipt:`, wire.Transactions: `^(BEGIN|COMMIT|ABORT)\n|\ntransaction:`, wire.Acks: `^ACK\n|\nack:client`,
-		wire.Nack: `^NACK\n`, wire.ClientIndividual: `\nack:client-individual`, wire.HeartBeats: `\nheart-beat:(0,)?[1-9]`,
-		wire.Queues: `:/queue/`, wire.Topics: `:/topic/`,
+		traits.Receipts: `\nreceipt:`, traits.Transactions: `^(BEGIN|COMMIT|ABORT)\n|\ntransaction:`, traits.Acks: `^ACK\n|\nack:client`,
+		traits.Nack: `^NACK\n`, traits.ClientIndividual: `\nack:client-individual`, traits.HeartBeats: `\nheart-beat:(0,)?[1-9]`,
+		traits.Queues: `:/queue/`, traits.Topics: `:/topic/`,
 	}
 	for _, options := range testtier.Sample([][]string{
-		{wire.Receipts, wire.Transactions},
-		{wire.Receipts, wire.HeartBeats},
-		{wire.Transactions, wire.Topics},
-		{wire.Acks, wire.Queues},
-		{wire.Nack},
-		{wire.ClientIndividual},
+		{traits.Receipts, traits.Transactions},
+		{traits.Receipts, traits.HeartBeats},
+		{traits.Transactions, traits.Topics},
+		{traits.Acks, traits.Queues},
+		{traits.Nack},
+		{traits.ClientIndividual},
 	}, 6) {
 		virtual.Run(t, strings.Join(options, "+"), func(t *testing.T) {
 			s := setup{profile: conformance.Profile{Unsupported: map[string]string{}}}

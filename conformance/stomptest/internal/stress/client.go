@@ -33,7 +33,7 @@ func (w *workload) connect(ctx context.Context) (*client, error) {
 		return nil, err
 	}
 	version := w.version
-	c := &client{ReadWriteCloser: stream, buffer: make([]byte, 64<<10), codec: wire.Conn{T: w.s, Version: version, Reader: wire.Reader{Version: version}}}
+	c := &client{ReadWriteCloser: stream, buffer: make([]byte, 64<<10), codec: wire.Conn{Client: w.s.Client, Version: version, Reader: wire.Reader{Version: version}}}
 	c.webSocket = strings.HasPrefix(w.s.Target().Scheme, "ws")
 	c.unhook = context.AfterFunc(ctx, func() { _ = stream.Close() })
 	if err = c.send(w.s.ConnectFrame(version)); err == nil {
@@ -64,7 +64,7 @@ func (c *client) flush() error {
 }
 
 func (c *client) send(f *wire.Frame) error {
-	c.queue(c.codec.T.WithProfile(f))
+	c.queue(c.codec.Client.WithProfile(f))
 	return c.flush()
 }
 

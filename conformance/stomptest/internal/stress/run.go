@@ -7,20 +7,20 @@ import (
 	"sync"
 	"time"
 
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 )
 
 // run returns the error of a connection that the broker ended, or of a restart.
 func (w *workload) run(o Options) (err error) {
 	s := w.s
 	w.places, w.persistent = []string{s.Place()}, o.Restarts > 0
-	if s.Has(wire.Queues) && s.Has(wire.Acks) && s.Has(wire.ClientIndividual) && s.Has(wire.Redelivery) && w.version != "1.0" {
+	if s.Has(traits.Queues) && s.Has(traits.Acks) && s.Has(traits.ClientIndividual) && s.Has(traits.Redelivery) && w.version != "1.0" {
 		w.places, w.mode = append(w.places, s.Place()), "client-individual"
 	} else if w.persistent {
 		s.Unsupported("restarts need queues with client-individual ACKs and redelivery")
 	}
 	for _, place := range w.places {
-		s.Known.MayHold(place)
+		s.MayHold(place)
 	}
 	for i := range w.consumed {
 		w.consumed[i] = make(chan struct{}, 1)
@@ -59,7 +59,7 @@ func (w *workload) startClients() (ctx context.Context, stop func()) {
 				cancel(fmt.Errorf("a producer's connection: %w", err))
 			}
 		})
-		if id > 0 && !w.s.Has(wire.Queues) {
+		if id > 0 && !w.s.Has(traits.Queues) {
 			continue // a second consumer would get copies
 		}
 		var faults *rand.Rand

@@ -10,8 +10,9 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/model/deliverymodel"
 )
 
@@ -59,8 +60,8 @@ func Case(o Options, subprotocols []string) conformance.Case {
 	return conformance.Case{
 		ID: ID, Title: "every message is accounted for under load", Alone: true, Lasts: o.For + time.Duration(10+2*o.Restarts)*time.Minute,
 		Laws:  []string{"STOMP-SEND-004", "STOMP-SEND-009", "STOMP-BODY-014", "STOMP-TX-003"},
-		Needs: conformance.Needs{Options: []string{wire.Delivery}},
-		Run: wire.Run(func(s *wire.T) {
+		Needs: conformance.Needs{Options: []string{traits.Delivery}},
+		Run: check.Run(func(s *check.T) {
 			s.Steps(o)
 			w := &workload{s: s, subprotocols: subprotocols, start: time.Now(), mode: "auto", version: cmp.Or(o.Version, s.Best())}
 			if spoken := s.Capabilities().Versions; !slices.Contains(spoken, w.version) {

@@ -13,15 +13,14 @@ import (
 	"testing"
 	"time"
 
-	"github.com/assay/assay/impl/stomp/broker"
-
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/stomptest/internal/reference"
 	"github.com/assay/assay/conformance/stomptest/internal/server"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/suitetest/peer"
+	"github.com/assay/assay/impl/stomp/broker"
 	"github.com/assay/assay/spec/testtier"
 )
 
@@ -146,7 +145,7 @@ func TestOneLossInAHundredThousand(t *testing.T) {
 // Nothing that was confirmed is missing, and yet most of the time nothing was tested.
 func TestBrokerThatStallsIsNotGreen(t *testing.T) {
 	testtier.Long(t)
-	for want, unsupported := range map[string]map[string]string{"stopped answering": nil, "deliveries stopped": {wire.Receipts: "on purpose"}} {
+	for want, unsupported := range map[string]map[string]string{"stopped answering": nil, "deliveries stopped": {traits.Receipts: "on purpose"}} {
 		t.Run(want, func(t *testing.T) {
 			t.Parallel()
 			c := loadThrough(t, Options{For: time.Second, Expect: []string{"ordered"}}, func(p *conformance.Profile) {

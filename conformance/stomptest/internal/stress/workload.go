@@ -11,6 +11,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -24,7 +26,7 @@ const (
 
 // A workload has a steady destination, where order and duplicates can be judged, and one whose consumers keep leaving.
 type workload struct {
-	s            *wire.T
+	s            *check.T
 	subprotocols []string
 	version      string
 	ledger       ledger
@@ -88,7 +90,7 @@ func (w *workload) produce(ctx context.Context, id int, place string, r *rand.Ra
 		}
 		time.Sleep(20 * time.Millisecond) // paces the retries; an arrival ends the loop
 	}
-	transacts := w.s.Has(wire.Transactions) && w.s.Receipts("COMMIT") && w.s.Receipts("SEND")
+	transacts := w.s.Has(traits.Transactions) && w.s.Receipts("COMMIT") && w.s.Receipts("SEND")
 	for end := ""; !w.stopping.Load() && ctx.Err() == nil; {
 		if end != "ABORT" && w.ledger.backlog(id) > window {
 			select {

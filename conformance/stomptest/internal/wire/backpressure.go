@@ -9,6 +9,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/stomptest/internal/record"
 )
 
 // A broker may make a producer wait while a destination is full: it withholds a RECEIPT, or stops reading the connection. STOMP sets no
@@ -25,7 +26,7 @@ type sentBody struct {
 	size        int
 }
 
-func (pr *producer) wrote(s *T, f *Frame) {
+func (pr *producer) wrote(s *Client, f *Frame) {
 	if destination, named := f.Lookup("destination"); f.Command == "SEND" && named {
 		pr.sends = append(pr.sends, sentBody{destination, len(f.Body)})
 	}
@@ -56,46 +57,13 @@ func (pr *producer) received(f *Frame) {
 	}
 }
 
-// Broken is [conformance.T.Broken], unless flow control explains a missing answer.
-func (s *T) Broken(b conformance.Break) {
-	consumed := s.excuseSilence(b)
-	s.T.Broken(b)
-	if consumed {
-		s.Stop() // later checks would miss the messages
-	}
-}
-
-// Stopped is [conformance.T.Stopped], unless flow control explains a missing answer.
-func (s *T) Stopped(b conformance.Break) {
-	s.Broken(b)
-	s.Stop()
-}
-
-// Missed is [conformance.T.Missed], unless flow control explains a missing answer.
-func (s *T) Missed(b conformance.Break, end conformance.Ending) {
-	s.excuseSilence(b)
-	s.T.Missed(b, end)
-}
-
-// Blocked is [conformance.T.Blocked], unless flow control has held up the prerequisite.
-func (s *T) Blocked(prerequisite, format string, args ...any) {
-	s.RuleOutFlowControl()
-	s.T.Blocked(prerequisite, format, args...)
-}
-
-func (s *T) excuseSilence(b conformance.Break) (consumed bool) {
-	// A closed connection also gives a timed finding, but flow control cannot explain it.
-	silence := b.Timed && !b.Monitored && b.Law != RefusalLaw
-	return silence && !b.Symptom.InvalidInput && s.RuleOutFlowControl()
-}
-
 // RuleOutFlowControl ends the case if the target makes one of its producers wait for a consumer. It reports whether finding that out
 // has taken messages or consumers away from the case.
-func (s *T) RuleOutFlowControl() (consumed bool) {
-	if s.recorder == nil || s.Known.probing || s.Target().Reference() {
+func (s *Client) RuleOutFlowControl() (consumed bool) {
+	if s.recorder == nil || s.Known.Probing || s.Target().Reference() {
 		return false
 	}
-	e := &flowExperiment{s: s, unmonitored: &T{T: s.T, Known: s.Known, lease: s.lease}, patience: s.WithoutUtmost(s.Timing().Reply)}
+	e := &flowExperiment{s: s, unmonitored: s.Unrecorded(), patience: s.WithoutUtmost(s.Timing().Reply)}
 	if s.Hasty {
 		e.patience = s.Timing().Quiet
 	}
@@ -120,8 +88,8 @@ func (s *T) RuleOutFlowControl() (consumed bool) {
 
 // A flowExperiment finds out whether an answer comes once there is room.
 type flowExperiment struct {
-	s           *T
-	unmonitored *T // for its own connections
+	s           *Client
+	unmonitored *Client // for its own connections
 	patience    time.Duration
 	consumed    bool
 }
@@ -129,18 +97,18 @@ type flowExperiment struct {
 // waitingProducers returns the connections that have sent messages, and get no RECEIPT.
 func (e *flowExperiment) waitingProducers() (waiting []*Conn) {
 	s := e.s
-	s.recorder.takeIn()
+	s.TakeIn()
 	for _, p := range s.recorder.conns {
 		t := p.traffic
 		if how, _ := p.Socket.Ending(); t == nil || how != conformance.Open || !t.connected || t.garbled || t.producer.sends == nil {
 			continue
 		}
-		if len(t.producer.owed) == 0 && p.erred.IsZero() && s.Receipts("SEND") && !t.written.Partial() && !t.refusals.client.leaving {
+		if len(t.producer.owed) == 0 && p.Erred.IsZero() && s.Receipts("SEND") && !t.written.Partial() && !t.refusals.Leaving {
 			id := s.Unique(asidePrefix)
-			p.writeAside(NewFrame("SEND", "destination", s.syncSink(), "receipt", id).Carrying(id))
+			p.writeAside(NewFrame("SEND", "destination", s.SyncSink(), "receipt", id).Carrying(id))
 			p.answered(id, time.Now().Add(e.patience))
 		}
-		if len(t.producer.owed) > 0 && p.erred.IsZero() {
+		if len(t.producer.owed) > 0 && p.Erred.IsZero() {
 			waiting = append(waiting, p)
 		}
 	}
@@ -169,7 +137,7 @@ func (p *Conn) cannotBeRelieved() bool { return p.mayHoldMessages() || p.WriteTi
 func (e *flowExperiment) closeConsumers(except []*Conn) {
 	for _, p := range e.s.recorder.conns {
 		if p.mayHoldMessages() && !slices.Contains(except, p) {
-			p.traffic.monitored.Unseen()
+			p.traffic.tell(record.Event{Kind: record.LostTrack})
 			p.Reset() // an orderly end would wait behind what the target has not read
 			e.consumed = true
 		}
@@ -223,7 +191,7 @@ func (e *flowExperiment) repeatOnNewConnection(sends []sentBody) {
 	e.consumed = true
 	for _, own := range e.s.recorder.conns {
 		if own.traffic != nil {
-			own.traffic.monitored.Unseen() // its subscriptions get these messages
+			own.traffic.tell(record.Event{Kind: record.LostTrack}) // its subscriptions get these messages
 		}
 	}
 	// One at a time, so that the frame which waits has been written whole.
@@ -252,12 +220,12 @@ func (e *flowExperiment) requireAnyReceipt() {
 		return
 	}
 	defer p.Close()
-	e.s.Known.MayHold(e.unmonitored.syncSink())
+	e.s.MayHold(e.unmonitored.SyncSink())
 	// A broker learns from its first SEND that a connection is a producer. RabbitMQ confirms that one, and only then stops reading.
 	for _, turn := range []string{"first", "later"} {
 		// Several, since a faulty target may lose one of these too.
 		for i := range drainMarkers {
-			p.Send(NewFrame("SEND", "destination", e.unmonitored.syncSink(), "receipt", turn+strconv.Itoa(i)).Carrying("sync"))
+			p.Send(NewFrame("SEND", "destination", e.unmonitored.SyncSink(), "receipt", turn+strconv.Itoa(i)).Carrying("sync"))
 		}
 		ofTurn := func(f *Frame) bool { return f.Command == "RECEIPT" && strings.HasPrefix(f.Get("receipt-id"), turn) }
 		if e.s.Receipts("SEND") && p.Await(ofTurn, e.patience).Timed {
@@ -266,3 +234,6 @@ func (e *flowExperiment) requireAnyReceipt() {
 		}
 	}
 }
+
+// HeldUp reports whether flow control has ended the case.
+func (s *Client) HeldUp() bool { return s.heldUp }

@@ -1,12 +1,17 @@
 package wire
 
-import "github.com/assay/assay/conformance/stomptest/internal/codec"
+import (
+	"github.com/assay/assay/conformance/stomptest/internal/codec"
+	"github.com/assay/assay/conformance/stomptest/internal/record"
+)
 
-// What every case needs of package codec.
+// What every case needs of packages codec and record.
 type (
 	Frame  = codec.Frame
 	Header = codec.Header
 	Reader = codec.Reader
+	Match  = codec.Match
+	Reply  = record.Reply
 )
 
 // See package codec.
@@ -14,4 +19,7 @@ var (
 	NewFrame = codec.NewFrame
 	Quoted   = codec.Quoted
 	Escape   = codec.Escape
+	Is       = codec.Is
+	HasBody  = codec.HasBody
+	AnyFrame = codec.AnyFrame
 )

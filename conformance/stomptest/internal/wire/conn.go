@@ -8,18 +8,16 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/variation"
+	"github.com/assay/assay/conformance/stomptest/internal/codec"
+	"github.com/assay/assay/conformance/stomptest/internal/record"
 )
 
-// A Conn is one connection of the suite to the target: the client's side of a STOMP session. Its
-// frames wait in an inbox until a case asks for them, so that a frame which arrives early is not
-// lost and the order of unrelated frames does not matter.
+// A Conn is one connection of the suite to the target: the client's side of a STOMP session. Its frames wait in an inbox until a case
+// asks for them, so that a frame which arrives early is not lost and the order of unrelated frames does not matter.
 type Conn struct {
-	unheeded bool          // the target has stopped reading
-	readWait time.Duration // see RequireApart
-
-	Name string
-
-	T        *T
+	Name     string
+	ID       record.ConnID // 0: it is not recorded
+	Client   *Client
 	Socket   *conformance.Conn
 	Reader   Reader
 	Inbox    []*Frame
@@ -31,18 +29,19 @@ type Conn struct {
 	Tap      func([]byte)            // if set, sees each write
 	Heard    func(conformance.Chunk) // if set, sees each read
 	Write    func([]byte)            // if set, makes each write in place of the socket
-
 	// WriteTimedOut says that the target has stopped reading, and may have half a frame. Nothing more is written.
 	WriteTimedOut bool
-	ignored       bool // see CloseAfter
+	// ReadWait is how long AwaitRead waits, if that is more than the quiet window.
+	ReadWait time.Duration
+	Unheeded bool      // the target has stopped reading
+	Erred    time.Time // when the first ERROR came
+	Awaited  Match     // by the latest Await
+	Numbered int       // messages of bursts so far
 
-	traffic *traffic  // nil: not monitored
-	erred   time.Time // when the first ERROR came
-	failure *Frame    // that ERROR
-	awaited Match     // by the latest Await
-
+	ignored  bool     // see CloseAfter
+	traffic  *traffic // nil: not recorded
+	failure  *Frame   // the first ERROR
 	uncopied []*Frame // messages whose second copy has not come
-	numbered int      // messages of bursts so far
 
 	wroteAt        time.Time
 	longestSilence time.Duration // between two writes
@@ -69,12 +68,12 @@ func (p *Conn) SendAll(frames ...*Frame) {
 // Raw writes octets as they are. A write that fails is no finding by itself: what the target did to
 // the connection shows when the case reads.
 func (p *Conn) Raw(octets []byte) {
-	octets = p.T.settings.outgoing(p, p.T.varying.outgoing(p, octets))
-	if p.T.Known.paced {
-		p.awaitRead(p.T.Timing().Reply, sleepAMoment)
+	octets = p.Client.Settings.Outgoing(p.Socket, p.Version, p.Client.varying.outgoing(p, octets))
+	if p.Client.Known.Paced {
+		p.awaitRead(p.Client.Timing().Reply, sleepAMoment)
 	}
 	p.traffic.sent(octets)
-	p.longestSilence, p.wroteAt = max(p.longestSilence, p.Silence()), time.Now()
+	p.longestSilence, p.wroteAt = p.LongestSilence(), time.Now()
 	if p.Tap != nil {
 		p.Tap(octets)
 	}
@@ -101,18 +100,23 @@ func (p *Conn) Silence() time.Duration {
 	return time.Since(p.wroteAt)
 }
 
+// LongestSilence returns the longest time without a write so far.
+func (p *Conn) LongestSilence() time.Duration { return max(p.longestSilence, p.Silence()) }
+
 // RequireKept ends the case if two writes were further apart than a promise of heart-beats allows. A target that is slow to answer
 // can bring that about, and is then right to close the connection.
-func (p *Conn) RequireKept(promise time.Duration) { RequireWithin(p.T.T, p.longestSilence, promise) }
+func (p *Conn) RequireKept(promise time.Duration) {
+	RequireWithin(p.Client.T, p.longestSilence, promise)
+}
 
 // AwaitRead waits until the target has read what was written, as far as that can be known, so that what follows is another read for it.
 // meanwhile passes a moment, and reports whether to go on. A target that does not read is waited for only once.
 func (p *Conn) AwaitRead(meanwhile func() bool) {
-	p.awaitRead(max(p.T.Timing().Quiet, p.readWait), meanwhile)
+	p.awaitRead(max(p.Client.Timing().Quiet, p.ReadWait), meanwhile)
 }
 
 func (p *Conn) awaitRead(limit time.Duration, meanwhile func() bool) {
-	for deadline := time.Now().Add(limit); !p.unheeded; p.unheeded = time.Now().After(deadline) {
+	for deadline := time.Now().Add(limit); !p.Unheeded; p.Unheeded = time.Now().After(deadline) {
 		if unread, _ := p.Socket.Unread(); unread == 0 || !meanwhile() {
 			return
 		}
@@ -125,16 +129,6 @@ func (p *Conn) Apart(octets []byte) {
 	p.AwaitRead(sleepAMoment)
 }
 
-// RequireApart is for a case about splits. It waits longer for each read, and does not pass if a stall has joined pieces even so.
-func (p *Conn) RequireApart() {
-	p.readWait = p.T.WithoutUtmost(p.T.Timing().Reply) / 2
-	p.T.controls = append(p.T.controls, control{run: func(s *T) {
-		if p.unheeded {
-			s.OutOfTime("the target read nothing for %v, so it may have read several pieces as one; raise deadlines.reply", p.readWait)
-		}
-	}})
-}
-
 func sleepAMoment() bool {
 	time.Sleep(time.Millisecond / 4) // the kernel announces no read
 	return true
@@ -143,7 +137,7 @@ func sleepAMoment() bool {
 // OctetByOctet writes a frame so that the target reads each octet by itself. A target may limit the time that a frame takes, so a slow
 // one is waited for during half a reply only.
 func (p *Conn) OctetByOctet(frame []byte) {
-	deadline := time.Now().Add(p.T.WithoutUtmost(p.T.Timing().Reply) / 2)
+	deadline := time.Now().Add(p.Client.WithoutUtmost(p.Client.Timing().Reply) / 2)
 	for i := range frame {
 		if time.Now().Before(deadline) {
 			p.Apart(frame[i : i+1])
@@ -155,12 +149,12 @@ func (p *Conn) OctetByOctet(frame []byte) {
 
 // Unmonitored returns the socket, for writes that the monitor cannot follow. No refusal in the case is then held against the target.
 func (p *Conn) Unmonitored() *conformance.Conn {
-	if p.T.varying != nil {
-		variation.Spoil(p.T.Context())
+	if p.Client.varying != nil {
+		variation.Spoil(p.Client.Context())
 	}
 	if p.traffic != nil {
 		p.traffic.heavy, p.traffic.unseen = true, true
-		p.traffic.monitored.Unseen()
+		p.traffic.tell(record.Event{Kind: record.LostTrack})
 	}
 	return p.Socket
 }
@@ -178,10 +172,10 @@ func (p *Conn) Close() {
 // connection has ended before those bytes, so it judges no answer to them, and goes on judging the other connections.
 func (p *Conn) CloseAfter(invalid string) {
 	p.leaving(false)
-	p.ignored, p.T.Unrecorded = true, true
+	p.ignored, p.Client.Lacking = true, true
 	p.write([]byte(invalid))
-	for deadline, open := time.Now().Add(p.T.Timing().Quiet), true; open && time.Now().Before(deadline); {
-		_, open = p.Socket.Next(p.T.Context(), deadline)
+	for deadline, open := time.Now().Add(p.Client.Timing().Quiet), true; open && time.Now().Before(deadline); {
+		_, open = p.Socket.Next(p.Client.Context(), deadline)
 	}
 	p.Socket.Close()
 }
@@ -201,10 +195,10 @@ func (p *Conn) Pull(deadline time.Time) bool {
 	if p.ignored {
 		return false
 	}
-	chunk, ok := p.Socket.Next(p.T.Context(), deadline)
+	chunk, ok := p.Socket.Next(p.Client.Context(), deadline)
 	if e, at := p.Socket.Ending(); !ok && p.traffic != nil && e != conformance.Open && e != conformance.Ours {
 		// An ERROR and the end may both have come since the deadline.
-		if chunk, ok = p.Socket.Next(p.T.Context(), at); !ok {
+		if chunk, ok = p.Socket.Next(p.Client.Context(), at); !ok {
 			p.traffic.ended(e, at)
 		}
 	}
@@ -212,7 +206,7 @@ func (p *Conn) Pull(deadline time.Time) bool {
 		return false
 	}
 	if len(p.Inbox) > maxInbox {
-		p.T.Inconclusive("the target sent over %d frames that nobody asked for on connection %s", maxInbox, p.Name)
+		p.Client.Inconclusive("the target sent over %d frames that nobody asked for on connection %s", maxInbox, p.Name)
 	}
 	if len(p.Arrivals) == maxArrivals {
 		p.Arrivals = p.Arrivals[1:]
@@ -224,23 +218,23 @@ func (p *Conn) Pull(deadline time.Time) bool {
 	}
 	frames := p.Reader.Feed(chunk.Data, chunk.At)
 	for _, f := range frames {
-		if meant := (&Frame{Command: strings.ToUpper(f.Command)}); p.traffic != nil && fromServer(meant) {
+		if meant := (&Frame{Command: strings.ToUpper(f.Command)}); p.traffic != nil && codec.FromServer(meant) {
 			f.Command = meant.Command // the monitor reports the spelling, and the case goes on
 		}
 		if p.traffic != nil {
 			p.traffic.producer.received(f)
 		}
-		p.T.settings.received(p, f)
+		p.Client.Settings.Received(p.Socket, f)
 		if p.traffic != nil && isAside(f) {
 			p.traffic.receivedAside(f)
 			continue
 		}
 		if !p.isKnownCopy(f) {
-			p.Inbox = append(p.Inbox, p.T.varying.incoming(f))
+			p.Inbox = append(p.Inbox, p.Client.AsTheCaseSees(f))
 		}
 		p.traffic.received(f)
-		if f.Command == "ERROR" && p.erred.IsZero() {
-			p.erred, p.failure = f.At, f
+		if f.Command == "ERROR" && p.Erred.IsZero() {
+			p.Erred, p.failure = f.At, f
 		}
 		if p.Receipts {
 			p.Confirm(f)

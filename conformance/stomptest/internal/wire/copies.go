@@ -8,7 +8,7 @@ import (
 // isKnownCopy reports whether f is the second copy of a message, from a target that the probe has seen deliver everything twice.
 // Cases take one MESSAGE for each SEND, and could otherwise judge nothing else. The monitor and the ledger still see the copy.
 func (p *Conn) isKnownCopy(f *Frame) bool {
-	if !p.T.Known.deliversTwice || f.Command != "MESSAGE" || p.T.asWritten {
+	if !p.Client.Known.DeliversTwice || f.Command != "MESSAGE" || p.Client.asWritten {
 		return false
 	}
 	i := slices.IndexFunc(p.uncopied, func(first *Frame) bool {

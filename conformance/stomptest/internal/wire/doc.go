@@ -1,2 +1,3 @@
-// Package wire talks STOMP to a target: frames, a tolerant reader, sessions and the probe. It knows no case.
+// Package wire is the connections of the STOMP suites: it writes frames, waits for them, and yields a [record.Record]. It gives no
+// verdict on a law, and knows no case.
 package wire

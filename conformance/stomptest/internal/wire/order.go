@@ -11,6 +11,8 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/liveness"
+	"github.com/assay/assay/conformance/stomptest/internal/record"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 )
 
 // That nothing has come for a while proves nothing if the target, or the way to it, stood still. So a wait that has run out asks each
@@ -19,8 +21,8 @@ import (
 // asidePrefix begins the receipts and bodies of such frames.
 const asidePrefix = "assayaside"
 
-// maxWindows is how often a window is watched again because something stood still meanwhile.
-const maxWindows = 3
+// MaxWindows is how often a window is watched again because something stood still meanwhile.
+const MaxWindows = 3
 
 // sessionlessWait is the longest wait on a connection without a session, in reply deadlines of the profile.
 const sessionlessWait = 3
@@ -33,7 +35,7 @@ func isAside(f *Frame) bool {
 // wait calls look, which takes in frames until a deadline and reports whether the wait is over, for as long as it takes to show that
 // nothing has come within that time.
 func (p *Conn) wait(within time.Duration, look func(deadline time.Time) bool) {
-	s := p.T
+	s := p.Client
 	if p.traffic == nil || within < s.Timing().Quiet/3 {
 		look(time.Now().Add(within)) // a glance, or the suite plays the broker
 		return
@@ -45,7 +47,7 @@ func (p *Conn) wait(within time.Duration, look func(deadline time.Time) bool) {
 		within = s.WithoutUtmost(within)
 	}
 	// A server closes a connection without a session by itself, often after ten seconds. That is no answer, so no wait goes that far.
-	sessionless, windows := !p.traffic.connected && !p.traffic.awaitsSession(), maxWindows
+	sessionless, windows := !p.traffic.connected && !p.traffic.awaitsSession(), MaxWindows
 	if sessionless {
 		within, windows = min(within, sessionlessWait*s.Profile().Timing().Reply), 1
 	}
@@ -53,7 +55,7 @@ func (p *Conn) wait(within time.Duration, look func(deadline time.Time) bool) {
 		if look(time.Now().Add(within)) {
 			return
 		}
-		s.checkForPause()
+		s.CheckForPause()
 		if s.CatchUp(p) {
 			break
 		}
@@ -66,7 +68,7 @@ func (p *Conn) wait(within time.Duration, look func(deadline time.Time) bool) {
 
 // WithoutUtmost returns a time that an attempt with utmost patience has lengthened as it would be with doubled deadlines. Only an
 // answer that may be lost is worth the longer wait.
-func (s *T) WithoutUtmost(d time.Duration) time.Duration {
+func (s *Client) WithoutUtmost(d time.Duration) time.Duration {
 	if casecontext.PaceOf(s.Context()).Patient() {
 		return 2 * d / liveness.Patience
 	}
@@ -74,34 +76,34 @@ func (s *T) WithoutUtmost(d time.Duration) time.Duration {
 }
 
 // awaitsSession reports whether all that the client has sent is an ordinary CONNECT.
-func (t *traffic) awaitsSession() bool { return t.refusals.opened && !t.refusals.done }
+func (t *traffic) awaitsSession() bool { return t.refusals.Opened && !t.refusals.Done }
 
 // askable reports whether one more valid frame changes nothing about what a connection is to show, and gets a RECEIPT.
-func (p *Conn) askable() bool { return p.takesFrames() && !p.traffic.refusals.done }
+func (p *Conn) askable() bool { return p.takesFrames() && !p.traffic.refusals.Done }
 
 // takesFrames is like askable, but also accepts a connection that may have sent an invalid frame.
 func (p *Conn) takesFrames() bool {
 	t := p.traffic
 	how, _ := p.Socket.Ending()
-	return how == conformance.Open && t.refusals.connected && !t.refusals.client.leaving && !t.written.Partial() &&
-		!t.heavy && p.erred.IsZero() && p.T.Receipts("SEND") && !p.T.Known.probing
+	return how == conformance.Open && t.refusals.Connected && !t.refusals.Leaving && !t.written.Partial() &&
+		!t.heavy && p.Erred.IsZero() && p.Client.Receipts("SEND") && !p.Client.Known.Probing
 }
 
 // dropped reports whether the target has closed the connection, and so is done with all that it will ever read of it.
 func (p *Conn) dropped() bool {
 	how, _ := p.Socket.Ending()
-	return how == conformance.EOF && !p.traffic.refusals.client.leaving
+	return how == conformance.EOF && !p.traffic.refusals.Leaving
 }
 
 // writeAside writes a frame that only the monitor is told of.
 func (p *Conn) writeAside(f *Frame) {
-	if p.T.Known.paced {
-		p.awaitRead(p.T.WithoutUtmost(p.T.Timing().Reply), sleepAMoment)
+	if p.Client.Known.Paced {
+		p.awaitRead(p.Client.WithoutUtmost(p.Client.Timing().Reply), sleepAMoment)
 	}
-	octets := p.T.settings.outgoing(p, p.Encode(f))
-	_ = p.traffic.monitored.Wrote(conformance.ClientSide, octets, time.Now()) // the frame is valid
+	octets := p.Client.Settings.Outgoing(p.Socket, p.Version, p.Encode(f))
+	p.traffic.tell(record.Event{Kind: record.Written, Data: octets, At: time.Now()})
 	p.traffic.undrawn[f.Get("destination")]++
-	p.traffic.producer.wrote(p.T, f)
+	p.traffic.producer.wrote(p.Client, f)
 	p.write(octets) // the wait for its answer shows a failure
 }
 
@@ -110,7 +112,7 @@ func (p *Conn) writeAside(f *Frame) {
 func (p *Conn) answered(id string, deadline time.Time) bool {
 	for {
 		more := p.Pull(deadline)
-		if how, _ := p.Socket.Ending(); slices.Contains(p.traffic.asides, id) || !p.erred.IsZero() || how != conformance.Open {
+		if how, _ := p.Socket.Ending(); slices.Contains(p.traffic.asides, id) || !p.Erred.IsZero() || how != conformance.Open {
 			return true
 		}
 		if !more {
@@ -120,11 +122,11 @@ func (p *Conn) answered(id string, deadline time.Time) bool {
 }
 
 // roundTrips asks connections for a receipt, all at once. It reports whether each has answered.
-func (s *T) roundTrips(conns []*Conn) bool {
+func (s *Client) roundTrips(conns []*Conn) bool {
 	if conns == nil {
 		return true
 	}
-	id, sink := s.Unique(asidePrefix), s.syncSink()
+	id, sink := s.Unique(asidePrefix), s.SyncSink()
 	for _, p := range conns {
 		p.writeAside(NewFrame("SEND", "destination", sink, "receipt", id).Carrying(id))
 		p.traffic.caughtUp = p.traffic.volume
@@ -135,7 +137,7 @@ func (s *T) roundTrips(conns []*Conn) bool {
 
 // CatchUp returns when the target has dealt with what the other connections have sent, and all that it has sent to the waiting ones has
 // come. It reports whether that was so at once, so that nothing can have stood still.
-func (s *T) CatchUp(waiting ...*Conn) (prompt bool) {
+func (s *Client) CatchUp(waiting ...*Conn) (prompt bool) {
 	began := time.Now()
 	var senders, askable []*Conn
 	for _, p := range s.recorder.conns {
@@ -148,29 +150,29 @@ func (s *T) CatchUp(waiting ...*Conn) (prompt bool) {
 		}
 	}
 	answered := s.roundTrips(senders) && s.roundTrips(askable)
-	if len(senders)+len(askable) == 0 && !s.Known.probing {
+	if len(senders)+len(askable) == 0 && !s.Known.Probing {
 		s.Try(greet) // at least the target as a whole has not stood still
 	}
 	if !answered {
 		s.unanswered = true
 	}
-	return !answered || time.Since(began) < s.Timing().Quiet/2+4*s.Known.perFrame
+	return !answered || time.Since(began) < s.Timing().Quiet/2+4*s.Known.PerFrame
 }
 
 // greet opens a session, and gives no verdict.
-func greet(_ context.Context, t *conformance.T) { NewT(t).TrySession("control") }
+func greet(_ context.Context, t *conformance.T) { NewClient(t).TrySession("control") }
 
-// awaitGreeting waits until the target opens a session, for as long as an answer is only late.
-func awaitGreeting(t *conformance.T) {
+// AwaitGreeting waits until the target opens a session, for as long as an answer is only late.
+func AwaitGreeting(t *conformance.T) {
 	for n, opened := 0, false; n < liveness.Patience && !opened; n++ {
-		t.Try(func(_ context.Context, t *conformance.T) { opened = NewT(t).TrySession("control") != nil })
+		t.Try(func(_ context.Context, t *conformance.T) { opened = NewClient(t).TrySession("control") != nil })
 	}
 }
 
 // overtaken reports whether later frames on every way to p have come, so that what it waits for is lost. It also does if the wait is over.
 func (p *Conn) overtaken(deadline time.Time, look func(time.Time) bool) bool {
-	s := p.T
-	subscriptions := p.traffic.refusals.client.subscriptions
+	s := p.Client
+	subscriptions := p.traffic.refusals.Subscriptions
 	if s.unanswered || !p.askable() {
 		return false
 	}
@@ -185,14 +187,14 @@ func (p *Conn) overtaken(deadline time.Time, look func(time.Time) bool) bool {
 	var markers []string
 	for _, sub := range subscriptions {
 		id := s.Unique(asidePrefix)
-		sender := cmp.Or(s.recorder.senders[sub.destination], p)
-		if sender.dropped() && s.Has(Loopback) {
+		sender := cmp.Or(s.recorder.senders[sub.Destination], p)
+		if sender.dropped() && s.Has(traits.Loopback) {
 			sender = p
 		}
 		if !sender.askable() {
 			return false
 		}
-		sender.writeAside(NewFrame("SEND", "destination", sub.destination).Carrying(id))
+		sender.writeAside(NewFrame("SEND", "destination", sub.Destination).Carrying(id))
 		markers = append(markers, id)
 	}
 	for time.Now().Before(deadline) && s.Context().Err() == nil {
@@ -209,27 +211,27 @@ func (p *Conn) ReceiptOvertaken(f *Frame) bool {
 	if f.Command == "SEND" {
 		return p.askable() && p.confirmsAtOnce(f.Get("destination"))
 	}
-	return p.askable() && p.confirmsAtOnce(p.T.syncSink())
+	return p.askable() && p.confirmsAtOnce(p.Client.SyncSink())
 }
 
 // AwaitRefusal waits for the ERROR that answers a frame whose syntax is right, and whose headers are not. Utmost patience is needed only
 // while no later RECEIPT has overtaken it.
 func (p *Conn) AwaitRefusal() Reply {
-	within := p.T.Patience()
-	waited := p.T.WithoutUtmost(within)
+	within := p.Client.Patience()
+	waited := p.Client.WithoutUtmost(within)
 	o := p.Await(Is("ERROR"), waited)
 	if !o.Timed || waited == within {
 		return o
 	}
-	if p.takesFrames() && p.confirmsAtOnce(p.T.syncSink()) {
-		return p.Await(Is("ERROR"), p.T.Timing().Quiet)
+	if p.takesFrames() && p.confirmsAtOnce(p.Client.SyncSink()) {
+		return p.Await(Is("ERROR"), p.Client.Timing().Quiet)
 	}
 	return p.Await(Is("ERROR"), within-waited)
 }
 
 // confirmsAtOnce reports whether a SEND gets its RECEIPT within the quiet window, from a broker that keeps order.
 func (p *Conn) confirmsAtOnce(destination string) bool {
-	s := p.T
+	s := p.Client
 	if s.Known.Reorders {
 		return false
 	}
@@ -238,8 +240,8 @@ func (p *Conn) confirmsAtOnce(destination string) bool {
 	return p.answered(id, time.Now().Add(s.Timing().Quiet)) && slices.Contains(p.traffic.asides, id)
 }
 
-// listenOn leaves the connections of a case that has its answer open for a while, so that the monitor sees what comes late.
-func (s *T) listenOn() {
+// ListenOn leaves the connections of a case that has its answer open for a while, so that the monitor sees what comes late.
+func (s *Client) ListenOn() {
 	pace := casecontext.PaceOf(s.Context())
 	var open []*Conn
 	for _, p := range s.recorder.conns {
@@ -248,7 +250,7 @@ func (s *T) listenOn() {
 		}
 	}
 	// Listed destinations are few, and the monitor does not know all that they hold.
-	if !pace.Stays() || open == nil || s.lease != nil || s.Verdict().Deviation() {
+	if !pace.Stays() || open == nil || s.Lease != nil || s.Verdict().Deviation() {
 		return
 	}
 	pace.Rest()
@@ -260,13 +262,4 @@ func (s *T) listenOn() {
 }
 
 // StoodStill reports whether a connection has given no receipt while the case waited for something else.
-func (s *T) StoodStill() bool { return s.unanswered }
-
-// doubtSilence keeps a case from passing whose silences may have been those of a connection that stands still.
-func (s *T) doubtSilence() {
-	if s.unanswered && !s.Verdict().Deviation() && !s.heldUp {
-		s.RuleOutFlowControl()
-		casecontext.PaceOf(s.Context()).Unanswered()
-		s.Inconclusive("a connection gave no receipt within %v, so what did not arrive on it may only be late", s.Timing().Reply)
-	}
-}
+func (s *Client) StoodStill() bool { return s.unanswered }

@@ -1,165 +1,93 @@
 package wire
 
 import (
-	"cmp"
-	"hash/crc32"
-	"strings"
-	"time"
+	"maps"
+	"slices"
 
-	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/stomptest/internal/monitor"
+	"github.com/assay/assay/conformance/stomptest/internal/record"
+	"github.com/assay/assay/conformance/stomptest/internal/validity"
 )
 
-// A recorder follows all connections of a case to a broker. It feeds the monitor and the journal, and counts the messages that are left.
+// A recorder follows all connections of a case to a broker. It feeds the sink and the journal, and counts the messages that are left.
 type recorder struct {
-	s        *T
-	conns    []*Conn
-	monitor  *monitor.Monitor
-	findings []monitor.Finding
-	undrawn  map[string]int // by destination: SENDs less deliveries that need no ACK
-	arrived  map[messageKey]bool
-	senders  map[string]*Conn // the latest, by destination
-	heavy    bool             // a connection sent more than heavyTraffic, or past the recorder
-	journal  journal
+	s       *Client
+	sink    record.Sink
+	tally   *tally
+	shared  bool // see Record
+	conns   []*Conn
+	undrawn map[string]int // by destination: SENDs less deliveries that need no ACK
+	arrived map[record.MessageKey]bool
+	senders map[string]*Conn // the latest, by destination
+	heavy   bool             // a connection sent more than traits.HeavyTraffic, or past the recorder
+	journal journal
 }
 
-type messageKey struct {
-	destination string
-	body        uint32
-}
-
-func keyOf(f *Frame) messageKey { return messageKey{f.Get("destination"), crc32.ChecksumIEEE(f.Body)} }
-
-// traffic is what the recorder knows of one connection.
-type traffic struct {
-	*recorder
-	conn      *Conn
-	monitored *monitor.Conn
-	written   Reader
-	garbled   bool // what was written is malformed, so that the target may cut it into other frames than we do
-	acking    bool // a subscription needs ACKs
-	volume    int  // bytes written
-	refusals  refusalWatch
-	producer  producer
-	ending    conformance.Ending // by the target, once all before it has been read
-	unseen    bool               // it wrote past the recorder
-	forgotten bool               // by the journal, for its volume
-	sync      []byte             // the latest SEND that only synchronises
-	scripted  bool               // it is part of a script that is played again
-	connected bool               // CONNECTED has come
-	served    bool               // a MESSAGE has come
-	caughtUp  int                // the volume when it was last asked for a receipt aside
-	asides    []string           // the receipts and bodies that have come of frames written aside
-	settled   int                // the volume that the target is known to have dealt with
-}
-
-func newRecorder(s *T) *recorder {
-	r := &recorder{s: s, undrawn: map[string]int{}, arrived: map[messageKey]bool{}, senders: map[string]*Conn{}}
-	// A destination that the profile lists may hold other messages.
-	cfg := monitor.Config{Timing: s.Timing(), Complete: s.Section().Destinations == nil && !s.shared, Cases: !s.shared, Found: r.found}
-	for _, h := range s.Section().Headers.of("SEND") {
-		cfg.Extensions = append(cfg.Extensions, h.Name)
-	}
-	r.monitor = monitor.New(cfg)
-	return r
-}
-
-func (r *recorder) watch(p *Conn) *traffic {
-	r.conns = append(r.conns, p)
-	t := &traffic{recorder: r, conn: p, monitored: r.monitor.Open(p.Name)}
-	t.refusals.client = newClientState(p)
-	return t
-}
-
-func (t *traffic) sent(octets []byte) {
-	if t == nil {
-		return
-	}
-	now := time.Now()
-	_ = t.monitored.Wrote(conformance.ClientSide, octets, now) // cases write what cannot be judged on purpose
-	t.journal.add(entry{conn: t.conn, wrote: octets})
-	if t.garbled {
-		return
-	}
-	t.written.Version = t.conn.Version
-	frames := t.written.Feed(octets, now)
-	t.volume += len(octets)
-	t.heavy = t.heavy || t.volume > heavyTraffic
-	t.refusals.wrote(frames, &t.written)
-	// A server that takes each WebSocket message for one frame reads other frames than the monitor does.
-	if (len(frames) > 1 || t.written.Partial()) && !t.s.Has(ByteStream) {
-		t.monitored.Unseen()
-	}
-	for _, f := range frames {
-		t.garbled = t.garbled || len(f.Faults) > 0
-		t.producer.wrote(t.s, f)
-		t.s.Known.age.count(f.Command)
-		t.s.busyUntil = now.Add(max(0, t.s.busyUntil.Sub(now)) + t.s.Known.perFrame)
-		switch destination, named := f.Lookup("destination"); {
-		case f.Command == "SUBSCRIBE":
-			t.acking = t.acking || strings.HasPrefix(f.Get("ack"), "client")
-		case f.Command == "SEND" && named && !t.garbled:
-			if !t.s.shared || t.s.madeUp(destination) {
-				t.undrawn[destination]++
-			}
-			t.senders[destination] = t.conn
-			t.s.lease.saw(f, false)
-		}
+// StartRecord has the connections recorded that are opened from now on. sink may be nil. shared says that the case may use destinations
+// of others, from which no cleanup is to take a message.
+func (s *Client) StartRecord(sink record.Sink, shared bool) {
+	s.recorder = &recorder{
+		s: s, sink: sink, tally: s.tally(), shared: shared,
+		undrawn: map[string]int{}, arrived: map[record.MessageKey]bool{}, senders: map[string]*Conn{},
 	}
 }
 
-// read takes bytes of the target, before received takes their frames.
-func (t *traffic) read(chunk conformance.Chunk) {
-	if t != nil {
-		_ = t.monitored.Wrote(conformance.ServerSide, chunk.Data, chunk.At) // it has reported why, if that is the target's fault
+// Conns returns the recorded connections.
+func (s *Client) Conns() []*Conn {
+	if s.recorder == nil {
+		return nil
 	}
+	return s.recorder.conns
 }
 
-func (t *traffic) received(f *Frame) {
-	if t == nil {
-		return
-	}
-	t.journal.add(entry{conn: t.conn, got: f})
-	t.watchReceived(f)
-	switch f.Command {
-	case "CONNECTED":
-		t.connected = true
-	case "ERROR":
-		t.s.Known.errs.Store(true)
-	case "MESSAGE":
-		t.arrived[keyOf(f)], t.served = true, true
-		if !t.acking {
-			t.undrawn[f.Get("destination")]--
-		}
-		t.s.lease.saw(f, t.acking)
-	}
-}
+// Heavy reports whether a connection has sent so much that the case may not have read all answers.
+func (s *Client) Heavy() bool { return s.recorder.heavy }
 
-// receivedAside takes the answer to a frame that no case has sent.
-func (t *traffic) receivedAside(f *Frame) {
-	t.asides = append(t.asides, strings.TrimSpace(cmp.Or(f.Get("receipt-id"), string(f.Body))))
-	if f.Command == "MESSAGE" && !t.acking {
-		t.undrawn[f.Get("destination")]--
-	}
-}
-
-// ended takes the end of the connection by the target, once all its bytes have been read.
-func (t *traffic) ended(how conformance.Ending, at time.Time) {
-	t.ending = how
-	o := Reply{Ended: how, Code: t.conn.Socket.CloseCode()}
-	t.refused(o, at)
-	if o.Code != 0 && o.Code != 1000 {
-		how = conformance.Broken // the WebSocket was closed for a reason of its own
-	}
-	t.monitored.Ended(conformance.ServerSide, how, at)
-}
-
-// takeIn reads what has arrived on every connection, and returns a number that grows with each thing that happens.
-func (r *recorder) takeIn() (events int) {
-	for _, p := range r.conns {
+// TakeIn reads what has arrived on every recorded connection, and returns a number that grows with each thing that happens.
+func (s *Client) TakeIn() (events int) {
+	for _, p := range s.Conns() {
 		p.TakeIn()
 		e, _ := p.Socket.Ending()
 		events += int(e) + len(p.Arrivals)
 	}
 	return events
+}
+
+// Record returns what has been written and taken in so far. It is empty if nothing is recorded.
+func (s *Client) Record() *record.Record {
+	r := s.recorder
+	if r == nil {
+		return &record.Record{}
+	}
+	taken := &record.Record{Entries: slices.Clone(r.journal.entries), Undrawn: maps.Clone(r.undrawn), Added: s.added(), Lacking: s.Lacking}
+	if s.markers != nil {
+		taken.Markers = s.markers.conn.ID
+	}
+	for _, p := range r.conns {
+		t := p.traffic
+		c := record.Conn{
+			ID: p.ID, Name: p.Name, Version: p.Version, WebSocket: p.Socket.OverWebSocket(),
+			ReadEnding: t.ending, Unseen: t.unseen, Forgotten: t.forgotten, Sync: t.sync,
+		}
+		if c.Ending, c.EndedAt = p.Socket.Ending(); p.Reader.Partial() {
+			c.Unfinished = append([]byte{}, p.Reader.Buf...)
+		}
+		taken.Conns = append(taken.Conns, c)
+	}
+	return taken
+}
+
+// LeaveUndrawn has the cleanup take the messages that the recorded connections have sent and not taken.
+func (s *Client) LeaveUndrawn() { s.LeaveMessages(s.recorder.undrawn) }
+
+func (s *Client) added() map[string][]Header {
+	if s.Settings == nil {
+		return nil
+	}
+	return s.Settings.Added
+}
+
+func (r *recorder) watch(p *Conn) {
+	r.conns = append(r.conns, p)
+	p.ID, p.traffic = record.ConnID(len(r.conns)), &traffic{recorder: r, conn: p, refusals: validity.NewWatch(r.s.Broker, r.s.added(), r.arrived)}
+	p.traffic.tell(record.Event{Kind: record.Opened, Name: p.Name})
 }

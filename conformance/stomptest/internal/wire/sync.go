@@ -4,20 +4,19 @@ import (
 	"bytes"
 	"strings"
 	"time"
+
+	"github.com/assay/assay/conformance"
 )
 
-// Receipts reports whether the target answers a command's request for a receipt.
-func (s *T) Receipts(command string) bool { return s.Has(Receipts) && !s.Known.unreceipted[command] }
-
 // Patience returns how long an answer may take: the reply deadline, after the time that a slow target needs for what was sent.
-func (s *T) Patience() time.Duration { return s.Timing().Reply + max(0, time.Until(s.busyUntil)) }
+func (s *Client) Patience() time.Duration { return s.Timing().Reply + max(0, time.Until(s.busyUntil)) }
 
 // Behind sends bytes and then a SEND that shows that the target took them and went on: by its receipt, or by arriving as a marker
 // message. The reply has a Frame if so, and otherwise the refusal.
 func (p *Conn) Behind(octets string) Reply {
-	s := p.T
+	s := p.Client
 	id := s.Unique("sync")
-	last := NewFrame("SEND", "destination", s.syncSink(), "receipt", id).Carrying("sync")
+	last := NewFrame("SEND", "destination", s.SyncSink(), "receipt", id).Carrying("sync")
 	if !s.Receipts("SEND") {
 		if !s.openMarkers() {
 			return Reply{Timed: true}
@@ -61,16 +60,6 @@ func isMarker(id string) Match {
 	return func(f *Frame) bool { return f.Command == "MESSAGE" && string(bytes.TrimSpace(f.Body)) == id }
 }
 
-// IsOwn reports whether a MESSAGE is one that the suite has sent only to keep the order.
-func IsOwn(f *Frame) bool {
-	return generatedKind(f.Get("destination")) != "" && synchronises(&Frame{Command: "SEND", Body: f.Body})
-}
-
-// synchronises reports whether f is the SEND that Behind adds.
-func synchronises(f *Frame) bool {
-	return f.Command == "SEND" && (string(f.Body) == "sync" || bytes.HasPrefix(f.Body, []byte("sync-")) || bytes.HasPrefix(f.Body, []byte("syncx")))
-}
-
 // markers is a subscription on a connection of its own, at which marker messages arrive.
 type markers struct {
 	conn        *Conn
@@ -78,7 +67,7 @@ type markers struct {
 }
 
 // openMarkers subscribes, and sends until something arrives: nothing else shows that the subscription exists.
-func (s *T) openMarkers() bool {
+func (s *Client) openMarkers() bool {
 	if s.markers != nil {
 		return true
 	}
@@ -105,45 +94,44 @@ func (s *T) openMarkers() bool {
 // at once, so those get a moment more, and then a second marker.
 func (p *Conn) Barrier() Reply {
 	o := p.Behind("")
-	if o.Frame == nil || p.T.Receipts("SEND") {
+	if o.Frame == nil || p.Client.Receipts("SEND") {
 		return o
 	}
-	p.Ends(p.T.Timing().Quiet / 6)
+	p.Ends(p.Client.Timing().Quiet / 6)
 	return p.Behind("")
-}
-
-// Sync waits until the target has dealt with what p sent, as a prerequisite.
-func (p *Conn) Sync() { p.SyncUnder("", "the target deals with the frames sent so far") }
-
-// SyncUnder is Sync where a refusal of what was sent breaks law.
-func (p *Conn) SyncUnder(law, reason string) {
-	p.T.Step()
-	if o := p.Barrier(); o.Frame == nil {
-		p.Miss(law, reason, "the session goes on", o)
-	}
 }
 
 // Ask sends f and returns whether the target took it: by its receipt where it gives one, otherwise by going on.
 func (p *Conn) Ask(f *Frame) Reply {
-	if !p.T.Receipts(f.Command) {
+	if !p.Client.Receipts(f.Command) {
 		p.Send(f)
 		return p.Barrier()
 	}
-	id := p.T.Unique("r")
+	id := p.Client.Unique("r")
 	p.Send(f.With("receipt", id))
-	return p.Await(Is("RECEIPT", "receipt-id", id), p.T.Patience())
+	return p.Await(Is("RECEIPT", "receipt-id", id), p.Client.Patience())
 }
-
-// Accepted sends a frame whose refusal breaks law.
-func (p *Conn) Accepted(law, reason string, f *Frame) {
-	p.T.Step()
-	if o := p.Ask(f); o.Frame == nil {
-		p.Miss(law, reason, f.Command+" is accepted", o)
-	}
-}
-
-// Confirmed sends a frame and waits until the target has dealt with it, as a prerequisite.
-func (p *Conn) Confirmed(f *Frame) { p.Accepted("", f.Command+" is processed", f) }
 
 // ForgetMarkers drops the subscription for markers, which a restart of the target has ended.
-func (s *T) ForgetMarkers() { s.markers = nil }
+func (s *Client) ForgetMarkers() { s.markers = nil }
+
+// Settle waits until the target has dealt with what p sent, so that the steps of an experiment on different connections keep their
+// order. pause keeps the frame that asks for that out of their packets, and the record leaves it out.
+func (p *Conn) Settle(pause time.Duration) {
+	s, t := p.Client, p.traffic
+	if e, _ := p.Socket.Ending(); e != conformance.Open || !p.Erred.IsZero() || t.refusals.Leaving || t.settled == t.volume || !t.refusals.HasSent() {
+		return
+	}
+	s.Pause(pause)
+	t.journal.aside = true
+	s.unanswered = p.Behind("").Timed && s.Receipts("SEND") || s.unanswered
+	t.journal.aside, t.settled = false, t.volume
+}
+
+// Pause lets time pass, unless the attempt is called off.
+func (s *Client) Pause(d time.Duration) {
+	select {
+	case <-time.After(d):
+	case <-s.Context().Done():
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -49,11 +50,11 @@ func (c *T) Carries(f *wire.Frame, law, reason, name, want string) bool {
 }
 
 // Takes waits for a frame of the client. When it does not come law is broken and the case ends; an empty law blocks.
-func (c *T) Takes(p *wire.Conn, law, reason, command string) *wire.Frame {
+func (c *T) Takes(p *check.Conn, law, reason, command string) *wire.Frame {
 	return c.TakesSuch(p, law, reason, command, wire.Is(command))
 }
 
-func (c *T) TakesSuch(p *wire.Conn, law, reason, what string, match wire.Match) *wire.Frame {
+func (c *T) TakesSuch(p *check.Conn, law, reason, what string, match wire.Match) *wire.Frame {
 	c.Step()
 	o := p.Await(match, c.Patience())
 	if o.TooBig() {
@@ -68,7 +69,7 @@ func (c *T) TakesSuch(p *wire.Conn, law, reason, what string, match wire.Match) 
 }
 
 // Quiet watches for the quiet window and breaks law if a frame arrives that matches.
-func (c *T) Quiet(p *wire.Conn, s Symptom, law, reason string, match wire.Match) {
+func (c *T) Quiet(p *check.Conn, s Symptom, law, reason string, match wire.Match) {
 	f := p.Watch(match, c.Timing().Quiet)
 	if f != nil {
 		c.Inspect(f)
@@ -78,7 +79,7 @@ func (c *T) Quiet(p *wire.Conn, s Symptom, law, reason string, match wire.Match)
 }
 
 // Closes waits for the client to end the connection.
-func (c *T) Closes(p *wire.Conn, s Symptom, law, reason string) {
+func (c *T) Closes(p *check.Conn, s Symptom, law, reason string) {
 	c.Expect(p.Ends(c.Timing().Close), conformance.Break{
 		Law: law, Reason: reason, Expected: fmt.Sprintf("end of the connection within %v", c.Timing().Close), Seen: "connection still open",
 		Timed: true, Symptom: s,

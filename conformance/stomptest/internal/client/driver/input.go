@@ -7,6 +7,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -119,7 +120,7 @@ type input struct {
 }
 
 // Follow has an input see the writes to p.
-func Follow(p *wire.Conn) *input {
+func Follow(p *check.Conn) *input {
 	in := &input{unshown: map[string]int{}}
 	monitored := p.Tap
 	p.Tap = func(octets []byte) {

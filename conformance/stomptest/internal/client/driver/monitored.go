@@ -6,8 +6,8 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/spec"
 )
 
@@ -17,7 +17,7 @@ var Invariants = append(monitor.Laws(conformance.ClientSide), HandsOn)
 // traffic is what the monitor has of a case's connections under test.
 type traffic struct {
 	monitor  *monitor.Monitor
-	conns    map[*wire.Conn]*monitor.Conn
+	conns    map[*check.Conn]*monitor.Conn
 	findings []monitor.Finding // that are not reported yet
 	muted    bool              // none is reported
 }
@@ -31,10 +31,10 @@ func (t *traffic) found(f monitor.Finding) {
 }
 
 // Monitored returns the broker's side of a connection under test, of which the monitor sees every byte.
-func (c *T) Monitored(conn *conformance.Conn) *wire.Conn {
+func (c *T) Monitored(conn *conformance.Conn) *check.Conn {
 	t := &c.traffic
 	if t.monitor == nil {
-		t.monitor, t.conns = monitor.New(monitor.Config{Timing: c.Timing(), Found: t.found}), map[*wire.Conn]*monitor.Conn{}
+		t.monitor, t.conns = monitor.New(monitor.Config{Timing: c.Timing(), Found: t.found}), map[*check.Conn]*monitor.Conn{}
 	}
 	p, judge := c.Wrap(conn.Name, conn), t.monitor.Open(conn.Name)
 	t.conns[p] = judge
@@ -50,7 +50,7 @@ func (c *T) Monitored(conn *conformance.Conn) *wire.Conn {
 
 // Unmonitored ends the monitoring of a session. Call it before an order that misuses the library, since the fault is then its user's,
 // and before writing past the connection.
-func (c *T) Unmonitored(p *wire.Conn) *conformance.Conn {
+func (c *T) Unmonitored(p *check.Conn) *conformance.Conn {
 	if judge := c.traffic.conns[p]; judge != nil {
 		judge.Close(false)
 	}
@@ -59,7 +59,7 @@ func (c *T) Unmonitored(p *wire.Conn) *conformance.Conn {
 
 // JudgeSilence has the monitor judge whether the client still sends its heart-beats. Call it only if the testee has been inside its
 // library all along, since a blocking library can send nothing between two orders.
-func (c *T) JudgeSilence(p *wire.Conn) {
+func (c *T) JudgeSilence(p *check.Conn) {
 	now := time.Now()
 	p.TakeIn()
 	c.traffic.conns[p].JudgeSilence(conformance.ClientSide, now)

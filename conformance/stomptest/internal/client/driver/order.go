@@ -13,6 +13,7 @@ import (
 	"unicode/utf16"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -82,7 +83,8 @@ func (c *T) steer() {
 	c.Process = c.T.Testee()
 	c.Cleanup(c.keep)
 	if kept, ok := c.Process.Kept().(process); ok {
-		c.process, kept.ControlConn.T = kept, c.T
+		c.process = kept
+		kept.ControlConn.MoveTo(c.T)
 		return
 	}
 	conn, err := c.Process.AcceptControl("control")
@@ -252,7 +254,7 @@ func (o *Order) read(f *wire.Frame) (Report, error) {
 	if r.Unsupported != "" {
 		c.Unsupported("the testee says: %s", r.Unsupported)
 	}
-	if r.Hangs && o.asks && slices.ContainsFunc(c.Subjects, func(p *wire.Conn) bool { return !p.Receipts }) {
+	if r.Hangs && o.asks && slices.ContainsFunc(c.Subjects, func(p *check.Conn) bool { return !p.Receipts }) {
 		c.Unsupported("the library waits by itself for a RECEIPT under an id of the user's, which this case gives only after the call")
 	}
 	if r.Hangs {

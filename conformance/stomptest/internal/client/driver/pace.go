@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 )
 
 // LongOrder is how long an order may take for the client to be asked between packets what it shows.
@@ -17,7 +17,7 @@ type Pacer struct {
 }
 
 // Pause returns what the client shows meanwhile.
-func (k *Pacer) Pause(c *T, p *wire.Conn) Event {
+func (k *Pacer) Pause(c *T, p *check.Conn) Event {
 	if k.Slow {
 		p.Pull(time.Now().Add(LongOrder))
 		return Event{Kind: "none"}

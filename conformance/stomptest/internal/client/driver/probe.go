@@ -8,14 +8,14 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 )
 
 // A Prober finds out what a client can do. Each experiment is a trial, since it may end the testee's process.
 type Prober struct {
 	t      *conformance.T
 	Caps   conformance.Capabilities
-	Traits traits
+	Traits libraryTraits
 	Until  time.Time // for the sizes, which take dozens of experiments
 	tried  int       // the largest size known to be taken, if the time has run out
 }
@@ -43,7 +43,7 @@ func Probe(_ context.Context, t *conformance.T) conformance.Capabilities {
 func (x *Prober) try(experiment func(c *T)) conformance.CaseResult {
 	return x.t.Try(Keeping(Run(func(c *T) {
 		// The sessionWriter knows of no limit, so that an experiment writes what it says.
-		c.Traits = traits{version: x.Traits.version, startup: x.Traits.startup, Reusable: x.Traits.Reusable}
+		c.Traits = libraryTraits{version: x.Traits.version, startup: x.Traits.startup, Reusable: x.Traits.Reusable}
 		c.traffic.muted = true // the cases report what the monitor finds here
 		experiment(c)
 	})))
@@ -69,7 +69,7 @@ func (x *Prober) hello(c *T) {
 	if r.Language != "" {
 		x.Caps.Software += " (" + r.Language + ")"
 	}
-	known := slices.Clone(wire.AllVersions)
+	known := slices.Clone(traits.AllVersions)
 	for _, name := range slices.Concat(Options, OptionalOrders) {
 		option := OptionOf(name)
 		known = append(known, name, option)
@@ -77,7 +77,7 @@ func (x *Prober) hello(c *T) {
 			x.Caps.Absent[option] = "the testee's hello does not list " + name
 		}
 	}
-	for _, v := range wire.AllVersions {
+	for _, v := range traits.AllVersions {
 		claimed := c.Profile().Versions
 		if slices.Contains(r.Can, v) && (claimed == nil || slices.Contains(claimed, v)) {
 			x.Caps.Versions = append(x.Caps.Versions, v)

@@ -5,7 +5,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/clientlimits"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/testees/assay/testee"
 )
 
@@ -13,7 +13,7 @@ import (
 func Reference(context.Context) (*conformance.Reference, error) {
 	return &conformance.Reference{
 		Testee:     testee.Run,
-		Profile:    conformance.Profile{Name: "ref", Title: "Assay's reference client", Versions: wire.AllVersions, Sections: []conformance.Section{clientlimits.Section{Limits: clientlimits.MoonSTOMP()}}},
+		Profile:    conformance.Profile{Name: "ref", Title: "Assay's reference client", Versions: traits.AllVersions, Sections: []conformance.Section{clientlimits.Section{Limits: clientlimits.MoonSTOMP()}}},
 		Transports: []string{"tcp", "ws"},
 		Stop:       func() {},
 	}, nil

@@ -7,12 +7,13 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 // A process is what a case needs to go on with the testee that an earlier one has kept.
 type process struct {
-	ControlConn *wire.Conn
+	ControlConn *check.Conn
 	orders      string // id of the subscription that orders go to, empty if it has none
 	ordered     int    // orders of earlier cases
 	sessions    int    // of earlier cases
@@ -50,7 +51,7 @@ func Scheduled(cases []conformance.Case) []conformance.Case {
 }
 
 // startsOver reports whether a new session is free of what the one before, p, was left with.
-func (c *T) startsOver(p *wire.Conn) bool {
+func (c *T) startsOver(p *check.Conn) bool {
 	c.Subscribe(p, "auto").Deliver("left over")
 	return c.endSessions() && c.Listening().InOneMessage().Kind == "message" && !c.Spent
 }

@@ -10,12 +10,13 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/variation"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 // Dial orders the testee to open a session in the case's version and takes the connection in up to its
 // CONNECT, which it returns. It is to be answered, by Connected or otherwise; then the order has a report.
-func (c *T) Dial(f Fields) (*wire.Conn, *wire.Frame, *Order) {
+func (c *T) Dial(f Fields) (*check.Conn, *wire.Frame, *Order) {
 	v := cmp.Or(c.Traits.version, c.Version(), c.Best())
 	all := Fields{"version": v, "beats": []int{0, 0}}
 	for k, x := range f {
@@ -47,14 +48,14 @@ func (c *T) Dial(f Fields) (*wire.Conn, *wire.Frame, *Order) {
 	return p, got, o
 }
 
-func (c *T) addSubject(p *wire.Conn) {
+func (c *T) addSubject(p *check.Conn) {
 	c.Subjects, c.Fed = append(c.Subjects, p), Follow(p)
 	c.Fed.webSocket = p.Socket.OverWebSocket()
 	p.Write = (&sessionWriter{c: c, p: p, in: c.Fed}).write
 }
 
 // AnswerReconnect accepts the session that the client opens after its last one has ended. It returns nil if no CONNECT comes.
-func (c *T) AnswerReconnect() *wire.Conn {
+func (c *T) AnswerReconnect() *check.Conn {
 	conn, err := c.Process.Accept(fmt.Sprintf("subject-%d", len(c.Subjects)+1))
 	if err != nil {
 		return nil
@@ -96,7 +97,7 @@ func (o *Order) Connection() *conformance.Conn {
 	return nil
 }
 
-func (c *T) awaitConnect(o *Order, conn *conformance.Conn, v string) (*wire.Conn, *wire.Frame) {
+func (c *T) awaitConnect(o *Order, conn *conformance.Conn, v string) (*check.Conn, *wire.Frame) {
 	p := c.Monitored(conn)
 	p.Version, p.Reader.Version = v, v
 	c.Step()
@@ -113,7 +114,7 @@ func (c *T) awaitConnect(o *Order, conn *conformance.Conn, v string) (*wire.Conn
 }
 
 // ConnectFrame waits for the CONNECT on the connection that an order to connect has led to, until the order has failed.
-func (o *Order) ConnectFrame(p *wire.Conn) wire.Reply {
+func (o *Order) ConnectFrame(p *check.Conn) wire.Reply {
 	for deadline := time.Now().Add(max(o.Wait, o.Client.Timing().Reply)); ; {
 		r, _ := o.peek()
 		got := p.Await(isConnect, glance)
@@ -136,7 +137,7 @@ func Offers(connect *wire.Frame, version string) bool {
 }
 
 // ConnectedFrame returns the CONNECTED that a broker answers a CONNECT with, in the peer's version.
-func ConnectedFrame(p *wire.Conn, connect *wire.Frame, kv ...string) *wire.Frame {
+func ConnectedFrame(p *check.Conn, connect *wire.Frame, kv ...string) *wire.Frame {
 	f := wire.NewFrame("CONNECTED")
 	if _, ok := connect.Lookup("accept-version"); ok {
 		f.With("version", p.Version)
@@ -153,10 +154,10 @@ func ConnectedFrame(p *wire.Conn, connect *wire.Frame, kv ...string) *wire.Frame
 }
 
 // Connect opens a session in the case's version, which the broker chooses from what the client offers.
-func (c *T) Connect() *wire.Conn { return c.ConnectWith(nil) }
+func (c *T) Connect() *check.Conn { return c.ConnectWith(nil) }
 
 // ConnectWith is Connect with more fields in the order.
-func (c *T) ConnectWith(f Fields, connected ...string) *wire.Conn {
+func (c *T) ConnectWith(f Fields, connected ...string) *check.Conn {
 	call, silent := c.unanswered()
 	if silent {
 		limited := Fields{"timeout": c.Timing().Quiet.Milliseconds()}
@@ -186,7 +187,7 @@ func (c *T) ConnectWith(f Fields, connected ...string) *wire.Conn {
 // A Subscription is a subscription of the subject.
 type Subscription struct {
 	Client      *T
-	Conn        *wire.Conn
+	Conn        *check.Conn
 	ID          string // as on the wire; empty if the client sent none
 	Destination string
 	Ack         string
@@ -194,17 +195,17 @@ type Subscription struct {
 }
 
 // Subscribe orders a subscription and takes its SUBSCRIBE in.
-func (c *T) Subscribe(p *wire.Conn, ack string) *Subscription {
+func (c *T) Subscribe(p *check.Conn, ack string) *Subscription {
 	return c.SubscribeAs(p, fmt.Sprintf("s%d", c.Numbered), ack)
 }
 
 // SubscribeAs is Subscribe under an id, which a library may overrule.
-func (c *T) SubscribeAs(p *wire.Conn, id, ack string) *Subscription {
+func (c *T) SubscribeAs(p *check.Conn, id, ack string) *Subscription {
 	return c.SubscribeUnder("", p, id, ack)
 }
 
 // SubscribeUnder is SubscribeAs for a case about subscribing, where a failure breaks law.
-func (c *T) SubscribeUnder(law string, p *wire.Conn, id, ack string) *Subscription {
+func (c *T) SubscribeUnder(law string, p *check.Conn, id, ack string) *Subscription {
 	dest := "/queue/" + c.Unique("q") + variation.Choice(c.Context(), destinationEnd)
 	o := c.Order("subscribe", Fields{"id": id, "destination": dest, "ack": ack})
 	// The report comes first: it may say that the testee cannot ask its library for this, and then no frame is due.
@@ -273,7 +274,7 @@ func (c *T) NeedsOffer(connect *wire.Frame) {
 }
 
 // Over reports whether the connection has ended as far as is known by now.
-func Over(p *wire.Conn) bool {
+func Over(p *check.Conn) bool {
 	e, _ := p.Socket.Ending()
 	return e != conformance.Open
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
@@ -57,7 +58,7 @@ func (c *T) Suspect(s Symptom) {
 }
 
 // Unsent is the symptom of a frame that did not come, or not to its end.
-func (c *T) Unsent(p *wire.Conn, command string) Symptom {
+func (c *T) Unsent(p *check.Conn, command string) Symptom {
 	if !p.Reader.Partial() {
 		s := sendsNo(command)
 		if command == "a frame" {

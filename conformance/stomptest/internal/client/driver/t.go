@@ -7,19 +7,21 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/variation"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 // T is what a case of the client suite works with: the T of the runner, the testee that it steers by orders,
 // and the broker's side of the sessions that the testee opens.
 type T struct {
-	*wire.T
+	*check.T
 	process
-	Traits   traits
+	Traits   libraryTraits
 	Process  *conformance.Testee
 	Numbered int    // orders sent
 	pending  *Order // the latest one, until its report is taken
-	Subjects []*wire.Conn
+	Subjects []*check.Conn
 	Messages int // MESSAGE frames made
 	traffic  traffic
 	varied   varying
@@ -54,8 +56,8 @@ func Run(run func(*T)) CaseFunc {
 }
 
 func Of(t *conformance.T) *T {
-	known, _ := t.Capabilities().State.(traits)
-	return &T{T: wire.NewT(t), Traits: known, Fed: &input{}, Spent: true, varied: varying{active: variation.Active(t.Context())}}
+	known, _ := t.Capabilities().State.(libraryTraits)
+	return &T{T: check.NewT(t), Traits: known, Fed: &input{}, Spent: true, varied: varying{active: variation.Active(t.Context())}}
 }
 
 // Options of a client: what hello lists (spec/testee.md). Receipts, Nack, Transactions and HeartBeats are
@@ -80,7 +82,7 @@ const (
 )
 
 // optionNames maps the names of hello to options of this package where they differ.
-var optionNames = map[string]string{"receipt": wire.Receipts, "transaction": wire.Transactions, "beats": wire.HeartBeats}
+var optionNames = map[string]string{"receipt": traits.Receipts, "transaction": traits.Transactions, "beats": traits.HeartBeats}
 
 func OptionOf(capability string) string { return cmp.Or(optionNames[capability], capability) }
 

@@ -6,11 +6,11 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 )
 
-// traits are what the probe learnt about a client beyond its hello. The zero value is a client that reads whatever is legal.
-type traits struct {
+// libraryTraits are what the probe learnt about a client beyond its hello. The zero value is a client that reads whatever is legal.
+type libraryTraits struct {
 	version  string        // of the probe's sessions; empty once the probe is over
 	startup  time.Duration // added to the wait of a process's first connect
 	Reusable bool          // a second connect drops all of the first session, as spec/testee.md demands
@@ -47,7 +47,7 @@ func (c *T) Repeated(text string, n int) string {
 // A sessionWriter keeps what the broker writes in one session within what the client takes, so that a case fails only for its own subject.
 type sessionWriter struct {
 	c    *T
-	p    *wire.Conn
+	p    *check.Conn
 	in   *input
 	held []byte // the start of a character, which goes with the next write
 }

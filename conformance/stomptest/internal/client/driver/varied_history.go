@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance/internal/vary"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -13,7 +15,7 @@ import (
 type history struct {
 	vary.Amount
 	needs string // an option, if any
-	play  func(c *T, p *wire.Conn, n int)
+	play  func(c *T, p *check.Conn, n int)
 }
 
 func earlier(most int, one, several string) vary.Amount {
@@ -23,30 +25,30 @@ func earlier(most int, one, several string) vary.Amount {
 }
 
 var histories = []history{
-	{Amount: earlier(129, "a send", "sends"), play: func(c *T, p *wire.Conn, n int) {
+	{Amount: earlier(129, "a send", "sends"), play: func(c *T, p *check.Conn, n int) {
 		for range n {
 			c.Sends(p, "", nil)
 		}
 	}},
-	{Amount: earlier(129, "a message", "messages"), play: func(c *T, p *wire.Conn, n int) {
+	{Amount: earlier(129, "a message", "messages"), play: func(c *T, p *check.Conn, n int) {
 		s := c.SubscribeAs(p, "earlier", "auto")
 		for i := range n {
 			s.deliverEarlier(fmt.Sprint("earlier-", i))
 		}
 	}},
-	{Amount: earlier(33, "an ack", "acks"), needs: ChoiceOfAck, play: func(c *T, p *wire.Conn, n int) {
+	{Amount: earlier(33, "an ack", "acks"), needs: ChoiceOfAck, play: func(c *T, p *check.Conn, n int) {
 		s := c.SubscribeAs(p, "acked", "client")
 		for i := range n {
 			c.Do("ack", Fields{"message": s.deliverEarlier(fmt.Sprint("acked-", i)).Message})
 			c.Takes(p, "", "the client acknowledges", "ACK")
 		}
 	}},
-	{Amount: earlier(17, "another subscription", "open subscriptions"), play: func(c *T, p *wire.Conn, n int) {
+	{Amount: earlier(17, "another subscription", "open subscriptions"), play: func(c *T, p *check.Conn, n int) {
 		for i := range n {
 			c.SubscribeAs(p, fmt.Sprint("open-", i), "auto")
 		}
 	}},
-	{Amount: earlier(17, "an unsubscribe", "unsubscribes"), play: func(c *T, p *wire.Conn, n int) {
+	{Amount: earlier(17, "an unsubscribe", "unsubscribes"), play: func(c *T, p *check.Conn, n int) {
 		for i := range n {
 			id := fmt.Sprint("ended-", i)
 			c.SubscribeAs(p, id, "auto")
@@ -54,8 +56,8 @@ var histories = []history{
 			c.Takes(p, "", "the client unsubscribes", "UNSUBSCRIBE")
 		}
 	}},
-	{Amount: earlier(17, "a commit", "commits"), needs: wire.Transactions, play: transactions("commit")},
-	{Amount: earlier(17, "an abort", "aborts"), needs: wire.Transactions, play: transactions("abort")},
+	{Amount: earlier(17, "a commit", "commits"), needs: traits.Transactions, play: transactions("commit")},
+	{Amount: earlier(17, "an abort", "aborts"), needs: traits.Transactions, play: transactions("abort")},
 }
 
 var earlierBody = vary.Amount{Name: "size of an earlier body", Most: 64<<10 + 1, OneIn: 2, When: func(n int) string {
@@ -65,8 +67,8 @@ var earlierBody = vary.Amount{Name: "size of an earlier body", Most: 64<<10 + 1,
 	return "an earlier message has a body of " + vary.Times(n, "one byte", "bytes")
 }}
 
-func transactions(end string) func(*T, *wire.Conn, int) {
-	return func(c *T, p *wire.Conn, n int) {
+func transactions(end string) func(*T, *check.Conn, int) {
+	return func(c *T, p *check.Conn, n int) {
 		for i := range n {
 			name := fmt.Sprint(end, "-", i)
 			c.Begins(p, name)
@@ -87,7 +89,7 @@ func (s *Subscription) deliverEarlier(body string) Event {
 }
 
 // playHistory plays the chosen histories in a new session, and leaves nothing of them for the case to find.
-func (c *T) playHistory(p *wire.Conn) {
+func (c *T) playHistory(p *check.Conn) {
 	before := c.Numbered
 	for _, h := range histories {
 		if h.needs != "" && !c.Has(h.needs) {

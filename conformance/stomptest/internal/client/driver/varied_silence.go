@@ -10,6 +10,8 @@ import (
 	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/internal/variation"
 	"github.com/assay/assay/conformance/internal/vary"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -20,18 +22,18 @@ const givesUp = "STOMP-RECEIPT-008"
 type blockingCall struct {
 	do string
 	// prepare does what has to come first, and returns the fields of the order.
-	prepare func(c *T, p *wire.Conn) Fields
+	prepare func(c *T, p *check.Conn) Fields
 }
 
 var blockingCalls = []blockingCall{
-	{"disconnect", func(*T, *wire.Conn) Fields { return Fields{} }},
-	{"send", func(c *T, _ *wire.Conn) Fields {
-		return Fields{"destination": "/queue/a", "body": Octets("x"), "text": true, "receipt": c.Has(wire.Receipts)}
+	{"disconnect", func(*T, *check.Conn) Fields { return Fields{} }},
+	{"send", func(c *T, _ *check.Conn) Fields {
+		return Fields{"destination": "/queue/a", "body": Octets("x"), "text": true, "receipt": c.Has(traits.Receipts)}
 	}},
-	{"subscribe", func(c *T, _ *wire.Conn) Fields {
-		return Fields{"id": "unanswered", "destination": "/queue/a", "ack": "auto", "receipt": c.Has(wire.Receipts)}
+	{"subscribe", func(c *T, _ *check.Conn) Fields {
+		return Fields{"id": "unanswered", "destination": "/queue/a", "ack": "auto", "receipt": c.Has(traits.Receipts)}
 	}},
-	{"unsubscribe", func(c *T, p *wire.Conn) Fields {
+	{"unsubscribe", func(c *T, p *check.Conn) Fields {
 		c.SubscribeAs(p, "unanswered", "auto")
 		return Fields{"id": "unanswered", "receipt": c.Has(UnsubscribeReceipts)}
 	}},
@@ -39,8 +41,8 @@ var blockingCalls = []blockingCall{
 	{"abort", inTransaction},
 }
 
-func inTransaction(c *T, p *wire.Conn) Fields {
-	if !c.Has(wire.Transactions) {
+func inTransaction(c *T, p *check.Conn) Fields {
+	if !c.Has(traits.Transactions) {
 		c.Unsupported("the library has no transactions")
 	}
 	c.Begins(p, "unanswered")
@@ -79,7 +81,7 @@ func (c *T) unanswered() (call blockingCall, chosen bool) {
 
 // staySilent makes a call that the broker does not answer, and ends the case, whose own checks need a broker that does. limited says
 // that the testee has set whatever time limits its library has. Without that, a long default looks like none.
-func (c *T) staySilent(p *wire.Conn, call blockingCall, limited bool) {
+func (c *T) staySilent(p *check.Conn, call blockingCall, limited bool) {
 	order := call.prepare(c, p)
 	order["wait"] = c.Timing().Quiet
 	p.Drain(wire.AnyFrame)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -24,7 +25,7 @@ var WireLaws = []string{"STOMP-FRAME-007", "STOMP-HDR-001", "STOMP-FRAME-014", "
 
 // Sends orders a SEND, of a text to /queue/a unless f says otherwise, and returns its frame. One that does not
 // come breaks law, or blocks when law is empty; a library that refuses it does not have what the case asks for.
-func (c *T) Sends(p *wire.Conn, law string, f Fields) *wire.Frame {
+func (c *T) Sends(p *check.Conn, law string, f Fields) *wire.Frame {
 	all := Fields{"destination": "/queue/a", "body": Octets("x"), "text": true}
 	maps.Copy(all, f)
 	c.OrdersSend(law, all)
@@ -63,7 +64,7 @@ func (o *Order) Reports(d time.Duration) bool {
 
 // LeadsTo waits for the frame that an order leads to, before or after its report. A library that reports an error
 // instead does not have what the case asks for.
-func (o *Order) LeadsTo(p *wire.Conn, command string) *wire.Frame {
+func (o *Order) LeadsTo(p *check.Conn, command string) *wire.Frame {
 	for deadline := time.Now().Add(o.Client.Timing().Reply); ; {
 		if f := p.Await(wire.Is(command), 0).Frame; f != nil {
 			o.Client.Inspect(f)
@@ -81,7 +82,7 @@ func (o *Order) LeadsTo(p *wire.Conn, command string) *wire.Frame {
 }
 
 // Begins orders a transaction and returns its BEGIN.
-func (c *T) Begins(p *wire.Conn, name string) *wire.Frame {
+func (c *T) Begins(p *check.Conn, name string) *wire.Frame {
 	o := c.Order("begin", Fields{"transaction": name})
 	f := o.LeadsTo(p, "BEGIN")
 	o.Done()

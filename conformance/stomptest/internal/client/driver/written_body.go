@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
@@ -13,7 +14,7 @@ import (
 var BodyLaws = []string{"STOMP-BODY-014", "STOMP-BODY-008"}
 
 // SendsSized adds a body of that size to an order to send, and returns the frame with the body that it should have.
-func (c *T) SendsSized(p *wire.Conn, law string, order Fields, size int) (*wire.Frame, string) {
+func (c *T) SendsSized(p *check.Conn, law string, order Fields, size int) (*wire.Frame, string) {
 	const piece = "0123456789abcdef"
 	order["body"], order["size"] = Octets(piece), size
 	f := c.Sends(p, law, order)

@@ -12,7 +12,7 @@ import (
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 )
 
 // A generator draws inputs and checks a client with them.
@@ -46,7 +46,7 @@ func Generators() (cases []conformance.Case) {
 	} {
 		g.laws = slices.Compact(slices.Sorted(slices.Values(g.laws)))
 		cases = append(cases, conformance.Case{
-			ID: "stomp/client/fuzz/" + g.name, Title: g.title, Laws: g.laws, Versions: wire.AllVersions, Explores: true,
+			ID: "stomp/client/fuzz/" + g.name, Title: g.title, Laws: g.laws, Versions: traits.AllVersions, Explores: true,
 			Run: func(_ context.Context, t *conformance.T) { (&search{generator: g, t: t}).run() },
 		})
 	}

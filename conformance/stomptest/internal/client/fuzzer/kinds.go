@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
+	"github.com/assay/assay/conformance/stomptest/internal/grammar"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -25,7 +27,7 @@ var (
 )
 
 // samples returns the texts of a table that no other kind of edit makes. They mean something only as a whole value or body.
-func samples(table []wire.Kind) (texts []string) {
+func samples(table []grammar.Kind) (texts []string) {
 	for _, k := range table {
 		if driver.Reinterpretable(k.Text) {
 			texts = append(texts, k.Text)
@@ -71,9 +73,9 @@ var headerKinds = []kind{
 		d.contentType = []string{"text/plain", "text/plain;charset=utf-8", "text/plain; charset=UTF-8"}[e.N%3]
 	}},
 	inValue(kind{name: "value", what: "a frame with punctuation in a header value", law: "STOMP-HDR-001", alphabet: punctuation, inside: true}),
-	inName(kind{name: "name", what: "a frame with punctuation in a header name", law: "STOMP-HDR-001", versions: wire.Since11, alphabet: punctuation, inside: true}),
+	inName(kind{name: "name", what: "a frame with punctuation in a header name", law: "STOMP-HDR-001", versions: traits.Since11, alphabet: punctuation, inside: true}),
 	{
-		name: "reinterpretable-value", what: driver.ReinterpretedValue, law: "STOMP-HDR-001", basics: []string{"header"}, alphabet: samples(wire.HeaderKinds),
+		name: "reinterpretable-value", what: driver.ReinterpretedValue, law: "STOMP-HDR-001", basics: []string{"header"}, alphabet: samples(grammar.HeaderKinds),
 		apply: func(d *draft, e edit) {
 			for _, text := range e.Text {
 				d.header(edit{}).Value = text
@@ -82,45 +84,45 @@ var headerKinds = []kind{
 	},
 	wordValue,
 	wordHeader,
-	adding(kind{name: "empty-value", what: driver.FeatureNames[driver.EmptyValue], law: "STOMP-HDR-002", versions: wire.Since11}, wire.Header{Name: "x-empty"}),
+	adding(kind{name: "empty-value", what: driver.FeatureNames[driver.EmptyValue], law: "STOMP-HDR-002", versions: traits.Since11}, wire.Header{Name: "x-empty"}),
 	adding(kind{name: "property-name", what: "a frame with a header named constructor", law: "STOMP-HDR-001"}, wire.Header{Name: "constructor", Value: "v"}),
 	{
-		name: "padded-value", what: "a frame with whitespace around a header value", law: "STOMP-HDR-007", versions: wire.Since11, basics: []string{"header"},
+		name: "padded-value", what: "a frame with whitespace around a header value", law: "STOMP-HDR-007", versions: traits.Since11, basics: []string{"header"},
 		apply: func(d *draft, e edit) { h := d.header(e); h.Value = pad(h.Value+"v", e.N) },
 	},
 	{
-		name: "padded-name", what: "a frame with whitespace around a header name", law: "STOMP-HDR-007", versions: wire.Since11, basics: []string{"header"},
+		name: "padded-name", what: "a frame with whitespace around a header name", law: "STOMP-HDR-007", versions: traits.Since11, basics: []string{"header"},
 		apply: func(d *draft, e edit) { h := d.header(e); h.Name = pad(h.Name, e.N) },
 	},
-	inValue(kind{name: "colon", what: driver.FeatureNames[driver.ColonInValue], law: "STOMP-HDR-004", versions: wire.Only10, alphabet: []string{":"}}),
-	inValue(kind{name: "backslash", what: driver.FeatureNames[driver.BackslashIn10], law: "STOMP-ESC-010", versions: wire.Only10, alphabet: []string{`\`, `\n`, `\c`, `\\`, `\r`}}),
-	inValue(kind{name: "escape", what: "a frame with an escape sequence in a header value", law: escapeLaw, versions: wire.Since11, alphabet: characters(":\n\\")}),
+	inValue(kind{name: "colon", what: driver.FeatureNames[driver.ColonInValue], law: "STOMP-HDR-004", versions: traits.Only10, alphabet: []string{":"}}),
+	inValue(kind{name: "backslash", what: driver.FeatureNames[driver.BackslashIn10], law: "STOMP-ESC-010", versions: traits.Only10, alphabet: []string{`\`, `\n`, `\c`, `\\`, `\r`}}),
+	inValue(kind{name: "escape", what: "a frame with an escape sequence in a header value", law: escapeLaw, versions: traits.Since11, alphabet: characters(":\n\\")}),
 	inValue(kind{
-		name: "escaped-cr", what: "a frame with an escaped CR in a header value", law: escapeLaw, versions: wire.Only12, basics: []string{"escape"},
+		name: "escaped-cr", what: "a frame with an escaped CR in a header value", law: escapeLaw, versions: traits.Only12, basics: []string{"escape"},
 		alphabet: []string{"\r", "\r\n"},
 	}),
 	inValue(kind{
-		name: "escaped-backslash", what: "a frame with an escaped backslash before n, c or r in a header value", law: "STOMP-ESC-012", versions: wire.Since11,
+		name: "escaped-backslash", what: "a frame with an escaped backslash before n, c or r in a header value", law: "STOMP-ESC-012", versions: traits.Since11,
 		basics: []string{"escape"}, alphabet: []string{`\n`, `\c`, `\r`, `\\n`, `\\c`},
 	}),
-	inName(kind{name: "escape-in-name", what: "a frame with an escape sequence in a header name", law: escapeLaw, versions: wire.Since11, alphabet: characters(":\n\\")}),
-	inValue(kind{name: "control", what: "a frame with a control character in a header value", law: "STOMP-HDR-001", versions: wire.Since11, alphabet: controls, inside: true}),
-	inValue(kind{name: "utf-8", what: "a frame with non-ASCII characters in a header value", law: "STOMP-FRAME-014", versions: wire.Since11, alphabet: basicPlane}),
+	inName(kind{name: "escape-in-name", what: "a frame with an escape sequence in a header name", law: escapeLaw, versions: traits.Since11, alphabet: characters(":\n\\")}),
+	inValue(kind{name: "control", what: "a frame with a control character in a header value", law: "STOMP-HDR-001", versions: traits.Since11, alphabet: controls, inside: true}),
+	inValue(kind{name: "utf-8", what: "a frame with non-ASCII characters in a header value", law: "STOMP-FRAME-014", versions: traits.Since11, alphabet: basicPlane}),
 	inValue(kind{
-		name: "four-bytes", what: "a frame with a four-byte UTF-8 character in a header value", law: "STOMP-FRAME-014", versions: wire.Since11,
+		name: "four-bytes", what: "a frame with a four-byte UTF-8 character in a header value", law: "STOMP-FRAME-014", versions: traits.Since11,
 		basics: []string{"utf-8"}, alphabet: otherPlanes,
 	}),
 	inValue(kind{
-		name: "separator", what: "a frame with a Unicode space or line separator in a header value", law: "STOMP-FRAME-014", versions: wire.Since11,
+		name: "separator", what: "a frame with a Unicode space or line separator in a header value", law: "STOMP-FRAME-014", versions: traits.Since11,
 		basics: []string{"utf-8"}, alphabet: separators, inside: true,
 	}),
 	inName(kind{
-		name: "utf-8-name", what: "a frame with non-ASCII characters in a header name", law: "STOMP-FRAME-014", versions: wire.Since11,
+		name: "utf-8-name", what: "a frame with non-ASCII characters in a header name", law: "STOMP-FRAME-014", versions: traits.Since11,
 		basics: []string{"utf-8"}, alphabet: characters("éß日€"),
 	}),
-	adding(kind{name: "letter-case", what: driver.FeatureNames[driver.CasedName], law: "STOMP-HDR-006", versions: wire.Since11},
+	adding(kind{name: "letter-case", what: driver.FeatureNames[driver.CasedName], law: "STOMP-HDR-006", versions: traits.Since11},
 		wire.Header{Name: "x-case", Value: "lower"}, wire.Header{Name: "X-Case", Value: "upper"}),
-	adding(kind{name: "repeated", what: driver.FeatureNames[driver.RepeatedHeader], law: "STOMP-HDR-009", versions: wire.Since11},
+	adding(kind{name: "repeated", what: driver.FeatureNames[driver.RepeatedHeader], law: "STOMP-HDR-009", versions: traits.Since11},
 		wire.Header{Name: "x-twice", Value: "first"}, wire.Header{Name: "x-twice", Value: "second"}),
 	{name: "many-headers", what: driver.FeatureNames[driver.ManyHeaders], law: "STOMP-HDR-001", basics: []string{"header"}, sizes: around(16, 128, -5, 1), apply: func(d *draft, e edit) {
 		for len(d.headers) < min(e.N, 1<<10) {
@@ -135,7 +137,7 @@ var headerKinds = []kind{
 
 var bodyKinds = []kind{
 	inBody(kind{name: "text", what: "a frame with punctuation in its body", law: "STOMP-BODY-014", alphabet: append(punctuation, ":", "0"), inside: true}),
-	{name: "reinterpretable-body", what: driver.ReinterpretedBody, law: "STOMP-BODY-014", alphabet: samples(wire.BodyKinds), apply: func(d *draft, e edit) {
+	{name: "reinterpretable-body", what: driver.ReinterpretedBody, law: "STOMP-BODY-014", alphabet: samples(grammar.BodyKinds), apply: func(d *draft, e edit) {
 		for _, text := range e.Text {
 			d.body = text
 		}
@@ -158,7 +160,7 @@ var bodyKinds = []kind{
 	{name: "binary", what: driver.FeatureNames[driver.BinaryBody], law: "STOMP-BODY-014", needs: []string{driver.Binary}, apply: func(d *draft, e edit) {
 		d.body += []string{"\xff\xfe", "\xc0\xaf", "\xed\xa0\x80", "\xe4\xb8.", string([]byte{0x80 | byte(e.N>>3), '.'})}[e.N%5]
 	}},
-	inBody(kind{name: "nul", what: driver.FeatureNames[driver.BodyWithNUL], law: "STOMP-BODY-003", versions: wire.Since11, alphabet: []string{"\x00", "\x00\x00"}}),
+	inBody(kind{name: "nul", what: driver.FeatureNames[driver.BodyWithNUL], law: "STOMP-BODY-003", versions: traits.Since11, alphabet: []string{"\x00", "\x00\x00"}}),
 	{name: "long-body", what: "a frame with a long body", law: "STOMP-BODY-014", sizes: around(256, 128<<10, -1, 0, 1), apply: func(d *draft, e edit) { d.bodySize = e.N }},
 	// The next frame's head, or this one's end, then lies across the edge of a buffer.
 	{
@@ -170,21 +172,21 @@ var bodyKinds = []kind{
 var framingKinds = []kind{
 	{name: "next", what: driver.FeatureNames[driver.LaterMessage], law: plainLaw, apply: func(d *draft, _ edit) { d.next(false) }},
 	{
-		name: "heart-beats", what: "a session with heart-beats turned on", law: plainLaw, versions: wire.Since11, needs: []string{wire.HeartBeats},
+		name: "heart-beats", what: "a session with heart-beats turned on", law: plainLaw, versions: traits.Since11, needs: []string{traits.HeartBeats},
 		apply: func(d *draft, _ edit) { d.session.beats = true },
 	},
 	{name: "bare-connected", what: driver.BareConnected, law: "STOMP-CONNECT-018", apply: func(d *draft, _ edit) { d.session.bare = true }},
 	{
-		name: "raw-connected", what: "a CONNECTED with a colon and a backslash in a header", law: "STOMP-ESC-007", versions: wire.Since11,
+		name: "raw-connected", what: "a CONNECTED with a colon and a backslash in a header", law: "STOMP-ESC-007", versions: traits.Since11,
 		apply: func(d *draft, _ edit) { d.session.id = `ID:host-1:2\q` },
 	},
-	{name: "crlf", what: driver.FeatureNames[driver.CrlfLines], law: "STOMP-FRAME-006", versions: wire.Only12, apply: func(d *draft, _ edit) { d.crlf = -1 }},
+	{name: "crlf", what: driver.FeatureNames[driver.CrlfLines], law: "STOMP-FRAME-006", versions: traits.Only12, apply: func(d *draft, _ edit) { d.crlf = -1 }},
 	{
-		name: "mixed-line-ends", what: driver.FeatureNames[driver.MixedLines], law: "STOMP-FRAME-006", versions: wire.Only12, basics: []string{"crlf"},
+		name: "mixed-line-ends", what: driver.FeatureNames[driver.MixedLines], law: "STOMP-FRAME-006", versions: traits.Only12, basics: []string{"crlf"},
 		apply: func(d *draft, e edit) { d.crlf = e.N&^8 | 4 },
 	},
 	{
-		name: "crlf-connected", what: "a CONNECTED whose lines end with CR LF", law: "STOMP-FRAME-006", versions: wire.Only12, basics: []string{"crlf"},
+		name: "crlf-connected", what: "a CONNECTED whose lines end with CR LF", law: "STOMP-FRAME-006", versions: traits.Only12, basics: []string{"crlf"},
 		apply: func(d *draft, _ edit) { d.session.crlf = true },
 	},
 	{name: "packed", shares: true, what: driver.FeatureNames[driver.Packed], law: "STOMP-FRAME-012", basics: []string{"next"}, apply: func(d *draft, _ edit) { d.next(true) }},
@@ -197,9 +199,9 @@ var framingKinds = []kind{
 	{name: "eol", shares: true, spans: true, what: driver.FeatureNames[driver.AfterEOL], law: "STOMP-FRAME-010", apply: func(d *draft, _ edit) { d.before += "\n" }},
 	{name: "heart-beat", what: "a frame that follows an EOL in a packet of its own", law: "STOMP-FRAME-010", apply: func(d *draft, _ edit) { d.beats = append(d.beats, "\n") }},
 	{name: "eols", shares: true, spans: true, what: driver.FeatureNames[driver.AfterEOLs], law: "STOMP-FRAME-010", basics: []string{"eol"}, apply: func(d *draft, e edit) { d.before += strings.Repeat("\n", 2+e.N%(1<<(e.N%10))) }},
-	{name: "crlf-eol", shares: true, spans: true, what: driver.FeatureNames[driver.AfterCRLF], law: "STOMP-FRAME-006", versions: wire.Only12, basics: []string{"eol"}, apply: func(d *draft, _ edit) { d.before += "\r\n" }},
+	{name: "crlf-eol", shares: true, spans: true, what: driver.FeatureNames[driver.AfterCRLF], law: "STOMP-FRAME-006", versions: traits.Only12, basics: []string{"eol"}, apply: func(d *draft, _ edit) { d.before += "\r\n" }},
 	{
-		name: "crlf-heart-beat", what: "a frame that follows a CR LF in a packet of its own", law: "STOMP-FRAME-006", versions: wire.Only12, basics: []string{"heart-beat", "crlf-eol"},
+		name: "crlf-heart-beat", what: "a frame that follows a CR LF in a packet of its own", law: "STOMP-FRAME-006", versions: traits.Only12, basics: []string{"heart-beat", "crlf-eol"},
 		apply: func(d *draft, _ edit) { d.beats = append(d.beats, "\r\n") },
 	},
 }
@@ -224,11 +226,11 @@ var packetKinds = func() []kind {
 		splitting("split-before-body", "split before the body", nil),
 		splitting("split-before-nul", "split before the final NUL", nil),
 		splitting("split-body-lf", "split before an LF in the body", nil, "lines"),
-		splitting("split-body-nul", "split after a NUL in the body", wire.Since11, "nul"),
-		splitting("split-escape", "split inside an escape sequence", wire.Since11, "escape"),
-		splitting("split-crlf", "split between CR and LF", wire.Only12, "crlf", "crlf-eol"),
+		splitting("split-body-nul", "split after a NUL in the body", traits.Since11, "nul"),
+		splitting("split-escape", "split inside an escape sequence", traits.Since11, "escape"),
+		splitting("split-crlf", "split between CR and LF", traits.Only12, "crlf", "crlf-eol"),
 		splitting("split-character", "split inside a UTF-8 character of the body", nil, "non-ascii"),
-		splitting("split-header-character", "split inside a UTF-8 character of a header", wire.Since11, "utf-8"),
+		splitting("split-header-character", "split inside a UTF-8 character of a header", traits.Since11, "utf-8"),
 		splitting("lone-lf", "with an LF in a packet of its own", nil),
 		splitting("small-packets", "of a few bytes each", nil),
 		{

@@ -7,7 +7,9 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance/internal/triage"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/model/stompmodel"
 )
@@ -15,7 +17,7 @@ import (
 // An illegal stream would accuse a correct client, and a kind without effect would test nothing.
 func TestDrawnStreamsAreLegalAndEveryKindChangesOne(t *testing.T) {
 	t.Parallel()
-	for _, version := range wire.AllVersions {
+	for _, version := range traits.AllVersions {
 		changed := map[string]bool{}
 		kinds := slices.DeleteFunc(slices.Clone(streamKinds), func(k kind) bool { return k.versions != nil && !slices.Contains(k.versions, version) })
 		for _, in := range draw(rand.New(rand.NewPCG(1, 2)), 300, kinds, kinds) {
@@ -64,5 +66,5 @@ func TestHarmlessKindsAreNotBlamed(t *testing.T) {
 }
 
 func detached(version string) *driver.Subscription {
-	return &driver.Subscription{Client: &driver.T{}, Conn: &wire.Conn{Version: version}, ID: "s1", Destination: "/queue/a", Ack: "auto"}
+	return &driver.Subscription{Client: &driver.T{}, Conn: &check.Conn{Conn: &wire.Conn{Version: version}}, ID: "s1", Destination: "/queue/a", Ack: "auto"}
 }

@@ -7,8 +7,10 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/grammar"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/model/stompmodel"
 )
@@ -19,7 +21,7 @@ var orderLaws = slices.Concat(driver.AckLaws, driver.EncodingLaws, driver.WireLa
 })
 
 var (
-	inTransaction = []string{wire.Transactions}
+	inTransaction = []string{traits.Transactions}
 	acking        = []string{driver.ChoiceOfAck}
 )
 
@@ -28,7 +30,7 @@ var orderKinds = []kind{
 	{name: "send", what: "a send"},
 	{name: "subscribe", what: "a subscribe"},
 	{name: "subscribe-client", what: "a subscribe in client mode", needs: acking, basics: []string{"subscribe"}},
-	{name: "subscribe-client-individual", what: "a subscribe in client-individual mode", versions: wire.Since11, needs: acking, basics: []string{"subscribe"}},
+	{name: "subscribe-client-individual", what: "a subscribe in client-individual mode", versions: traits.Since11, needs: acking, basics: []string{"subscribe"}},
 	{name: "deliver", what: "the delivery of a message", basics: []string{"subscribe"}},
 	{name: "unsubscribe", what: "an unsubscribe", basics: []string{"subscribe"}},
 	{name: "begin", what: "a begin", needs: inTransaction},
@@ -36,11 +38,11 @@ var orderKinds = []kind{
 	{name: "abort", what: "an abort", needs: inTransaction, basics: []string{"begin"}},
 	{name: "send-in-transaction", what: "a send in a transaction", needs: inTransaction, basics: []string{"send", "begin"}},
 	{name: "ack", what: "an ack", needs: acking, basics: []string{"subscribe-client", "deliver"}},
-	{name: "nack", what: "a nack", versions: wire.Since11, needs: []string{driver.ChoiceOfAck, wire.Nack}, basics: []string{"subscribe-client", "deliver"}},
-	{name: "ack-in-transaction", what: "an ack in a transaction", needs: []string{driver.ChoiceOfAck, wire.Transactions, driver.TransactionAcks}, basics: []string{"begin", "ack"}},
+	{name: "nack", what: "a nack", versions: traits.Since11, needs: []string{driver.ChoiceOfAck, traits.Nack}, basics: []string{"subscribe-client", "deliver"}},
+	{name: "ack-in-transaction", what: "an ack in a transaction", needs: []string{driver.ChoiceOfAck, traits.Transactions, driver.TransactionAcks}, basics: []string{"begin", "ack"}},
 	{
-		name: "nack-in-transaction", what: "a nack in a transaction", versions: wire.Since11, basics: []string{"begin", "nack"},
-		needs: []string{driver.ChoiceOfAck, wire.Nack, wire.Transactions, driver.TransactionAcks},
+		name: "nack-in-transaction", what: "a nack in a transaction", versions: traits.Since11, basics: []string{"begin", "nack"},
+		needs: []string{driver.ChoiceOfAck, traits.Nack, traits.Transactions, driver.TransactionAcks},
 	},
 	{name: "ack-by-name", what: "an ack of a message with a colon or a backslash in its id", needs: acking, basics: []string{"ack"}, alphabet: []string{":", `\`, `\n`}},
 	{name: "unsubscribe-crossed", what: "an unsubscribe that a MESSAGE crosses", basics: []string{"deliver", "unsubscribe"}},
@@ -83,7 +85,7 @@ func orderLawsOf(k kind, version string) []string {
 // A dialogue plays orders and follows what the library writes in the session model.
 type dialogue struct {
 	*driver.T
-	p       *wire.Conn
+	p       *check.Conn
 	model   *stompmodel.Session
 	state   stompmodel.SessionState
 	open    []*openSubscription

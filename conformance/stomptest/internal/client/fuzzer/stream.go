@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -139,7 +140,7 @@ func (r *streamCheck) play(d *draftSession) *conformance.Break {
 }
 
 // connect opens the session with the draft's CONNECTED.
-func (r *streamCheck) connect(d *draftSession) (*wire.Conn, *conformance.Break) {
+func (r *streamCheck) connect(d *draftSession) (*check.Conn, *conformance.Break) {
 	// Too long an interval for any beat to be due.
 	const interval = 10 * time.Minute
 	order, headers := driver.Fields{}, []string(nil)

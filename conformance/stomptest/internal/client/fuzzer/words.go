@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance/internal/words"
+	"github.com/assay/assay/conformance/stomptest/internal/codec"
 	"github.com/assay/assay/conformance/stomptest/internal/grammar"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -77,7 +78,7 @@ func (k kind) takes(name, word string) bool {
 	if !k.inHeader() {
 		word = strings.ReplaceAll(word, ":", "")
 	}
-	return grammar.Carries("1.0", name) && grammar.Carries("1.0", word)
+	return codec.Carries("1.0", name) && codec.Carries("1.0", word)
 }
 
 func (k kind) drawWord(d *words.Dictionary, r *rand.Rand) (name, word string) {

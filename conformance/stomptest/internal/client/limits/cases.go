@@ -12,7 +12,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/clientlimits"
 	"github.com/assay/assay/conformance/stomptest/internal/stated"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 )
 
 // The laws of a stated limit.
@@ -56,8 +56,8 @@ var enforced = []enforcement{
 
 // needs are the capabilities without which a limit cannot be reached.
 var needs = map[stated.Name][]string{
-	stated.SendLine: {driver.OwnHeaders}, stated.SendHeaders: {driver.OwnHeaders}, stated.Transactions: {wire.Transactions},
-	stated.Receipts: {wire.Receipts}, stated.Unacknowledged: {driver.ChoiceOfAck}, stated.Queue: {driver.LeavesUnread},
+	stated.SendLine: {driver.OwnHeaders}, stated.SendHeaders: {driver.OwnHeaders}, stated.Transactions: {traits.Transactions},
+	stated.Receipts: {traits.Receipts}, stated.Unacknowledged: {driver.ChoiceOfAck}, stated.Queue: {driver.LeavesUnread},
 	stated.QueueBytes: {driver.LeavesUnread}, stated.Waiters: {driver.Waits},
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/limit"
 	"github.com/assay/assay/conformance/result"
+	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/clientlimits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -19,7 +20,7 @@ import (
 // costs a second of compiling, for some 400 promoted methods.
 type session struct {
 	*driver.T
-	conn   *wire.Conn
+	conn   *check.Conn
 	limits clientlimits.Limits
 
 	subscription string // on the wire, of the messages that are delivered

@@ -1,0 +1,55 @@
+package cases
+
+import (
+	"slices"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/scenario"
+	"github.com/assay/assay/conformance/internal/vary"
+	"github.com/assay/assay/conformance/stomptest/internal/property"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
+)
+
+// All returns the cases of a run, and those that only a campaign plays. Their sessions get the settings of those features.
+func All(features []*scenario.Scenario) (cases, generated []conformance.Case, err error) {
+	settings, err := scenario.SettingsOf(features)
+	if err != nil {
+		return nil, nil, err
+	}
+	written := inListedOrder(slices.Concat(
+		Library.Cases(casePrefix, ownScenarios(), false),
+		connectCases(),
+		negotiateCases(),
+		heartBeatCases(),
+		receiptCases(),
+		errorCases(),
+		disconnectCases(),
+		sendCases(),
+		subscribeCases(),
+		unsubscribeCases(),
+		ackCases(),
+		frameCases(),
+		framePacketCases(),
+		frameServerCases(),
+		headerCases(),
+		headerTextCases(),
+		escapeCases(),
+		bodyServerCases(),
+		bodyForbiddenCases(),
+		limitCases(),
+		robustCases(),
+		cutCases(),
+		nackCases(),
+		transactionCases(),
+		interopCases(),
+		deliveryCases(),
+		crossedCases(),
+		webSocketCases(),
+	))
+	varied := vary.Cases{
+		Group: "stomp/server/varied", Law: "STOMP-SEND-004", All: written, Dimensions: dimensions(), Versions: traits.AllVersions, Sampled: 30, AtOnce: 20,
+	}
+	ofSettings := append([]conformance.Case{property.SettingGenerator(settings)}, settingGenerators(written, features, settings)...)
+	cases = slices.Concat(written, property.SettingCases(settings), property.Cases(), []conformance.Case{varied.Sample(), LeakCase()})
+	return cases, slices.Concat(generators(), []conformance.Case{varied.Generator()}, ofSettings), nil
+}

@@ -1,0 +1,2 @@
+// Package cleanup removes what a run has left on a broker.
+package cleanup

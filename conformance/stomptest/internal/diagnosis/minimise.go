@@ -1,0 +1,134 @@
+package diagnosis
+
+import (
+	"slices"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/scenario"
+	"github.com/assay/assay/conformance/internal/triage"
+	"github.com/assay/assay/conformance/stomptest/internal/judge"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+)
+
+// A minimiser tells the shrinker of scenarios what to try without, and notes what an anomaly cannot do without.
+type minimiser struct {
+	*wire.Client
+	Shrinker
+	class judge.Class
+	kind  conformance.SymptomKind
+	wait  time.Duration
+	needs []need
+}
+
+func newMinimiser(s *wire.Client, x *judge.Anomaly, played *scenario.Scenario) *minimiser {
+	m := &minimiser{Client: s, class: x.Class, kind: x.Kind, wait: s.Timing().Quiet + 4*s.Known.PerFrame}
+	m.Shrinker = shrinkerOf(tidy(played))
+	m.Shrinker.Deadline = time.Now().Add(s.Timing().Case)
+	return m
+}
+
+// play does not count a pause of the target against the time for the search.
+func (m *minimiser) play(sc *scenario.Scenario, hasty bool) (triage.Outcome, *diagnosis) {
+	wait := m.wait
+	if !hasty {
+		wait = max(wait, m.Timing().Reply/2)
+	}
+	a, lost := experiment(m.T, sc, m.class, wait)
+	m.Shrinker.Deadline = m.Shrinker.Deadline.Add(lost)
+	return triage.If(a.Anomaly != nil && a.Class == m.class && (m.class != judge.Malformed || a.Kind == m.kind)), &diagnosis{sighting: a}
+}
+
+// simplify keeps an edit if the anomaly stays, and reports whether the scenario is without what it removes.
+func (m *minimiser) simplify(change func(*scenario.Step)) bool { return m.Simplify(ofFrames(change)) }
+
+// try removes each feature in turn, and notes as needs those without which the anomaly is lost. It reports whether there are none.
+func (m *minimiser) try(features ...need) bool {
+	needed := triage.Remove(m.Shrinker.Shrinker, features...)
+	for _, n := range needed {
+		m.needs = append(slices.DeleteFunc(m.needs, func(o need) bool { return o.family == n.refines }), n)
+	}
+	return needed == nil
+}
+
+// recognise returns the diagnosis that also explains this scenario: it has what that one needs, and without it the anomaly goes.
+func (m *minimiser) recognise(known []*diagnosis) *diagnosis {
+	for _, d := range known {
+		if slices.ContainsFunc(d.needs, func(n need) bool { return n.remove == nil || changed(m.Least, n.remove) == nil }) {
+			continue
+		}
+		if len(d.needs) == 0 {
+			return d
+		}
+		if outcome, _ := m.play(changed(m.Least, d.needs[0].remove), true); outcome == triage.Passes {
+			return d
+		}
+	}
+	return nil
+}
+
+// minimise returns nil if the anomaly does not come again, or not reliably.
+func (m *minimiser) minimise() *diagnosis {
+	came := false
+	failure := triage.Failure[*scenario.Scenario, need, *diagnosis]{Input: m.Least, Play: m.play, Key: bytesOf, Confirmed: true}
+	failure.Shrink = func(s *triage.Shrinker[*scenario.Scenario]) []need {
+		m.Shrinker.Shrinker, m.needs = s, nil
+		if came = m.dropSteps(); came {
+			m.dropFeatures()
+			m.dropSteps()
+		}
+		return m.needs
+	}
+	// A busy target can be late with what is owed, which looks like the anomaly. The search is then made again more slowly.
+	for _, m.wait = range []time.Duration{m.wait, 4 * m.wait} {
+		failure.Budget = time.Until(m.Shrinker.Deadline)
+		learnt := failure.Triage()
+		if !came || m.Late() {
+			return nil
+		}
+		if d := failure.Evidence; learnt.Shrunk {
+			m.needs = learnt.Needs
+			d.needs = m.conclude(d.Anomaly)
+			m.blameEarlierFrame(d)
+			d.narrow = m.sparesItsClass(d)
+			return d
+		}
+	}
+	return nil
+}
+
+// dropSteps reports whether the anomaly came at all.
+func (m *minimiser) dropSteps() bool {
+	optional := func(st scenario.Step) bool {
+		return st.Frame.Command != "CONNECT" && (!st.Marked || m.class == judge.Refusal)
+	}
+	target := marked(m.Least)
+	// Most anomalies need one frame and a subscriber.
+	others := func(st scenario.Step) bool {
+		subscribes := target != nil && st.Sends("SUBSCRIBE") && st.Of == witness && st.Frame.Get("destination") == target.Frame.Get("destination")
+		return optional(st) && !st.Marked && !subscribes
+	}
+	if !m.Drop(others) && !m.Keep(m.Least) {
+		return false
+	}
+	m.DropGroups(singly(optional))
+	return true
+}
+
+// blameEarlierFrame finds out whether a RECEIPT is missing because the target has stopped at the frame before. A plain SEND in its place
+// then gets none either.
+func (m *minimiser) blameEarlierFrame(d *diagnosis) {
+	if d.UnconfirmedBefore() == nil || !m.Receipts("SEND") {
+		return
+	}
+	plain := wire.NewFrame("SEND", "destination", m.SyncSink(), "receipt", "later").Carrying("later")
+	sc := m.Least.Edited(func(st *scenario.Step) {
+		if st.Marked {
+			*st = scenario.Step{Line: st.Line, Of: st.Of, Frame: literalFrame(plain), Packing: scenario.Packing{Version: st.Packing.Version}, Marked: true}
+		}
+	})
+	if outcome, other := m.play(sc, true); outcome == triage.Fails {
+		other.Symptom, other.needs, other.stopsAt = d.Symptom, d.needs, other.UnconfirmedBefore()
+		*d = *other
+	}
+}

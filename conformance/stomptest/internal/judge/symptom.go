@@ -1,0 +1,20 @@
+package judge
+
+import (
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
+)
+
+// LosesInBurst is the symptom of a [Burst] that is Lost.
+var LosesInBurst = monitor.Fault(conformance.SymptomMissing, "", conformance.LosesData, "Loses messages that are sent in a burst, without an ERROR")
+
+// OtherClients is the subject of the symptom that a target fails new sessions after what a case has done to it.
+const OtherClients = "other clients"
+
+// OfUser is the subject of the symptom that a user's own expectation does not hold. No law of STOMP explains that.
+const OfUser = "scenario"
+
+// SizeLimit is the subject of the symptoms of a target that mishandles a frame over its size limit.
+const SizeLimit = "limit"
+
+var StopsWorking = monitor.Fault(conformance.SymptomMissing, "", conformance.LosesData, "A destination stops working after its last subscriber has left")

@@ -1,0 +1,34 @@
+package record
+
+import (
+	"time"
+
+	"github.com/assay/assay/conformance"
+)
+
+// A Sink takes the traffic of an attempt as it happens, since a [Record] holds only a part of a large one. It answers nothing, so
+// nothing that a connection does can depend on it.
+type Sink interface{ Take(Event) }
+
+// An Event is something that has happened on a connection.
+type Event struct {
+	Conn   ConnID
+	Kind   EventKind
+	At     time.Time
+	Name   string             // of a connection that is opened
+	Data   []byte             // that is written or read
+	Ending conformance.Ending // by the target
+}
+
+// An EventKind says what has happened.
+type EventKind int
+
+// The kinds of event.
+const (
+	Opened EventKind = iota
+	Written
+	Read
+	Left      // by the client
+	Ended     // by the target
+	LostTrack // from now on the target may get frames that no event shows
+)
