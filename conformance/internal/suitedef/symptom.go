@@ -2,6 +2,7 @@ package suitedef
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/assay/assay/conformance"
 )
@@ -30,7 +31,15 @@ func Example(sent, got string) string {
 	if sent == got || len(sent) > longest || len(got) > longest {
 		return ""
 	}
-	return fmt.Sprintf("%+q arrives as %+q", sent, got)
+	return quoted(sent) + " arrives as " + quoted(got)
+}
+
+// quoted writes a text so that each of its characters can be seen. In backquotes a backslash stands for itself.
+func quoted(text string) string {
+	if strings.Contains(text, `\`) && !strings.ContainsFunc(text, func(r rune) bool { return r < ' ' || r > '~' || r == '`' }) {
+		return "`" + text + "`"
+	}
+	return fmt.Sprintf("%+q", text)
 }
 
 // Detail is [conformance.T.Expect] for behaviour that the original's code has and its description leaves out. A port that was written

@@ -15,6 +15,8 @@ import (
 type Feature[I any] interface {
 	// Without returns the input without the feature, and whether it had it.
 	Without(input I) (less I, had bool)
+	// Needs describes the feature.
+	Needs() []Need
 }
 
 // A Failure is an input that has failed, with what a suite knows about such inputs. E is the evidence of one play.
@@ -27,6 +29,8 @@ type Failure[I any, F Feature[I], E any] struct {
 	Play func(input I, hasty bool) (Outcome, E)
 	// Shrink makes the input smaller, and returns the features that it could not remove. With nil, parts of its JSON form are removed.
 	Shrink func(*Shrinker[I]) []F
+	// Amounts, if not nil, returns those of the input. If one of them fails by itself, it takes the place of Shrink.
+	Amounts func(I, E) []Amount[I, F]
 	// Control, if not nil, replaces [Feature.Without] in the experiment that earns a condition.
 	Control func(F, I) I
 	// Key is that of the [Shrinker].
@@ -66,6 +70,8 @@ type Result[F any] struct {
 	// Suspects are the features that shrinking could not remove. Needs are those of them whose control has passed, which says something
 	// only of a failure that always shows.
 	Suspects, Needs []F
+	// Conditions are those of Needs.
+	Conditions []Condition
 }
 
 // Triage confirms the failure, shrinks its input and finds its conditions.
@@ -78,7 +84,13 @@ func (f *Failure[I, F, E]) Triage() (r Result[F]) {
 		return r
 	}
 	input, evidence := f.Input, f.Evidence
-	shrinker, suspects := f.shrink(r.Shows)
+	shrinker := &Shrinker[I]{Least: f.Input, Key: f.Key, Deadline: time.Now().Add(f.Budget), Play: f.inHaste}
+	suspects := f.amountAlone(shrinker)
+	if suspects == nil {
+		suspects = f.shrink(shrinker, r.Shows)
+	} else {
+		r.Shows = Always // what the first input has left to chance, such as how fast a queue is emptied, the plain one need not
+	}
 	again := f.frequency(shrinker.Least, RacyPlays)
 	if again == Never {
 		f.Input, f.Evidence = input, evidence // haste or luck has misled the shrinker
@@ -86,9 +98,17 @@ func (f *Failure[I, F, E]) Triage() (r Result[F]) {
 	}
 	r = Result[F]{Shows: min(r.Shows, again), Shrunk: true, Unfinished: shrinker.unfinished, Suspects: suspects}
 	if r.Shows == Always {
-		r.Needs = f.earned(suspects)
+		r.Needs = f.earned(suspects, shrinker)
+	}
+	for _, need := range r.Needs {
+		r.Conditions = append(r.Conditions, earn(need.Needs())...)
 	}
 	return r
+}
+
+// Contrast plays a control that lacks some needs of the failing input, and returns those as conditions if it passes.
+func (f *Failure[I, F, E]) Contrast(control I, needs ...Need) []Condition {
+	return Compare(Fails, f.inHaste(control), needs...)
 }
 
 // frequency plays an input without haste, and so many more times if it may be a race.
@@ -120,40 +140,55 @@ func (f *Failure[I, F, E]) Count(n int, input I, hasty bool) (failed int) {
 	return failed
 }
 
-func (f *Failure[I, F, E]) shrink(shows Frequency) (s *Shrinker[I], suspects []F) {
-	s = &Shrinker[I]{Least: f.Input, Key: f.Key, Deadline: time.Now().Add(f.Budget)}
-	s.Play = func(input I) Outcome {
-		outcome, _ := f.Play(input, true)
-		return outcome
+func (f *Failure[I, F, E]) inHaste(input I) Outcome {
+	outcome, _ := f.Play(input, true)
+	return outcome
+}
+
+// amountAlone returns the need of the first amount that fails by itself; nil if none does.
+func (f *Failure[I, F, E]) amountAlone(s *Shrinker[I]) []F {
+	if f.Amounts == nil {
+		return nil
 	}
+	for _, a := range f.Amounts(f.Input, f.Evidence) {
+		if need, fails := a.least(s); fails {
+			return []F{need}
+		}
+	}
+	return nil
+}
+
+func (f *Failure[I, F, E]) shrink(s *Shrinker[I], shows Frequency) (suspects []F) {
 	if shows == Sometimes {
 		s.Deadline = time.Now().Add(f.Budget / 4)
 		s.Play = func(input I) Outcome { return If(f.Count(RacyPlays, input, true) > 0) }
 	}
 	if f.Shrink == nil {
 		s.Minimise()
-	} else {
-		suspects = f.Shrink(s)
+		return nil
 	}
-	return s, suspects
+	return f.Shrink(s)
 }
 
 // earned returns the suspects without which the least input passes. What was needed early in the shrinking may no longer be, and a race
-// would be blamed on whichever feature was there when it showed. A suspect that cannot be taken out has had its experiment in Shrink.
-func (f *Failure[I, F, E]) earned(suspects []F) (needs []F) {
+// would be blamed on whichever feature was there when it showed.
+func (f *Failure[I, F, E]) earned(suspects []F, s *Shrinker[I]) (needs []F) {
 	repeats := min(max(1, f.Plays), 2)
 	passed := make([]bool, repeats*len(suspects))
 	SideBySide(len(passed), min(f.AtOnce, RacyPlays), func(i int) {
 		suspect := suspects[i/repeats]
 		control, had := suspect.Without(f.Input)
 		if !had {
-			passed[i] = true
 			return
 		}
 		if f.Control != nil {
 			control = f.Control(suspect, f.Input)
 		}
-		outcome, _ := f.Play(control, true)
+		// The shrinker may have played this very control, which then counts as the first.
+		outcome, known := s.tried[s.key(control)]
+		if !known || i%repeats > 0 || outcome != Passes {
+			outcome = f.inHaste(control)
+		}
 		passed[i] = outcome == Passes
 	})
 	for i, suspect := range suspects {

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/shrink"
 	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/internal/variation"
 )
@@ -53,7 +54,7 @@ func (a Amount) reduce(value string, shows func(string) bool) (string, []triage.
 	case showsAt(a.Least):
 		n = a.Least
 	default:
-		n = Least(a.Least, n, showsAt)
+		n = shrink.Least(a.Least, n, showsAt)
 	}
 	return strconv.Itoa(n), []triage.Need{{When: a.When(n), Family: a.Name}}
 }

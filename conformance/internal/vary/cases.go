@@ -36,10 +36,12 @@ type Cases struct {
 	// Name and Title are those of a further generator of the group; empty: those of the first.
 	Name, Title string
 	// Conditioned, if not nil, takes the place of [triage.Conditioned].
-	Conditioned func(conformance.Finding, []triage.Need) conformance.Finding
+	Conditioned func(conformance.Finding, []triage.Condition) conformance.Finding
+	// OfCase, if not nil, returns what a finding needs of its case, beyond the choices with which that was played.
+	OfCase func(t *conformance.T, f conformance.Finding, choices map[string]Text) []triage.Condition
 }
 
-func (c Cases) conditioned(f conformance.Finding, needs []triage.Need) conformance.Finding {
+func (c Cases) conditioned(f conformance.Finding, needs []triage.Condition) conformance.Finding {
 	if c.Conditioned != nil {
 		return c.Conditioned(f, needs)
 	}
@@ -48,11 +50,11 @@ func (c Cases) conditioned(f conformance.Finding, needs []triage.Need) conforman
 
 // An input is a case with its choices, as a replay file holds it.
 type input struct {
-	Case    string          `json:"case"`
-	Version string          `json:"version,omitempty"`
-	Choices map[string]Text `json:"choices,omitempty"`
-	Law     string          `json:"law,omitempty"` // that it breaks
-	Needs   []triage.Need   `json:"needs,omitempty"`
+	Case    string             `json:"case"`
+	Version string             `json:"version,omitempty"`
+	Choices map[string]Text    `json:"choices,omitempty"`
+	Law     string             `json:"law,omitempty"` // that it breaks
+	Needs   []triage.Condition `json:"needs,omitempty"`
 }
 
 // inputsPerRound is for a round that has no time limit.

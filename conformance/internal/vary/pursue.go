@@ -24,8 +24,8 @@ func (s *search) controlled(ctx context.Context, o outcome) outcome {
 			return s.controlled(ctx, other)
 		}
 		// What a monitor finds may follow from the case being invalid in that version, which is no condition of the defect.
-		if other.Verdict.Decided() && !o.found[0].Monitored {
-			o.Needs = []triage.Need{{When: "the version is " + instance.Version, Family: "version " + instance.Version}}
+		if !o.found[0].Monitored {
+			o.Needs = triage.Compare(triage.Fails, other.showing(o.found[0]), triage.Need{When: "the version is " + instance.Version, Family: "version " + instance.Version})
 		}
 		return o
 	}
@@ -68,15 +68,16 @@ func (s *search) pursue(o outcome) (reported bool) {
 		s.retire(o.ID) // what it finds comes and goes
 		return false
 	}
-	for _, c := range slices.Backward(found.Needs) {
-		least.Needs = slices.Concat(c.needs, least.Needs)
-	}
+	least.Needs = slices.Concat(found.Conditions, least.Needs)
 	if found.Unfinished {
 		least.Needs = triage.Unnamed(least.Needs)
 	}
 	finding := least.found[slices.IndexFunc(least.found, sameAs(first))]
+	if s.OfCase != nil {
+		least.Needs = append(least.Needs, s.OfCase(s.t, finding, least.Choices)...)
+	}
 	named := s.conditioned(finding, least.Needs)
-	if s.t.Reported(named.Law, named.Reason) || s.sample && triage.FoundEarlier(s.t, finding, least.Needs) {
+	if s.t.Reported(named.Law, named.Reason) || s.sample && triage.FoundEarlier(s.t, finding, triage.Needs(least.Needs)) {
 		return false
 	}
 	s.report(least, finding)
@@ -119,15 +120,20 @@ func (s *search) playFor(f conformance.Finding) func(input, bool) (triage.Outcom
 		if !s.shared.Until.IsZero() && s.shared.Listed(f) {
 			defer time.AfterFunc(time.Until(s.shared.End), cancel).Stop()
 		}
-		switch o := s.play(ctx, in); {
-		case slices.ContainsFunc(o.found, sameAs(f)):
-			return triage.Fails, o
-		case o.Verdict.Decided():
-			return triage.Passes, o
-		default:
-			return triage.Undecided, o
-		}
+		o := s.play(ctx, in)
+		return o.showing(f), o
 	}
+}
+
+// showing says whether a play has shown a finding.
+func (o outcome) showing(f conformance.Finding) triage.Outcome {
+	switch {
+	case slices.ContainsFunc(o.found, sameAs(f)):
+		return triage.Fails
+	case o.Verdict.Decided():
+		return triage.Passes
+	}
+	return triage.Undecided
 }
 
 func (in input) with(dimension, value string) input {
@@ -144,6 +150,8 @@ type choice struct {
 	Dimension
 	needs []triage.Need // what a failure needs of that value
 }
+
+func (c choice) Needs() []triage.Need { return c.needs }
 
 func (c choice) Without(in input) (input, bool) {
 	if in.Choices[c.Name] == "" {

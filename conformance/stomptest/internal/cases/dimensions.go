@@ -143,7 +143,7 @@ func drawBodySize(t *conformance.T, _ string, r *rand.Rand) string {
 func reduceBodySize(value string, shows func(string) bool) (string, []triage.Need) {
 	size, _ := strconv.Atoi(value)
 	ofSize := func(n int) bool { return shows(strconv.Itoa(n)) }
-	size = vary.Least(0, size, ofSize)
+	size = shrink.Least(0, size, ofSize)
 	return strconv.Itoa(size), []triage.Need{{When: grammar.BodyText.Length(size, ofSize).When, Family: "size of body", Laws: []string{"STOMP-LIMIT"}}}
 }
 

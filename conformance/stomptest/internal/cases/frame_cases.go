@@ -19,7 +19,7 @@ var bytewise = conformance.Needs{Options: []string{traits.Delivery}, Transports:
 var (
 	unknownCommand = accepts("an unknown command as a SEND")
 	paddedCommand  = accepts("a command with whitespace or other bytes around it").After(unknownCommand)
-	crlfBefore12   = monitor.Fault(conformance.SymptomAccepted, "CR LF", conformance.ToleratesInvalid, "Takes CR LF as a line end in STOMP 1.0 and 1.1 sessions")
+	crlfBefore12   = monitor.Fault(conformance.SymptomAccepted, "CR LF", conformance.ToleratesInvalid, "Takes CR LF as a line end")
 	noBlankLine    = monitor.At("SEND", accepts("a frame without the blank line after its headers"))
 )
 
@@ -89,7 +89,7 @@ func frameCases() []conformance.Case {
 				const reason = "a line ends at LF alone; the CR before it is the last octet of the value"
 				r := NewRelay(s)
 				r.requireHeaders()
-				t := r.Try(r.Lines("CR before LF", "x:a\r\n"))[0]
+				t := r.tryValid(r.Lines("CR before LF", "x:a\r\n"))
 				if !always(s, t, "STOMP-FRAME-007", reason) {
 					return
 				}
@@ -103,7 +103,7 @@ func frameCases() []conformance.Case {
 					// Kept as well: what it writes in place of a CR is judged by STOMP-ESC-006.
 					s.Note("CR", `read as part of the value, and written as \r`)
 				case got == "a":
-					s.Tolerated(conformance.Break{Law: "STOMP-FRAME-007", Reason: reason, Expected: `"a\r"`, Seen: `"a"`, Symptom: t.showing(crlfBefore12.After(trims))})
+					s.Tolerated(conformance.Break{Law: "STOMP-FRAME-007", Reason: reason, Expected: `"a\r"`, Seen: `"a"`, Symptom: t.showing(crlfBefore12.For("in STOMP " + s.Version()).After(trims))})
 				default:
 					s.CheckHeader(t.Message, "STOMP-FRAME-007", reason, "x", "a\r")
 				}

@@ -152,6 +152,16 @@ func (r *relay) Try(variants ...variant) []trial {
 	return out
 }
 
+// tryValid is Try for a variant that has to be relayed or refused. Its message gets as long as any other that is owed.
+func (r *relay) tryValid(v variant) trial {
+	t := r.Try(v)[0]
+	if t.Message == nil && t.Answer.Frame != nil {
+		isOwed := func(f *wire.Frame) bool { return f.Command == "MESSAGE" && strings.Contains(string(f.Body), token(0)) }
+		t.Message = r.witness.Await(isOwed, r.s.Patience()).Frame
+	}
+	return t
+}
+
 // hasUserHeader reports whether a frame has a line, other than content-length, that a plain one lacks.
 func hasUserHeader(octets, plain string) bool {
 	head, _, _ := strings.Cut(octets, "\n\n")

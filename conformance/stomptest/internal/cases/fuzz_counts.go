@@ -11,8 +11,8 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/generate"
 	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/shrink"
 	"github.com/assay/assay/conformance/internal/triage"
-	"github.com/assay/assay/conformance/internal/vary"
 	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/judge"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
@@ -57,8 +57,19 @@ type countedSession struct {
 	control bool
 }
 
+// many is the feature of having that many of something.
+type many struct {
+	of    counted
+	count int
+}
+
+// Needs describes the feature.
+func (m many) Needs() []triage.Need {
+	return []triage.Need{{When: fmt.Sprintf(countConditions[m.of], m.count), Family: string(m.of)}}
+}
+
 // Without returns the control of a session.
-func (counted) Without(c countedSession) (countedSession, bool) {
+func (many) Without(c countedSession) (countedSession, bool) {
 	c.control, c.Topic = true, c.Topic || c.Of == manyDestinations
 	return c, true
 }
@@ -221,29 +232,29 @@ func (c countedSession) pursue(t *conformance.T, f conformance.Finding, res conf
 	if outcome, _ := play(single, true); outcome != triage.Passes {
 		return false
 	}
-	failure := triage.Failure[countedSession, counted, conformance.CaseResult]{
+	failure := triage.Failure[countedSession, many, conformance.CaseResult]{
 		Input: c, Evidence: res, Play: play, Plays: 2, Timed: f.Timed, Confirmed: true,
 		Budget: time.Until(search.ShrinkUntil(f, 4*t.Timing().Reply)),
-		Shrink: func(s *triage.Shrinker[countedSession]) []counted {
-			vary.Least(1, c.Count, func(n int) bool {
+		Shrink: func(s *triage.Shrinker[countedSession]) []many {
+			shrink.Least(1, c.Count, func(n int) bool {
 				fewer := c
 				fewer.Count = n
 				return s.Keep(fewer)
 			})
-			return []counted{c.Of}
+			return []many{{c.Of, s.Least.Count}}
 		},
 	}
-	if len(failure.Triage().Needs) == 0 {
+	conditions := failure.Triage().Conditions
+	if conditions == nil {
 		return false
 	}
-	failure.Input.report(t, failure.Evidence)
+	failure.Input.report(t, failure.Evidence, conditions)
 	return true
 }
 
-func (c countedSession) report(t *conformance.T, res conformance.CaseResult) {
-	need := triage.Need{When: fmt.Sprintf(countConditions[c.Of], c.Count), Family: string(c.Of)}
+func (c countedSession) report(t *conformance.T, res conformance.CaseResult, conditions []triage.Condition) {
 	t.Steps([]countedSession{c})
-	t.Adopt(res, triage.Conditioned(res.Findings[0], []triage.Need{need}))
+	t.Adopt(res, triage.Conditioned(res.Findings[0], conditions))
 }
 
 func replayCounted(t *conformance.T) {
@@ -258,7 +269,7 @@ func replayCounted(t *conformance.T) {
 		}
 		res, ended := c.try(t, false)
 		if c.Headline != "" && len(res.Findings) > 0 {
-			c.report(t, res)
+			c.report(t, res, c.conditionsAgain(t))
 			return
 		}
 		t.Adopt(res)
@@ -270,4 +281,12 @@ func replayCounted(t *conformance.T) {
 	if !anyEnded {
 		t.Skipped("the end of every session")
 	}
+}
+
+// conditionsAgain plays the control of a session that has failed in a replay.
+func (c countedSession) conditionsAgain(t *conformance.T) []triage.Condition {
+	feature := many{c.Of, c.Count}
+	control, _ := feature.Without(c)
+	res, ended := control.try(t, false)
+	return triage.Compare(triage.Fails, triage.If(!ended || len(res.Findings) > 0), feature.Needs()...)
 }

@@ -52,7 +52,7 @@ func headerCases() []conformance.Case {
 			Needs:    relayed,
 			Run: check.Run(func(s *check.T) {
 				r := NewRelay(s)
-				t := r.Try(r.Lines("Content-Length:1 on a longer body", "Content-Length:1\n"))[0]
+				t := r.tryValid(r.Lines("Content-Length:1 on a longer body", "Content-Length:1\n"))
 				if control := (sample{octets: r.raw("SEND", "Content-Width:1\n", "control"), body: "control"}); t.Message == nil && r.controlled(control).body == control.body {
 					t.symptom = t.showing(refuses("Content-Length", "Takes a user header Content-Length for content-length").After(anyCase, foldsNames))
 				}
@@ -82,8 +82,15 @@ func headerCases() []conformance.Case {
 				if o.Frame == nil && other == nil && !first.works() {
 					s.Blocked("stomp/server/send/is-delivered", "a SEND with one destination does not arrive there either")
 				}
+				symptom := monitor.At("destination:", lastHeaderWins)
+				if o.Frame == nil && other == nil {
+					if first.witness.Watch(wire.HasBody("two destinations"), s.Timing().Quiet) != nil {
+						s.Blocked("stomp/server/send/is-delivered", "the message arrives only when another one follows it")
+					}
+					symptom.Headline = "Does not deliver a SEND with a repeated destination header"
+				}
 				if o.Frame == nil || other != nil {
-					repeated(s, reason, "a MESSAGE at the first destination only", fmt.Sprintf("first: %s; second: %s; the sender got %s", o, other, refusal), monitor.At("destination:", lastHeaderWins))
+					repeated(s, reason, "a MESSAGE at the first destination only", fmt.Sprintf("first: %s; second: %s; the sender got %s", o, other, refusal), symptom)
 				}
 			}),
 		},
@@ -124,7 +131,7 @@ func headerCases() []conformance.Case {
 				for i := range 100 {
 					fmt.Fprintf(&lines, "x-%d:%d\n", i, i)
 				}
-				t := r.Try(r.Lines("100 user headers", lines.String()))[0]
+				t := r.tryValid(r.Lines("100 user headers", lines.String()))
 				if t.Message == nil {
 					s.Means(cmp.Or(t.sender.WhyRefused(), r.witness.WhyNot(wire.HasBody(token(0)))))
 					s.Check(t.Answer.Error != nil, "STOMP-LIMIT-019", "a server that limits the number of headers says so by ERROR", "MESSAGE or ERROR", t.Seen())

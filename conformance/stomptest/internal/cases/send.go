@@ -183,7 +183,7 @@ func forgeSubscription(s *check.T, law, reason string) {
 
 // renames judges a MESSAGE whose destination is not the one that its SEND named. 1.2 alone says that it should be.
 func renames(s *check.T, sent, got string) {
-	b := conformance.Break{Law: "STOMP-SEND-002", Reason: "a MESSAGE should carry the destination that its SEND named", Expected: sent, Seen: got, Symptom: monitor.RenamesDestination.For("when it has unusual characters").After(monitor.CompareText(monitor.HeaderValues, sent, got))}
+	b := conformance.Break{Law: "STOMP-SEND-002", Reason: "a MESSAGE should carry the destination that its SEND named", Expected: sent, Seen: got, Symptom: monitor.RenamesDestination.For("(a name with unusual characters)").After(monitor.CompareText(monitor.HeaderValues, sent, got))}
 	switch {
 	case s.Version() != "1.2":
 		optional(s, b)

@@ -17,6 +17,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/cleanup"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
+	"github.com/assay/assay/conformance/stomptest/internal/probe"
 	"github.com/assay/assay/conformance/stomptest/internal/property"
 	"github.com/assay/assay/conformance/stomptest/internal/scripted"
 	"github.com/assay/assay/conformance/stomptest/internal/traits"
@@ -42,12 +43,13 @@ func settingGenerators(written []conformance.Case, features []*scenario.Scenario
 	ofFeatures.Name, ofFeatures.Title, ofFeatures.All, ofFeatures.AtOnce = "features", "features go on working with settings that should change nothing", nil, 12
 	ofFeatures.Wait = true
 	ofFeatures.Dimensions = settingDimensions(settings, func(in conformance.Instance, kind string) bool { return byID[in.Case.ID].Takes(kind) })
-	ofFeatures.Conditioned = func(f conformance.Finding, needs []triage.Need) conformance.Finding {
+	ofFeatures.OfCase = func(t *conformance.T, f conformance.Finding, choices map[string]vary.Text) []triage.Condition {
 		// The headline of a loss or a refusal is that of any session, so a condition has to name the feature.
-		if sc := byID[f.Check]; sc != nil && f.Kind != conformance.SymptomUnexpected {
-			needs = append(slices.Clip(needs), property.NeedOfFeature(sc))
+		sc := byID[f.Check]
+		if sc == nil || f.Kind == conformance.SymptomUnexpected {
+			return nil
 		}
-		return property.Conditioned(f, needs)
+		return triage.Compare(triage.Fails, withoutFeature(t, choices), property.NeedOfFeature(sc))
 	}
 	for _, sc := range features {
 		for i := range sc.Spellings {
@@ -178,4 +180,14 @@ func (f spelledFeature) awaitsMessageAt(line int) bool {
 	return slices.ContainsFunc(f.Steps, func(st scenario.Step) bool {
 		return st.Line == line && slices.ContainsFunc(st.Outcomes, func(o scenario.Outcome) bool { return o.Frame.Command == "MESSAGE" && o.Then == "" })
 	})
+}
+
+// withoutFeature returns what has come of the plainest session with each of the chosen settings.
+func withoutFeature(t *conformance.T, choices map[string]vary.Text) triage.Outcome {
+	for _, text := range choices {
+		if one, err := scenario.ParseSetting(string(text)); err != nil || probe.WhyUnusable(wire.NewClient(t), "", one) != "" {
+			return triage.Undecided
+		}
+	}
+	return triage.Passes
 }

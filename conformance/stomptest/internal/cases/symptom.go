@@ -77,7 +77,7 @@ var namedSymptoms = map[string]conformance.Symptom{
 	"error-lacks-receipt":      monitor.ErrorLacksReceipt,
 
 	"renames-destination": monitor.RenamesDestination,
-	"trims-destination":   monitor.RenamesDestination.For("when it has unusual characters").After(trims),
+	"trims-destination":   monitor.RenamesDestination.For("(a name with unusual characters)").After(trims),
 	"wrong-subscription":  monitor.At("subscription:", monitor.WrongSubscription),
 	"unknown-ack-mode":    monitor.At("ack:", accepts("a SUBSCRIBE with an unknown ack mode")),
 	"unsubscribes-others": harms(conformance.SymptomMissing, "", "UNSUBSCRIBE also ends the connection's other subscriptions"),
@@ -89,7 +89,7 @@ var namedSymptoms = map[string]conformance.Symptom{
 	"refuses-1.0-ack":          monitor.At("ACK", refuses("ACK", "Refuses a STOMP 1.0 ACK that has only a message-id header")),
 	"nack-covers-more":         monitor.NackCoversMore.After(monitor.AckIgnored),
 	"nack-in-1.0":              accepts("NACK in a STOMP 1.0 session"),
-	"shares-transaction-ids":   refuses("BEGIN", "Refuses a transaction id that another connection is using"),
+	"shares-transaction-ids":   judge.SharesTransactionIDs,
 	"commits-for-others":       harms(conformance.SymptomUnexpected, "COMMIT", "COMMIT also commits another connection's transaction of the same name"),
 	"commit-drops-ack":         monitor.CommitDropsAck,
 

@@ -87,7 +87,7 @@ func transactionCases() []conformance.Case {
 					requirePromptRedelivery(s)
 					s.Inconclusive("the control message was not redelivered in time, so the effect of the ACK cannot be seen")
 				}
-				s.Means(monitor.AckOutsideTx.If("the transaction is aborted")).Check(comeBack(s, q)["m"], "STOMP-TX-004", "an ACK in a transaction takes effect at COMMIT only; after ABORT the message is unacknowledged and redelivered like any other",
+				s.Means(monitor.AckOutsideTx.For("in spite of an ABORT")).Check(comeBack(s, q, "m")["m"], "STOMP-TX-004", "an ACK in a transaction takes effect at COMMIT only; after ABORT the message is unacknowledged and redelivered like any other",
 					"m redelivered", "m is gone: acknowledged in spite of ABORT")
 			}),
 		},
@@ -112,7 +112,7 @@ func transactionCases() []conformance.Case {
 					requirePromptRedelivery(s)
 					s.Inconclusive("the control message was not redelivered in time, so the effect of the ACK cannot be seen")
 				}
-				s.Means(monitor.AckOutsideTx.If("another transaction is committed")).Check(comeBack(s, q, "m1")["m1"], "STOMP-TX-004", "an ACK in a transaction takes effect at the COMMIT of that transaction only",
+				s.Means(monitor.AckOutsideTx.For("at the COMMIT of another transaction")).Check(comeBack(s, q, "m1")["m1"], "STOMP-TX-004", "an ACK in a transaction takes effect at the COMMIT of that transaction only",
 					"m1 redelivered", "m1 is gone: acknowledged without its COMMIT")
 			}),
 		},

@@ -63,7 +63,7 @@ func clientDecodeLineCases() []conformance.Case {
 						continue
 					}
 					// It took the CR away; that is known of peers that are meant for 1.2 as well.
-					strips := driver.Because(driver.TakesCRLF.Cause, driver.LosesData(conformance.SymptomTrimmed, "headers", "Strips CR from received header values in STOMP 1.0 and 1.1"))
+					strips := driver.Because(driver.TakesCRLF.Cause, driver.LosesData(conformance.SymptomTrimmed, "headers", "Strips CR from received header values in a session before STOMP 1.2"))
 					c.Tolerated(conformance.Break{
 						Law: "STOMP-FRAME-007", Reason: reason, Expected: fmt.Sprintf("%q", h.Value), Seen: h.Name + ":" + e.Headers[h.Name],
 						Symptom: strips.After(driver.TrimsValues),

@@ -19,6 +19,7 @@ type sighting struct {
 	*judge.Anomaly // nil: the play has shown none
 	ledger         *judge.Ledger
 	exchange       []conformance.Record
+	delivered      bool // the message of the marked step has arrived
 }
 
 // experiment returns what came of the marked step. lost is the time that has gone to plays which did not count.
@@ -33,6 +34,7 @@ func experiment(t *conformance.T, sc *scenario.Scenario, c judge.Class, wait tim
 			}
 			// A fault may itself leave a connection without answers, but not before its session is open.
 			void = x.noSession || x.StoodStill() && seen.Anomaly == nil
+			seen.delivered = c == judge.Undelivered && seen.Anomaly == nil && x.hasDelivered()
 			if seen.Anomaly != nil {
 				seen.ledger = x.ledger()
 				seen.exchange = x.exchange(seen.ledger, seen.Peer)
@@ -140,4 +142,11 @@ func (x *play) peer(l *judge.Ledger, name string) *judge.Peer {
 		return l.Peers[p.ID]
 	}
 	return nil
+}
+
+// hasDelivered reports whether the message of the marked step has arrived.
+func (x *play) hasDelivered() bool {
+	l := x.ledger()
+	sent := x.sentAs(l, marked(x.scenario))
+	return sent != nil && sent.ArrivalAt(func(*judge.Arrival) bool { return true }) != nil
 }

@@ -47,6 +47,8 @@ var sourceRules = []func(*inquiry) bool{
 // headlineRules finish the explanation, in this order.
 var headlineRules = []func(*inquiry){
 	(*inquiry).keepGeneratorsWords,
+	(*inquiry).followHeldMessages,
+	(*inquiry).nameSharedTransactionIDs,
 	(*inquiry).nameVersion,
 	(*inquiry).deferMonitoredFault,
 	(*inquiry).followBrokenFraming,
@@ -63,7 +65,9 @@ func Diagnose(t *conformance.T, attempt any) {
 		ledger := sync.OnceValue(a.Ledger)
 		t.Explain(func(t *conformance.T, f conformance.Finding) conformance.Explanation {
 			q := &inquiry{a: a, t: t, ledger: ledger, generated: a.Generated || a.Varied, f: f, x: a.Suspicions[f.Symptom]}
-			return q.answer()
+			e := q.answer()
+			e.Law = cmp.Or(e.Law, lawOfLoss(f))
+			return e
 		})
 	case judge.Stoppages:
 		t.Explain(func(t *conformance.T, f conformance.Finding) conformance.Explanation {

@@ -1,6 +1,7 @@
 package diagnosis
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -19,10 +20,12 @@ type minimiser struct {
 	kind  conformance.SymptomKind
 	wait  time.Duration
 	needs []need
+	// commands has, for each scenario that has failed, that of the step at fault. A refusal may move to another.
+	commands map[string]string
 }
 
 func newMinimiser(s *wire.Client, x *judge.Anomaly, played *scenario.Scenario) *minimiser {
-	m := &minimiser{Client: s, class: x.Class, kind: x.Kind, wait: s.Timing().Quiet + 4*s.Known.PerFrame}
+	m := &minimiser{Client: s, class: x.Class, kind: x.Kind, commands: map[string]string{}, wait: s.Timing().Quiet + 4*s.Known.PerFrame}
 	m.Shrinker = shrinkerOf(tidy(played))
 	m.Shrinker.Deadline = time.Now().Add(s.Timing().Case)
 	return m
@@ -36,6 +39,9 @@ func (m *minimiser) play(sc *scenario.Scenario, hasty bool) (triage.Outcome, *di
 	}
 	a, lost := experiment(m.T, sc, m.class, wait)
 	m.Shrinker.Deadline = m.Shrinker.Deadline.Add(lost)
+	if a.Anomaly != nil && a.Step != nil {
+		m.commands[bytesOf(sc)] = a.Step.Command
+	}
 	return triage.If(a.Anomaly != nil && a.Class == m.class && (m.class != judge.Malformed || a.Kind == m.kind)), &diagnosis{sighting: a}
 }
 
@@ -68,16 +74,17 @@ func (m *minimiser) recognise(known []*diagnosis) *diagnosis {
 }
 
 // minimise returns nil if the anomaly does not come again, or not reliably.
-func (m *minimiser) minimise() *diagnosis {
-	came := false
-	failure := triage.Failure[*scenario.Scenario, need, *diagnosis]{Input: m.Least, Play: m.play, Key: bytesOf, Confirmed: true}
+func (m *minimiser) minimise(command string) *diagnosis {
+	came := true
+	failure := triage.Failure[*scenario.Scenario, need, *diagnosis]{Input: m.Least, Play: m.play, Amounts: m.amounts, Key: bytesOf, Confirmed: true}
 	failure.Shrink = func(s *triage.Shrinker[*scenario.Scenario]) []need {
 		m.Shrinker.Shrinker, m.needs = s, nil
-		if came = m.dropSteps(); came {
-			m.dropFeatures()
-			m.dropSteps()
+		if came = m.dropSteps(); !came {
+			return nil
 		}
-		return m.needs
+		m.dropFeatures()
+		m.dropSteps()
+		return append(m.needs, m.stepNeeds(cmp.Or(m.commands[bytesOf(m.Least)], command))...)
 	}
 	// A busy target can be late with what is owed, which looks like the anomaly. The search is then made again more slowly.
 	for _, m.wait = range []time.Duration{m.wait, 4 * m.wait} {
@@ -87,14 +94,29 @@ func (m *minimiser) minimise() *diagnosis {
 			return nil
 		}
 		if d := failure.Evidence; learnt.Shrunk {
-			m.needs = learnt.Needs
-			d.needs = m.conclude(d.Anomaly)
+			m.Least = failure.Input
+			d.needs, d.earned = worthNaming(learnt.Needs, m.Least, d.Step.Command), learnt.Conditions
 			m.blameEarlierFrame(d)
-			d.narrow = m.sparesItsClass(d)
+			d.narrow, d.heldBack = m.sparesItsClass(d), m.comesBehindAnother()
 			return d
 		}
 	}
 	return nil
+}
+
+// comesBehindAnother reports whether a message that has stayed away arrives once a further one is sent to its destination.
+func (m *minimiser) comesBehindAnother() bool {
+	target := marked(m.Least)
+	if m.class != judge.Undelivered || target == nil || target.Frame.Value("transaction") != nil {
+		return false
+	}
+	further := m.WithProfile(wire.NewFrame("SEND", "destination", target.Frame.Get("destination")).Carrying("later"))
+	sc := *m.Least
+	sc.Steps = append(slices.Clip(sc.Steps), scenario.Step{
+		Line: sc.Steps[len(sc.Steps)-1].Line + 1, Of: target.Of, Frame: literalFrame(further), Packing: scenario.Packing{Version: target.Packing.Version},
+	})
+	seen, _ := experiment(m.T, &sc, judge.Undelivered, m.wait)
+	return seen.delivered
 }
 
 // dropSteps reports whether the anomaly came at all.
@@ -128,7 +150,7 @@ func (m *minimiser) blameEarlierFrame(d *diagnosis) {
 		}
 	})
 	if outcome, other := m.play(sc, true); outcome == triage.Fails {
-		other.Symptom, other.needs, other.stopsAt = d.Symptom, d.needs, other.UnconfirmedBefore()
+		other.Symptom, other.needs, other.earned, other.stopsAt = d.Symptom, d.needs, d.earned, other.UnconfirmedBefore()
 		*d = *other
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance/internal/scenario"
+	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/stomptest/internal/judge"
 	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/validity"
@@ -23,13 +24,15 @@ func formNeed(f traits.Form) need {
 
 // A need is a feature of an exchange without which an anomaly does not show.
 type need struct {
-	when    string               // as a clause of the headline
-	family  string               // needs that one fault would share
-	laws    []string             // starts of the ids of the laws about it, without STOMP-; the first is a whole one
-	remove  func(*scenario.Step) // takes it out of a step; a Line of 0 drops the step
-	refines string               // the family that it says more exactly
-	follows string               // the family of a more basic fault that would need it too
-	quotes  string               // the name of the part whose text it quotes, for want of a class
+	when   string               // as a clause of the headline
+	family string               // needs that one fault would share
+	laws   []string             // starts of the ids of the laws about it, without STOMP-; the first is a whole one
+	remove func(*scenario.Step) // takes it out of a step; a Line of 0 drops the step
+	// control takes the place of remove for a need of the least scenario as a whole, such as a number of frames.
+	control *scenario.Scenario
+	refines string // the family that it says more exactly
+	follows string // the family of a more basic fault that would need it too
+	quotes  string // the name of the part whose text it quotes, for want of a class
 
 	since11      bool // its first law does not hold for 1.0
 	spelling     bool // it is in how frames are written, not in what they say
@@ -38,9 +41,12 @@ type need struct {
 	weak         bool // it is worth naming only if nothing else is
 }
 
+// Needs describes the feature.
+func (n need) Needs() []triage.Need { return []triage.Need{{When: n.when, Family: n.family}} }
+
 func (n need) Without(sc *scenario.Scenario) (*scenario.Scenario, bool) {
-	if n.remove == nil {
-		return sc, false
+	if n.control != nil {
+		return n.control, true
 	}
 	less := changed(sc, n.remove)
 	return less, less != nil
@@ -214,7 +220,10 @@ func (m *minimiser) dropHeaders() {
 	optional := func(st *scenario.Step, h scenario.Header) bool { return editable(*st) && m.optional(st, headerOf(h)) }
 	names := m.DropHeaders(optional)
 	if len(names) > 3 {
-		m.needs = append(m.needs, need{when: fmt.Sprintf("a frame has %d user headers or more", len(names)), family: m.size("header list"), laws: []string{"SEND-003", "LIMIT"}, since11: true})
+		m.needs = append(m.needs, need{
+			when: fmt.Sprintf("a frame has %d user headers or more", len(names)), family: m.size("header list"), laws: []string{"SEND-003", "LIMIT"},
+			since11: true, remove: DroppingHeaders(optional, names[len(names)-1]),
+		})
 		return
 	}
 	for _, name := range names {
@@ -245,68 +254,4 @@ func (m *minimiser) dropHeaders() {
 var ownHeaderLaws = map[string][]string{
 	"content-length": {"SEND-004", "BODY", "HDR-011"}, "content-type": {"SEND-004", "HDR-014"}, "receipt": {"RECEIPT-001", "RECEIPT", "DISCONNECT-003"},
 	"heart-beat": {"CONNECT-007", "HEARTBEAT", "WS-004"}, "subscription": {"SUBSCRIBE-010", "SUBSCRIBE-002"}, "message-id": {"SUBSCRIBE-010"},
-}
-
-// conclude returns the needs worth naming, and adds the frames that the least scenario has beyond the obvious ones.
-func (m *minimiser) conclude(a *judge.Anomaly) []need {
-	needs, command := m.needs, a.Step.Command
-	has := func(family string) bool {
-		return slices.ContainsFunc(needs, func(n need) bool { return n.family == family })
-	}
-	// A feature may have seemed needed because of the target's state, and have gone since with the frame that had it.
-	needs = slices.DeleteFunc(needs, func(n need) bool { return n.remove != nil && !slices.ContainsFunc(m.Least.Steps, n.in) })
-	// What the command cannot be sent without is no news.
-	needs = slices.DeleteFunc(needs, func(n need) bool {
-		return n.family == "transaction" && slices.Equal(commandLaws[command], []string{"TX"})
-	})
-	if slices.ContainsFunc(needs, func(n need) bool { return !n.weak && !n.session && !n.spelling }) {
-		needs = slices.DeleteFunc(needs, func(n need) bool { return n.weak })
-	}
-	counts := map[string]int{}
-	for _, st := range m.Least.Steps {
-		name := st.Frame.Command
-		if _, known := validity.CommandHeaders[name]; st.Ends() {
-			name = "leaving"
-		} else if st.Packing.Invalid != nil || !known && name != "CONNECT" {
-			name = "invalid"
-		}
-		counts[name]++
-	}
-	counts[command]--
-	add := func(n int, family, when string, laws ...string) {
-		if n > 0 {
-			needs = append(needs, need{when: when, family: family, laws: laws, session: true})
-		}
-	}
-	if !has("packed") && !has("EOL") && counts["ACK"]+counts["NACK"] == 0 {
-		if command == "SEND" {
-			counts["SEND"]++
-		}
-		add(counts["SEND"]-1, severalMessages, fmt.Sprintf("%d messages are sent", counts["SEND"]))
-	}
-	if command == "SUBSCRIBE" {
-		counts["SUBSCRIBE"]++
-	}
-	add(counts["SUBSCRIBE"]-1, "several subscriptions", fmt.Sprintf("%d subscriptions are made", counts["SUBSCRIBE"]))
-	for _, other := range []string{"UNSUBSCRIBE", "ACK", "NACK", "ABORT", "DISCONNECT"} {
-		when := withArticle(other) + " is also sent"
-		if other == command {
-			when = "it follows another " + other
-		}
-		add(counts[other], other, when, append(commandLaws[other], "RECEIPT-002")...)
-	}
-	if command == "BEGIN" {
-		counts["BEGIN"]++
-	}
-	add(counts["BEGIN"]-1, "several transactions", "there is another transaction", "TX")
-	add(counts["leaving"], "leaving", "a client closes its connection", "DISCONNECT", "TX-005", "RECEIPT-002", "SUBSCRIBE-008")
-	add(counts["invalid"], "invalid frame", "an invalid frame follows")
-	// The probe has seen a plain message arrive, so a bare "does not deliver" would be untrue.
-	at := func(command string) int {
-		return slices.IndexFunc(m.Least.Steps, func(st scenario.Step) bool { return st.Frame.Command == command })
-	}
-	if len(needs) == 0 && m.class == judge.Undelivered && at("SEND") >= 0 && at("SEND") < at("SUBSCRIBE") {
-		add(1, "early SEND", "it is sent before the queue has a subscriber")
-	}
-	return needs
 }

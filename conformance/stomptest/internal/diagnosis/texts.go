@@ -1,12 +1,14 @@
 package diagnosis
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"github.com/assay/assay/conformance/internal/scenario"
+	"github.com/assay/assay/conformance/internal/shrink"
 	"github.com/assay/assay/conformance/internal/triage"
-	"github.com/assay/assay/conformance/internal/vary"
+	"github.com/assay/assay/conformance/internal/words"
 	"github.com/assay/assay/conformance/stomptest/internal/grammar"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -95,7 +97,7 @@ func (m *minimiser) reduceTexts(p textPlace) {
 	texts := p.in(m.Least)
 	// What differed must still differ: two receipts, say.
 	plain := func(text string) string { return p.plain + strings.Repeat("s", slices.Index(texts, text)) }
-	if m.rewrite(m.Least, p, plain) || m.reduceLength(p, texts) {
+	if m.rewrite(m.Least, p, plain) || m.reduceLength(p, texts) || m.reduceRelated(p, texts) {
 		return
 	}
 	for _, text := range texts {
@@ -118,6 +120,32 @@ func (m *minimiser) reduceTexts(p textPlace) {
 	}
 }
 
+// reduceRelated reports whether the anomaly needs only that two texts are related. Tried one by one, each would seem needed as it is.
+func (m *minimiser) reduceRelated(p textPlace, texts []string) bool {
+	from := m.Least
+	both := func(a, b, first, second string) func(string) string {
+		return func(text string) string { return cmp.Or(map[string]string{a: first, b: second}[text], text) }
+	}
+	for _, rel := range words.Relations {
+		for _, a := range texts {
+			for _, b := range texts {
+				// Unrelated texts are the control, and stay if the anomaly does.
+				if a == b || !rel.Holds(a, b) || !m.rewrite(from, p, both(a, b, rel.A, rel.B)) || m.rewrite(from, p, both(a, b, "d", rel.B)) {
+					m.Least = from
+					continue
+				}
+				n := need{when: p.Name + " " + rel.Verb + " another", family: "similar ids", remove: p.each(exchanging(rel.A, "d"))}
+				if p.subject == monitor.HeaderNames {
+					n.laws = []string{"SEND-003", "HDR-006"}
+				}
+				m.needs = append(m.needs, n)
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // reduceLength reports whether only the length of the texts matters. It cuts them all at once, since a limit may be on their sum.
 func (m *minimiser) reduceLength(p textPlace, texts []string) bool {
 	const short = 16
@@ -129,7 +157,7 @@ func (m *minimiser) reduceLength(p textPlace, texts []string) bool {
 		m.Least = from
 		return false
 	}
-	least := vary.Least(short, longest, shows)
+	least := shrink.Least(short, longest, shows)
 	n := m.needOf(p, p.Length(least, shows), "")
 	shows(least)
 	n.family, n.laws = m.size("header"), []string{"SEND-003", "LIMIT"}

@@ -10,7 +10,6 @@ import (
 
 	"github.com/assay/assay/conformance/internal/shrink"
 	"github.com/assay/assay/conformance/internal/triage"
-	"github.com/assay/assay/conformance/internal/vary"
 )
 
 // plain is the text that has no trait.
@@ -24,7 +23,7 @@ func (p Part) Reduce(text string, shows func(string) bool) (least string, needs 
 	}
 	ofLength := func(n int) bool { return shows(strings.Repeat(plain, n)) }
 	if len(text) > 1 && ofLength(len(text)) {
-		n := vary.Least(1, len(text), ofLength)
+		n := shrink.Least(1, len(text), ofLength)
 		return strings.Repeat(plain, n), []Trait{p.Length(n, ofLength)}
 	}
 	var spared []string

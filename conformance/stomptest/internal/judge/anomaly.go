@@ -338,7 +338,7 @@ func (l *Ledger) judgeHeader(a *Arrival, name string) *Anomaly {
 		}
 		return nil
 	}
-	found.Symptom = monitor.CompareHeader(codec.Header{Name: name, Value: value}, a.Frame, a.Peer.Conn.Version)
+	found.Symptom = monitor.CompareHeader(codec.Header{Name: name, Value: value}, a.Frame, a.Peer.Conn.Version, a.Of.Headers...)
 	if !sentOne || found.Kind == "" {
 		return nil
 	}

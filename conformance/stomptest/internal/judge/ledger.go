@@ -260,3 +260,16 @@ func (l *Ledger) Arrival(f *codec.Frame) *Arrival {
 	}
 	return nil
 }
+
+// IsOverdue reports whether a message is owed to a connection, and has not arrived there.
+func (l *Ledger) IsOverdue(s *Sent) bool {
+	if s.Command != "SEND" || traits.Synchronises(&s.Frame) {
+		return false
+	}
+	for _, p := range l.Peers {
+		if l.owed(s, p) && s.ArrivalAt(func(a *Arrival) bool { return a.Peer == p }) == nil {
+			return true
+		}
+	}
+	return false
+}

@@ -18,3 +18,9 @@ const OfUser = "scenario"
 const SizeLimit = "limit"
 
 var StopsWorking = monitor.Fault(conformance.SymptomMissing, "", conformance.LosesData, "A destination stops working after its last subscriber has left")
+
+// HoldsBack is the symptom of a message that stays away until a later one is sent.
+var HoldsBack = monitor.Fault(conformance.SymptomMissing, "", conformance.LosesData, "Holds a message back until another one follows it")
+
+// SharesTransactionIDs is the symptom of a target that refuses a BEGIN for what another connection has begun.
+var SharesTransactionIDs = monitor.Fault(conformance.SymptomRefused, "BEGIN", conformance.RefusesValid, "Refuses a transaction id that another connection is using")

@@ -35,8 +35,9 @@ var LastHeaderWins = conformance.Symptom{
 func CompareBody(sent, got string) conformance.Symptom { return CompareText(Bodies, sent, got) }
 
 // CompareHeader classifies what became of a header in a frame that was read by the rules of version. The symptom is zero if the
-// header is there as it was sent. got.Raw may be empty.
-func CompareHeader(sent Header, got *codec.Frame, version string) conformance.Symptom {
+// header is there as it was sent. got.Raw may be empty. beside are the other headers that were sent with it, none of which
+// can be this one under a changed name.
+func CompareHeader(sent Header, got *codec.Frame, version string, beside ...Header) conformance.Symptom {
 	value, found := got.Lookup(sent.Name)
 	if found && value == sent.Value {
 		return conformance.Symptom{}
@@ -60,7 +61,7 @@ func CompareHeader(sent Header, got *codec.Frame, version string) conformance.Sy
 		}
 	}
 	for _, h := range got.Headers {
-		if found || h.Value != sent.Value && CompareText(HeaderValues, sent.Value, h.Value).Kind == conformance.SymptomChanged {
+		if found || slices.Contains(beside, h) || h.Value != sent.Value && CompareText(HeaderValues, sent.Value, h.Value).Kind == conformance.SymptomChanged {
 			continue
 		}
 		// The header may be there under a changed name.

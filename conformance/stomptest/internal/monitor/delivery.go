@@ -183,7 +183,7 @@ func (m *Monitor) judgeHeaders(d delivery) {
 	for _, s := range d.msg.sends {
 		headers, fit := m.missing(s, d)
 		for _, h := range headers {
-			if recognisable(CompareHeader(h, d.Frame, d.on.version)) {
+			if recognisable(CompareHeader(h, d.Frame, d.on.version, s.Headers...)) {
 				fit++
 			}
 		}
@@ -205,7 +205,7 @@ func (m *Monitor) arrivedIntact(d delivery, withHeaders bool) {
 }
 
 func (m *Monitor) reportHeader(d delivery, s *send, h codec.Header) {
-	symptom := CompareHeader(h, d.Frame, d.on.version)
+	symptom := CompareHeader(h, d.Frame, d.on.version, s.Headers...)
 	first := d.msg.intact
 	again := first.Frame != nil && d.msg.count == 1 && (d.Get("redelivered") == "true" || d.Get("message-id") == first.Get("message-id") || m.complete())
 	// A subscription that was there beside the first gets a copy, and no redelivery.

@@ -113,15 +113,17 @@ const redeliveryFamily = "redeliveries"
 
 // restate replaces the needs that only say how a message was made to come again, if it came intact and was then damaged. A NACK, an
 // UNSUBSCRIBE and a lost connection would otherwise make three defects of one.
-func (r redeliveries) restate(needs []feature, f conformance.Finding) []feature {
+func (r redeliveries) restate(needs []feature, f conformance.Finding) ([]feature, []triage.Condition) {
 	if r.intact == 0 || f.Timed || f.Kind == conformance.SymptomRefused || f.Kind == conformance.SymptomDuplicate {
-		return needs
+		return needs, nil
 	}
 	again := feature{Need: triage.Need{When: "a message is redelivered", Family: redeliveryFamily, Character: true}}
 	if r.intact > 1 {
 		again.When += fmt.Sprintf(" %d times", r.intact)
 	}
-	return append([]feature{again}, slices.DeleteFunc(slices.Clone(needs), func(need feature) bool { return need.inStepName || need.weak })...)
+	firstDelivery := triage.If(r.intact == 0)
+	return append([]feature{again}, slices.DeleteFunc(slices.Clone(needs), func(need feature) bool { return need.inStepName || need.weak })...),
+		triage.Compare(triage.Fails, firstDelivery, again.Need)
 }
 
 // mayExplain reports whether damage at a redelivery could look like the finding. An emptied message passes for one that was sent empty.

@@ -152,7 +152,7 @@ func (x *search) failsAged(s basicSession, want agedFailure) bool {
 			return !slices.ContainsFunc(o.found, func(other conformance.Finding) bool { return other.Base() == f.Base() })
 		}
 		if slices.Contains(want.Headlines, f.Base()) && !slices.ContainsFunc(outcomes, lacks) {
-			f = aged(f, "once the broker has had "+describeAge(want.Age))
+			f = aged(f, triage.Need{Lead: "once", When: "the broker has had " + describeAge(want.Age)})
 			f.Always = true // so that it explains the cases that have met the old broker
 			if found != nil {
 				f.Cause = found[0].Cause
@@ -169,12 +169,12 @@ func (x *search) failsAged(s basicSession, want agedFailure) bool {
 	return true
 }
 
-// aged puts an age into the headline of a finding. Its reason and its cause have none, since baselines know it by those.
-func aged(f conformance.Finding, when string) conformance.Finding {
+// aged puts an age into the headline of a finding whose session has worked on the younger broker. Its reason and its cause have none, since baselines know it by those.
+func aged(f conformance.Finding, age triage.Need) conformance.Finding {
 	f.Reason += ", however long the broker has been in use"
 	f.Cause, f.ExplainedBy = f.Base()+" needs age", ""
-	f.Symptom = f.For(when)
-	f.Conditional, f.OnlyExample = true, false
+	f.Symptom = triage.Under(f.For(""), triage.Compare(triage.Fails, triage.Passes, age))
+	f.OnlyExample = false
 	return f
 }
 

@@ -25,6 +25,8 @@ type feature struct {
 
 func (f feature) Without(moves []move) ([]move, bool) { return f.remove(moves), f.in(moves) }
 
+func (f feature) Needs() []triage.Need { return []triage.Need{f.Need} }
+
 // ofMoves returns the feature that any move has which remove changes.
 func ofMoves(when, family string, laws []string, remove func(*move)) feature {
 	f := feature{Need: triage.Need{When: when, Family: family}}

@@ -278,7 +278,7 @@ func (x *search) reportGrown(want grownFailure, g *growth) (shows bool) {
 	if want.Racy {
 		f = counterexample{Racy: true}.name(f)
 	} else {
-		f = aged(f, fmt.Sprintf("after about %d %s in one session", want.Count, want.Of))
+		f = aged(f, triage.Need{Lead: "after", When: fmt.Sprintf("about %d %s in one session", want.Count, want.Of)})
 	}
 	if want.Racy || want.Count < mostMessages {
 		f.Symptom = f.After(plain) // other generators get that far too

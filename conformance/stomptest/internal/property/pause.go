@@ -121,7 +121,7 @@ func (x *search) exploreSlowly() bool {
 	sessions = sessions[:min(len(sessions), x.shared.Parallel, x.t.Sessions(len(sessions)))]
 	var (
 		wg     sync.WaitGroup
-		failed atomic.Pointer[outcome]
+		failed atomic.Pointer[pausedFailure]
 		all    [][]move
 	)
 	for i, seconds := range pauses {
@@ -134,8 +134,8 @@ func (x *search) exploreSlowly() bool {
 			all = append(all, moves)
 			wg.Go(func() {
 				o := x.playOn(moves, false, false, func() bool { return failed.Load() != nil })
-				if len(o.found) > 0 && x.needsPause(o) {
-					failed.CompareAndSwap(nil, new(o))
+				if conditions := x.needsPause(o); conditions != nil {
+					failed.CompareAndSwap(nil, &pausedFailure{o, conditions})
 				}
 				x.mu.Lock()
 				defer x.mu.Unlock()
@@ -147,9 +147,15 @@ func (x *search) exploreSlowly() bool {
 	x.t.Played(all)
 	o := failed.Load()
 	if o != nil {
-		x.reportSlow(*o, began.Add(x.t.Deadline()-x.t.Timing().Case))
+		x.reportSlow(o.outcome, o.conditions, began.Add(x.t.Deadline()-x.t.Timing().Case))
 	}
 	return o != nil
+}
+
+// A pausedFailure is one that needs the pause of its session.
+type pausedFailure struct {
+	outcome
+	conditions []triage.Condition
 }
 
 // showsAgain plays other moves, and reports whether they fail as an outcome has.
@@ -160,9 +166,9 @@ func (x *search) showsAgain(o outcome, moves []move) (outcome, bool) {
 }
 
 // needsPause leaves a failure to the other generators if they know it, or if it shows with a mere moment in place of the pause.
-func (x *search) needsPause(o outcome) bool {
-	if !o.paused || x.isKnown(o.found[0], o.moves) {
-		return false
+func (x *search) needsPause(o outcome) []triage.Condition {
+	if len(o.found) == 0 || !o.paused || x.isKnown(o.found[0], o.moves) {
+		return nil
 	}
 	// A race that has nothing to do with the pause may pass a few controls by luck.
 	passed := make([]bool, triage.RacyPlays)
@@ -170,13 +176,14 @@ func (x *search) needsPause(o outcome) bool {
 		control, shows := x.showsAgain(o, changed(o.moves, instead(opPause, opWatch)))
 		passed[i] = !shows && control.ended
 	})
-	return !slices.Contains(passed, false)
+	at := slices.IndexFunc(o.moves, func(m move) bool { return m.Op == opPause })
+	need := triage.Need{When: fmt.Sprintf("the connections have been idle for %d s", o.moves[at].Seconds), Family: "pause"}
+	return triage.Compare(triage.Fails, triage.If(slices.Contains(passed, false)), need)
 }
 
 // reportSlow shrinks a session in two steps, since each takes a pause: it leaves out each move, side by side, and then all that were not needed.
-func (x *search) reportSlow(o outcome, deadline time.Time) {
+func (x *search) reportSlow(o outcome, conditions []triage.Condition, deadline time.Time) {
 	at := slices.IndexFunc(o.moves, func(m move) bool { return m.Op == opPause })
-	need := triage.Need{When: fmt.Sprintf("the connections have been idle for %d s", o.moves[at].Seconds), Family: "pause"}
 	if x.t.Input() == nil && !x.shared.Listed(o.found[0]) && time.Until(deadline) > 2*(pausesIn(o.moves)+x.t.Timing().Reply) {
 		needed := slices.Clone(o.moves)
 		triage.SideBySide(len(o.moves)-1, len(o.moves), func(i int) {
@@ -189,5 +196,5 @@ func (x *search) reportSlow(o outcome, deadline time.Time) {
 		}
 	}
 	f := o.found[0]
-	x.report(counterexample{Moves: o.moves, Law: f.Law, Base: f.Base(), Needs: []triage.Need{need}, Timed: f.Timed}, o.res, f)
+	x.report(counterexample{Moves: o.moves, Law: f.Law, Base: f.Base(), Needs: conditions, Timed: f.Timed}, o.res, f)
 }

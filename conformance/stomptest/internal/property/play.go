@@ -2,7 +2,9 @@ package property
 
 import (
 	"cmp"
+	"context"
 	"slices"
+	"strings"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
@@ -11,6 +13,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/judge"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 // An outcome is what came of a session.
@@ -27,6 +30,7 @@ type outcome struct {
 	playedAll      bool
 	settingsMatter bool // the session has broken a condition of its settings, and shows nothing
 	redeliveries   redeliveries
+	largestWrite   int // bytes
 }
 
 // whyUnfinished says what stopped a session before its end.
@@ -118,7 +122,7 @@ func (x *search) playOn(moves []move, hasty, reuses bool, needless func() bool) 
 	if d.interpreted {
 		o.found = slices.DeleteFunc(o.found, func(found conformance.Finding) bool { return found.Law == headersLaw })
 	}
-	o.paused, o.redeliveries = !d.resumed.IsZero(), d.redeliveries
+	o.paused, o.redeliveries, o.largestWrite = !d.resumed.IsZero(), d.redeliveries, d.s.Record().LargestWrite()
 	if why := d.excused(); why != "" {
 		o.found, o.over = nil, why
 	}
@@ -128,13 +132,31 @@ func (x *search) playOn(moves []move, hasty, reuses bool, needless func() bool) 
 	if len(o.found) == 0 {
 		d.giveBack()
 	}
-	if f := d.judge.found; f != nil && f.ofFraming {
-		o.ofFraming = true
-		if plain := x.play(changed(moves, func(m *move) { m.Framing = "" }), hasty); !plain.ended {
+	if f := d.judge.found; f != nil && (f.ofFraming || f.law == judge.RefusalLaw) {
+		o.ofFraming = f.ofFraming
+		if f.ofFraming && !x.play(changed(moves, func(m *move) { m.Framing = "" }), hasty).ended || x.isOverLimit(o.largestWrite) {
 			o.found = slices.DeleteFunc(o.found, func(found conformance.Finding) bool { return found.Law == f.law })
 		}
 	}
 	return o
+}
+
+// isOverLimit reports whether the target has a limit on sizes, and takes no plain message as large as a write. The limit may be on all
+// that is written at once, and the cases about limits judge how it is kept.
+func (x *search) isOverLimit(written int) (refused bool) {
+	if x.maxBody == 0 || written <= x.maxBody {
+		return false
+	}
+	x.t.Try(func(_ context.Context, t *conformance.T) {
+		s := wire.NewClient(t)
+		if p := s.TrySession("limit"); p != nil {
+			sink := s.Sink()
+			s.MayHold(sink)
+			o := p.Ask(wire.NewFrame("SEND", "destination", sink).Carrying(strings.Repeat("a", written)))
+			refused = o.Frame == nil && !o.Timed
+		}
+	})
+	return refused
 }
 
 // report records the departure of a dialogue, if it has one. The monitor adds its findings when the trial ends.

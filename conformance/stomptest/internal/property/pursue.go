@@ -50,12 +50,12 @@ func (x *search) isKnown(f conformance.Finding, moves []move) bool {
 
 // A counterexample is the least session that shows a failure, as a replay file holds it.
 type counterexample struct {
-	Moves []move        `json:"moves"`
-	Law   string        `json:"law,omitempty"`
-	Base  string        `json:"headline,omitempty"` // without its conditions
-	Needs []triage.Need `json:"needs,omitempty"`
-	Racy  bool          `json:"racy,omitempty"`  // the same moves do not always show it
-	Timed bool          `json:"timed,omitempty"` // it is a silence
+	Moves []move             `json:"moves"`
+	Law   string             `json:"law,omitempty"`
+	Base  string             `json:"headline,omitempty"` // without its conditions
+	Needs []triage.Condition `json:"needs,omitempty"`
+	Racy  bool               `json:"racy,omitempty"`  // the same moves do not always show it
+	Timed bool               `json:"timed,omitempty"` // it is a silence
 	// Suspect is a family that the failure seems to need. It groups the finding with others, and is too weak for the headline.
 	Suspect string `json:"suspect,omitempty"`
 }
@@ -71,8 +71,9 @@ func (x *search) failureOf(o outcome) *failure {
 	first := o.found[0]
 	f := &failure{
 		Input: o.moves, Evidence: o, Control: x.paddedWithout, Heavy: func(moves []move) bool { return !cheap(moves) },
-		Shrink: func(s *triage.Shrinker[[]move]) []feature { return shrinker{s, x.abilities}.reduce() },
-		Budget: time.Until(x.shared.ShrinkUntil(first, x.t.Timing().Case)), Plays: steadyPlays, AtOnce: x.t.Parallel(),
+		Shrink:  func(s *triage.Shrinker[[]move]) []feature { return shrinker{s, x.abilities}.reduce() },
+		Amounts: x.amounts,
+		Budget:  time.Until(x.shared.ShrinkUntil(first, x.t.Timing().Case)), Plays: steadyPlays, AtOnce: x.t.Parallel(),
 		Races: !x.sample && !o.ofFraming, Timed: first.Timed,
 	}
 	f.Play = func(moves []move, hasty bool) (triage.Outcome, outcome) {
@@ -149,7 +150,7 @@ func (x *search) pursue(o outcome) (reported bool) {
 		return false
 	}
 	release(needs, true)
-	var ofSettings []feature
+	var ofSettings []triage.Condition
 	if x.settings != nil && (x.sample || sendsSettings(f.Input)) {
 		if ofSettings = x.settingsNeeded(f, learnt); ofSettings == nil {
 			x.t.Note("not seen to need a setting", "%s", finding.Base())
@@ -161,7 +162,7 @@ func (x *search) pursue(o outcome) (reported bool) {
 	}
 	found := counterexample{Moves: f.Input, Law: finding.Law, Base: finding.Base(), Racy: !steady, Timed: finding.Timed}
 	if steady {
-		found.Needs = worthNaming(f.Evidence.redeliveries.restate(needs, finding), finding)
+		found.Needs = x.conditionsOf(f, learnt, needs)
 	} else if learnt.Shows == triage.Sometimes {
 		found.Suspect = x.suspectedCharacter(f)
 	}
@@ -172,7 +173,7 @@ func (x *search) pursue(o outcome) (reported bool) {
 		found.Needs = triage.Unnamed(found.Needs)
 	}
 	if ofSettings != nil {
-		found.Needs, found.Suspect = append(worthNaming(ofSettings, finding), besideSettings(found.Needs, f.Input)...), ""
+		found.Needs, found.Suspect = append(ofSettings, besideSettings(found.Needs, f.Input)...), ""
 	}
 	var all []triage.Need
 	for _, need := range needs {
@@ -183,6 +184,21 @@ func (x *search) pursue(o outcome) (reported bool) {
 	}
 	x.report(found, f.Evidence.res, finding)
 	return true
+}
+
+// conditionsOf returns those of a steady failure that are worth naming.
+func (x *search) conditionsOf(f *failure, learnt triage.Result[feature], needs []feature) []triage.Condition {
+	finding, earned := f.Evidence.found[0], learnt.Conditions
+	if len(needs) == 1 && needs[0].Family == manyFrames.Family {
+		// Each suspect has had a control with as many frames. This one has fewer.
+		for _, suspect := range learnt.Suspects {
+			if earned = f.Contrast(x.possible(suspect.remove(f.Input)), manyFrames.Need); earned != nil {
+				break
+			}
+		}
+	}
+	needs, again := f.Evidence.redeliveries.restate(needs, finding)
+	return triage.Select(slices.Concat(earned, again), worthNaming(needs, finding))
 }
 
 // mayBeBacklog reports whether an answer is missing behind so many SUBSCRIBEs that the load of other sessions can decide whether it comes
@@ -326,7 +342,7 @@ func (c counterexample) name(f conformance.Finding) conformance.Finding {
 // delivery is then lost, comes again or cannot be acknowledged depends on the ack mode and on the next frame.
 func (c counterexample) spoiltByCommit(f conformance.Finding) bool {
 	ack := slices.IndexFunc(c.Moves, func(m move) bool { return m.Op == opAck && m.Tx > 0 })
-	if ack < 0 || c.Racy || slices.ContainsFunc(c.Needs, func(n triage.Need) bool { return n.Of != "" || n.Character || IsOfSetting(n) }) {
+	if ack < 0 || c.Racy || slices.ContainsFunc(triage.Needs(c.Needs), func(n triage.Need) bool { return n.Of != "" || n.Character || IsOfSetting(n) }) {
 		return false
 	}
 	kinds := []conformance.SymptomKind{conformance.SymptomMissing, conformance.SymptomDuplicate, conformance.SymptomRefused}
@@ -336,7 +352,7 @@ func (c counterexample) spoiltByCommit(f conformance.Finding) bool {
 
 // faultsBehindRefusal returns the faults by which an earlier frame of the least session would have made a later one invalid.
 func (c counterexample) faultsBehindRefusal() (faults []conformance.Symptom) {
-	for _, need := range c.Needs {
+	for _, need := range triage.Needs(c.Needs) {
 		faults = append(faults, monitor.NotCarriedOut(need.Family)...)
 	}
 	if !c.Racy && repeats(opAck, opNack).in(c.Moves) > 1 {

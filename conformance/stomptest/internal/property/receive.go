@@ -6,6 +6,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 // await reads connection c, and no other, until the receipt of that id came.
@@ -65,7 +66,7 @@ func (d *dialogue) judgeRefusal(p *check.Conn, seen string) {
 		d.judge.found = &departure{law: r.Law, reason: r.Reason, expected: r.Expected, seen: r.Seen, timed: r.Timed, loose: r.Loose, symptom: r.Why()}
 	case d.flooder != nil && p != d.flooder && d.resumed.IsZero():
 		d.judge.found = d.endedInFlood(p, seen)
-	case how.law != "":
+	case how.law != "" && !(wire.Reply{Code: p.Socket.CloseCode()}).TooBig():
 		d.judge.found = &departure{law: how.law, reason: how.reason, expected: "the session goes on", seen: seen, symptom: monitor.EndsSession, ofFraming: true}
 	}
 }

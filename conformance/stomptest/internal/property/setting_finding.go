@@ -36,15 +36,15 @@ func IsOfSetting(n triage.Need) bool { return strings.HasPrefix(n.Family, settin
 
 // Conditioned is [triage.Conditioned] for a finding that may need settings. Such a finding does not show without them, so no defect of
 // plain sessions explains it. STOMP does not define them, so it is a fail only if a message is lost or comes twice.
-func Conditioned(f conformance.Finding, needs []triage.Need) conformance.Finding {
+func Conditioned(f conformance.Finding, conditions []triage.Condition) conformance.Finding {
 	var families []string
 	var singly []conformance.Symptom
-	for _, n := range needs {
+	for _, n := range triage.Needs(conditions) {
 		if IsOfSetting(n) {
 			families, singly = append(families, n.Family), append(singly, conformance.Symptom{Cause: "needs " + n.Family})
 		}
 	}
-	f = triage.Conditioned(f, needs)
+	f = triage.Conditioned(f, conditions)
 	if families == nil || f.Consequence == conformance.Crashes {
 		return f
 	}

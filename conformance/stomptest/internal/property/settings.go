@@ -278,14 +278,14 @@ func (s scene) endingAckedSubscriptions() (moves []move) {
 const racePlays, leastRaces = 2 * triage.RacyPlays, 6
 
 // settingsNeeded returns the settings of a least session without each of which its failure does not show.
-func (x *search) settingsNeeded(f *failure, learnt triage.Result[feature]) (needed []feature) {
+func (x *search) settingsNeeded(f *failure, learnt triage.Result[feature]) (needed []triage.Condition) {
 	switch learnt.Shows {
 	case triage.Always:
 		if !slices.ContainsFunc(learnt.Needs, isOfSetting) {
 			return nil
 		}
-		// One whose control was not decided is named too, or the headline would blame the others for more than they do.
-		return settingFeatures(f.Input)
+		// One whose control was not decided stays unnamed, so that the headline does not blame the others for more than they do.
+		return triage.Select(learnt.Conditions, worthNaming(settingFeatures(f.Input), f.Evidence.found[0]))
 	case triage.Never:
 		return nil
 	}
@@ -293,18 +293,20 @@ func (x *search) settingsNeeded(f *failure, learnt triage.Result[feature]) (need
 		return nil
 	}
 	for _, need := range settingFeatures(f.Input) {
-		if control := *f; control.Count(2*racePlays, need.remove(f.Input), false) == 0 && !x.shared.TooLateFor(f.Evidence.found[0]) {
-			need.When += " (not every time)"
-			needed = append(needed, need)
+		control := *f
+		without := triage.If(control.Count(2*racePlays, need.remove(f.Input), false) > 0)
+		if need.When += " (not every time)"; !x.shared.TooLateFor(f.Evidence.found[0]) {
+			needed = append(needed, triage.Compare(triage.Fails, without, need.Need)...)
 		}
 	}
 	return needed
 }
 
 // besideSettings returns the other needs of a session, without those that the conditions of its settings imply.
-func besideSettings(needs []triage.Need, moves []move) []triage.Need {
+func besideSettings(conditions []triage.Condition, moves []move) []triage.Condition {
 	_, sent := settingsOf(moves)
-	return slices.DeleteFunc(needs, func(n triage.Need) bool {
+	return slices.DeleteFunc(conditions, func(c triage.Condition) bool {
+		n := c.Need()
 		return IsOfSetting(n) || n.When == "" || n.Family == "topic" && anyNeeds(sent, scenario.Topics)
 	})
 }

@@ -161,7 +161,7 @@ func (s shrinker) reduceNumbers() (needs []feature) {
 		for _, q := range quantities {
 			set := func(n int) bool { return s.editAt(i, func(m *move) { *q.of(m) = n }) }
 			if m := s.Least[i]; *q.of(&m) > 0 && !set(0) {
-				set(vary.Least(0, *q.of(&m), set))
+				set(shrink.Least(0, *q.of(&m), set))
 			}
 		}
 	}

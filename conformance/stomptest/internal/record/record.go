@@ -67,3 +67,11 @@ type MessageKey struct {
 func KeyOf(f *codec.Frame) MessageKey {
 	return MessageKey{f.Get("destination"), crc32.ChecksumIEEE(f.Body)}
 }
+
+// LargestWrite returns the most bytes that a connection has written at once.
+func (r *Record) LargestWrite() (n int) {
+	for _, e := range r.Entries {
+		n = max(n, len(e.Wrote))
+	}
+	return n
+}

@@ -30,7 +30,7 @@ type fault struct {
 	apply    func(l *link, f *passing)
 }
 
-var example = regexp.MustCompile(`: ".*" arrives as ".*"$`)
+var example = regexp.MustCompile(": [\"`].* arrives as .*[\"`]$")
 
 // isNamedBy reports whether a defect has the fault's headline, which need not say what the example is.
 func (f fault) isNamedBy(d report.Defect) bool {

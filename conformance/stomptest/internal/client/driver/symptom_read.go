@@ -22,7 +22,7 @@ var (
 	DecodesTwice  = LosesData(conformance.SymptomNotEscaped, "headers", "Decodes an escaped backslash in a received header as the start of another escape sequence")
 	DecodesIn10   = LosesData(conformance.SymptomNotEscaped, "headers", "Decodes escape sequences in a STOMP 1.0 session, which has none")
 	CutsAtNUL     = LosesData(conformance.SymptomCutAtNUL, monitor.Bodies, "Cuts a received body at the first NUL, whatever content-length says")
-	TakesCRLF     = Because("CR LF before 1.2", Accepts("Accepts CR LF as a line end in STOMP 1.0 and 1.1"))
+	TakesCRLF     = Because("CR LF before 1.2", Accepts("Accepts CR LF as a line end in a session before STOMP 1.2"))
 	ConfirmsEarly = LosesData(conformance.SymptomUnexpected, "RECEIPT", "Reports a frame as confirmed before its RECEIPT has come")
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance/internal/casecontext"
-	"github.com/assay/assay/conformance/internal/triage"
+	"github.com/assay/assay/conformance/internal/shrink"
 	"github.com/assay/assay/conformance/internal/vary"
 	"github.com/assay/assay/conformance/internal/words"
 	"github.com/assay/assay/conformance/stomptest/internal/grammar"
@@ -52,7 +52,7 @@ func (s *search) reduceValues(in edits, shows func(edits) bool) edits {
 		case e.Word != "":
 			in[i].Needs = fmt.Sprintf("it has %q", e.Word)
 		case k.most > 0:
-			in[i].N = vary.Least(1, e.N, func(n int) bool { return showsAs(edit{Kind: e.Kind, N: n}) })
+			in[i].N = shrink.Least(1, e.N, func(n int) bool { return showsAs(edit{Kind: e.Kind, N: n}) })
 			in[i].Needs = fmt.Sprintf("a step is made %d times or more", in[i].N)
 		}
 	}
@@ -67,7 +67,7 @@ func (in edits) condition() string {
 			clauses = append(clauses, e.Needs)
 		}
 	}
-	return triage.Sentence(clauses)
+	return strings.Join(clauses[:min(len(clauses), 2)], " and ")
 }
 
 // points returns what an input adds to the coverage: each kind, and each that follows another.

@@ -203,7 +203,9 @@ func (s *search) shrink(in edits) edits {
 	// A kind that stays is blamed, so each is tried however long that takes. An input has only a few.
 	for _, k := range slices.Backward(in.kinds(s.all, false)) {
 		shrinker.Deadline = time.Now().Add(s.t.Timing().Case)
-		triage.Remove(shrinker, k)
+		if less, had := k.Without(shrinker.Least); had {
+			shrinker.Keep(less)
+		}
 	}
 	shrinker.Minimise()
 	for i := 0; i < len(shrinker.Least); i++ {
