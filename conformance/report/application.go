@@ -70,8 +70,8 @@ func (r Reliance) evidence() []string {
 // remarks returns the sentences below the evidence.
 func (r Reliance) remarks() (lines []string) {
 	if d := r.Difference; d != nil {
-		if lines = append(lines, fmt.Sprintf("At %s:%d.", r.File, d.Line)); d.Headers != nil {
-			lines[0] += fmt.Sprintf(" It depends on %s.", english.OxfordWordSeries(d.Headers, "and"))
+		if lines = append(lines, fmt.Sprintf("At %s:%d.", r.File, d.Line)); d.Needs != nil {
+			lines[0] += fmt.Sprintf(" It depends on %s.", english.OxfordWordSeries(d.Needs, "and"))
 		}
 	}
 	lines = append(lines, r.tableLines()...)

@@ -26,6 +26,8 @@ type Difference struct {
 	// Headers are those among the steps that tell a broker what to do, and Uses the entries of a [Usage] for the steps.
 	Headers []string `json:"headers,omitempty"`
 	Uses    []string `json:"uses,omitempty"`
+	// Needs are those of Headers without which the difference was seen not to show.
+	Needs []string `json:"needs,omitempty"`
 	// Instead is an edit with which the recording has held on this broker; empty if none is known.
 	Instead string `json:"instead,omitempty"`
 	// Doubt says why the difference may not be the broker's doing. It is then an open question.
@@ -63,7 +65,7 @@ func (p *Played) WithTexts(change func(string) string) *Played {
 	for _, d := range p.Differences {
 		out.Differences = append(out.Differences, Difference{
 			Kind: d.Kind, Headline: change(d.Headline), Line: d.Line, Steps: all(d.Steps), Seen: change(d.Seen), Headers: all(d.Headers), Uses: all(d.Uses),
-			Instead: change(d.Instead), Doubt: change(d.Doubt),
+			Needs: all(d.Needs), Instead: change(d.Instead), Doubt: change(d.Doubt),
 		})
 	}
 	return out

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/assay/assay/conformance/internal/scenario"
+	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/conformance/stomptest/internal/scripted"
 )
@@ -112,9 +112,9 @@ func (c changes) String() string {
 	return strings.TrimSuffix(strings.Join(parts, " "), ",")
 }
 
-// advise returns the first edit with which the steps hold; nil if there is none.
-func (e *examiner) advise(sc *scenario.Scenario, d *scripted.Difference) *edit {
-	const most, atOnce = 24, 6
+// advise returns the first edit with which the steps hold, and whether they go on doing so; nil if there is none.
+func (e *examiner) advise(sc *scenario.Scenario, d *scripted.Difference) (*edit, triage.Outcome) {
+	const most = 24
 	// Where leaving a header out is enough, a spelling that the broker ignores would hold as well.
 	edits := slices.Concat(removals(sc, d), e.respellings(sc), []*edit{subscribingToReplies(sc)}, e.renamings(sc))
 	var distinct []*edit
@@ -123,18 +123,17 @@ func (e *examiner) advise(sc *scenario.Scenario, d *scripted.Difference) *edit {
 			distinct = append(distinct, one)
 		}
 	}
+	hold := func(edits []*edit) []bool {
+		held := make([]bool, len(edits))
+		triage.SideBySide(len(edits), atOnce, func(i int) { held[i] = scripted.Replay(e.T.T, edits[i].applied(sc), 2*e.hasty()).Held() })
+		return held
+	}
 	for some := range slices.Chunk(distinct, atOnce) {
-		held := make([]bool, len(some))
-		var playing sync.WaitGroup
-		for i, one := range some {
-			playing.Go(func() { held[i] = scripted.Replay(e.T.T, one.applied(sc), 2*e.hasty()).Held() })
-		}
-		playing.Wait()
-		if i := slices.Index(held, true); i >= 0 {
-			return some[i]
+		if i := slices.Index(hold(some), true); i >= 0 {
+			return some[i], triage.If(slices.Contains(hold(slices.Repeat(some[i:i+1], steadyPlays(d)-1)), false))
 		}
 	}
-	return nil
+	return nil, triage.Undecided
 }
 
 // removals leave out one header each. That is advice only where the header itself is in the broker's way.

@@ -10,6 +10,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/scenario"
+	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/scripted"
@@ -106,7 +107,7 @@ func (e *examiner) examine(sc *scenario.Scenario) (held *scenario.Scenario) {
 		e.seat.holds.keep(false)
 		return nil
 	}
-	first := scripted.Replay(e.T.T, sc, e.hasty())
+	first := e.firstPlay(sc)
 	if first.Held() {
 		e.seat.holds.keep(true)
 		return sc
@@ -115,7 +116,9 @@ func (e *examiner) examine(sc *scenario.Scenario) (held *scenario.Scenario) {
 	doubt := ""
 	if e.played.Origin {
 		// No advice is given on the original broker, and the others wait for this outcome.
-		first = e.confirm(sc)
+		if !isRefusal(first) {
+			first = e.confirm(sc)
+		}
 		if e.seat.holds.keep(first.Held()); first.Held() {
 			return sc
 		}
@@ -169,7 +172,12 @@ func (e *examiner) differences(sc *scenario.Scenario, seen scripted.Replayed, do
 		if seen.Difference != nil {
 			x = e.explain(sc, seen.Difference, doubt == "")
 		}
-		switch confirming.Wait(); {
+		confirming.Wait()
+		// No timing makes a broker refuse, so a refusal that has come again stands, however often the recording holds.
+		if isRefusal(seen) && confirmed.Held() && e.refusedAlone(sc) != nil {
+			confirmed, x.steady, x.found.Instead, x.edited = seen, false, "", nil
+		}
+		switch {
 		case confirmed.Held() && x != nil && !dependsOnTime(seen.Difference) && !e.played.Origin:
 			x.found.Doubt, x.found.Instead = "It was seen in the first play and not in a later one, so it depends on timing.", ""
 			e.played.Differences = append(e.played.Differences, x.found)
@@ -185,6 +193,9 @@ func (e *examiner) differences(sc *scenario.Scenario, seen scripted.Replayed, do
 		if x.found.Doubt = doubt; dependsOnTime(confirmed.Difference) {
 			x.found.Seen = confirmed.Difference.Seen
 		}
+		if x.found.Kind == result.DifferenceRefused && !x.steady {
+			x.found.Headline, x.found.Needs = x.found.Headline+" "+triage.UnknownCondition, nil
+		}
 		if x.found.Kind == result.DifferenceAccepted {
 			x.found.Doubt = cmp.Or(doubt, "That matters only if the application relies on the refusal, which may also have been one of its login.")
 		}
@@ -192,7 +203,7 @@ func (e *examiner) differences(sc *scenario.Scenario, seen scripted.Replayed, do
 		if sc = cmp.Or(x.edited, withoutThreads(sc, x.keys)); sc == nil {
 			return nil
 		}
-		seen = scripted.Replay(e.T.T, sc, e.hasty())
+		seen = e.firstPlay(sc)
 	}
 	return sc
 }

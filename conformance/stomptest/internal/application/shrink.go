@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"time"
 
 	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/internal/triage"
@@ -18,6 +17,7 @@ import (
 // An explanation is a difference with the fewest steps that show it.
 type explanation struct {
 	found  result.Difference
+	steady bool               // every play of its least steps has shown it
 	keys   []string           // of its threads
 	edited *scenario.Scenario // the recording with the edit that removes it; nil if none is known
 }
@@ -45,47 +45,85 @@ func (e *examiner) explain(sc *scenario.Scenario, d *scripted.Difference, advise
 	own := sc.Without(func(st scenario.Step) bool { return threads.Keys(st.Line) != nil && !threads.In(st, x.keys...) }).Tidied()
 	var advising sync.WaitGroup
 	var instead *edit
+	edited := triage.Undecided
 	if advises {
-		advising.Go(func() { instead = e.advise(own, d) })
+		advising.Go(func() { instead, edited = e.advise(own, d) })
 	}
-	least, shown := e.shrink(sc, own, d)
+	failure := e.failureOf(sc, own, d)
+	learnt := failure.Triage()
 	advising.Wait()
+	least, shown := failure.Input, failure.Evidence
+	x.steady = learnt.Shows == triage.Always
 	x.found = result.Difference{
-		Kind: shown.Kind, Headline: shown.Headline, Line: shown.Line, Seen: shown.Seen, Steps: stepsUpTo(least, shown.Line), Headers: optionsOf(least),
-		Uses: usesOf(least),
+		Kind: shown.Kind, Headline: shown.Headline, Line: shown.Line, Seen: shown.Seen, Steps: stepsUpTo(least, shown.Line),
+		Headers: optionsOf(least), Needs: triage.Clauses(learnt.Conditions), Uses: usesOf(least),
 	}
+	// An edit says nothing of a difference that comes and goes by itself.
 	if instead != nil {
-		x.found.Instead, x.edited = instead.words, instead.applied(sc)
+		for _, words := range triage.Clauses(triage.Compare(triage.If(x.steady), edited, triage.When(instead.words))) {
+			x.found.Instead, x.edited = words, instead.applied(sc)
+		}
 	}
 	return x
 }
 
-// shrink returns the fewest steps and headers that show a difference, and the difference as they show it. own is the part of the
-// recording that has to do with it.
+// An option is a header that tells a broker what to do, as a feature of a recording.
+type option struct{ name, written string }
+
+// Needs describes the feature.
+func (o option) Needs() []triage.Need { return []triage.Need{triage.When(o.written)} }
+
+// Without returns a recording whose frames lack the header.
+func (o option) Without(sc *scenario.Scenario) (*scenario.Scenario, bool) {
+	less := sc.Edited(diagnosis.DroppingHeaders(isOptional, o.name)).Tidied()
+	return less, less.Format() != sc.Format()
+}
+
+// steadyPlays returns how many plays in a row show that an outcome is no chance. A refusal needs no wait, so that more are cheap.
+func steadyPlays(d *scripted.Difference) int {
+	if d.Kind == result.DifferenceRefused {
+		return triage.RacyPlays
+	}
+	return 3
+}
+
+// atOnce is how many plays of one search run side by side.
+const atOnce = 6
+
+// failureOf returns a difference for triage. own is the part of the recording that has to do with it. All plays are hasty, since the
+// patient ones run beside them.
 //
 // A smaller scenario still has to be true of the application's broker. If that is the control, a play there decides. Otherwise only
 // what cannot have decided the outcome there is dropped.
-func (e *examiner) shrink(sc, own *scenario.Scenario, d *scripted.Difference) (*scenario.Scenario, *scripted.Difference) {
-	shown := d
-	s := diagnosis.Shrinker{Tidy: (*scenario.Scenario).Tidied, Shrinker: &triage.Shrinker[*scenario.Scenario]{
-		Least: sc, Key: (*scenario.Scenario).Format, Deadline: time.Now().Add(e.patient()),
-	}}
-	s.Play = func(less *scenario.Scenario) triage.Outcome {
-		var control sync.WaitGroup
-		holds := e.control == nil
-		if !holds {
-			control.Go(func() { holds = scripted.Replay(e.control, less, e.hasty()).Held() })
-		}
-		seen := scripted.Replay(e.T.T, less, e.hasty()).Difference
-		if control.Wait(); !holds || !alike(sc, d, seen) {
-			return triage.Passes
-		}
-		shown = seen
-		return triage.Fails
+func (e *examiner) failureOf(sc, own *scenario.Scenario, d *scripted.Difference) *triage.Failure[*scenario.Scenario, option, *scripted.Difference] {
+	return &triage.Failure[*scenario.Scenario, option, *scripted.Difference]{
+		Input: sc, Evidence: d, Key: (*scenario.Scenario).Format, Budget: e.patient(), Plays: steadyPlays(d), AtOnce: atOnce, Confirmed: true,
+		Play: func(less *scenario.Scenario, _ bool) (triage.Outcome, *scripted.Difference) {
+			var control sync.WaitGroup
+			original := scripted.Replayed{}
+			if e.control != nil {
+				control.Go(func() { original = scripted.Replay(e.control, less, e.hasty()) })
+			}
+			here := scripted.Replay(e.T.T, less, e.hasty())
+			switch control.Wait(); {
+			case original.Held() && alike(sc, d, here.Difference):
+				return triage.Fails, here.Difference
+			case here.Held() || original.Difference != nil:
+				return triage.Passes, nil // the two brokers do not differ in it
+			}
+			return triage.Undecided, nil
+		},
+		Shrink: func(s *triage.Shrinker[*scenario.Scenario]) []option {
+			e.shrink(diagnosis.Shrinker{Shrinker: s, Tidy: (*scenario.Scenario).Tidied}, own, d)
+			return options(s.Least)
+		},
 	}
+}
+
+func (e *examiner) shrink(s diagnosis.Shrinker, own *scenario.Scenario, d *scripted.Difference) {
 	// A refusal is a difference whatever else the scenario expects.
 	isFree := e.control != nil || d.Kind == result.DifferenceRefused
-	if len(own.Steps) < len(sc.Steps) {
+	if len(own.Steps) < len(s.Least.Steps) {
 		s.Keep(own)
 	}
 	// Whether a message stays away on the original broker may depend on all others.
@@ -98,7 +136,6 @@ func (e *examiner) shrink(sc, own *scenario.Scenario, d *scripted.Difference) (*
 	if isFree {
 		s.DropGroups(subscriptionOrWait)
 	}
-	return s.Least, shown
 }
 
 func bodyOf(st scenario.Step) (body string, is bool) {
@@ -167,13 +204,20 @@ func isSelected(sc *scenario.Scenario, h scenario.Header) bool {
 	})
 }
 
-func optionsOf(sc *scenario.Scenario) (headers []string) {
+func options(sc *scenario.Scenario) (all []option) {
 	for _, st := range sc.WithRealNames().Steps {
 		for _, h := range st.Frame.Headers {
-			if !h.Absent && isOptional(&st, h) && isOption(&st, h) && !slices.Contains(headers, h.String()) {
-				headers = append(headers, h.String())
+			if o := (option{h.Name.String(), h.String()}); !h.Absent && isOptional(&st, h) && isOption(&st, h) && !slices.Contains(all, o) {
+				all = append(all, o)
 			}
 		}
+	}
+	return all
+}
+
+func optionsOf(sc *scenario.Scenario) (headers []string) {
+	for _, o := range options(sc) {
+		headers = append(headers, o.written)
 	}
 	return headers
 }
