@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 	"github.com/assay/assay/model/llmmodel"
 )
 
@@ -54,7 +55,7 @@ func (s *Stream) judgeAnswerEnd() {
 	// What an unfinished event would have said is lost for another reason.
 	if data, _, partial := s.parser.Block(); len(data)+len(partial) == 0 {
 		s.answer.End()
-		s.reportAnswerFaults(s.ending == Closed)
+		s.reportAnswerFaults(s.ending == traffic.Closed)
 	}
 }
 
@@ -69,7 +70,7 @@ func (s *Stream) reportAnswerFaults(loose bool) {
 	faults := a.Faults()
 	for _, f := range Distinct(Causes(faults, a.judged)) {
 		var data, shown string
-		if s.ending == Open && f.At == a.Events()-1 {
+		if s.ending == traffic.Open && f.At == a.Events()-1 {
 			data = s.parser.Event().Data
 			shown = s.m.show([]byte("data: "+data)) + "\n"
 		}

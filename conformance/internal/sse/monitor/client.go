@@ -7,6 +7,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 	"github.com/assay/assay/model/eventbusmodel"
 )
 
@@ -37,7 +38,7 @@ func (m *Monitor) Follow(c *Client) *Client {
 }
 
 // Open begins the client's next exchange.
-func (c *Client) Open(r Request) *Stream {
+func (c *Client) Open(r traffic.Request) *Stream {
 	s := c.m.Open(r)
 	s.handedBefore, c.streams = len(c.handed), append(c.streams, s)
 	return s
@@ -59,7 +60,7 @@ func (c *Client) findings() (all []Finding) {
 // mustRead reports whether the standard leaves a client no choice about the events of the response.
 func (s *Stream) mustRead() bool {
 	plain := s.head.Status == http.StatusOK && s.head.ContentType == "text/event-stream"
-	return plain && max(s.largest, s.block) < SmallestLimit && s.ending != Unseen && s.ending != Malformed
+	return plain && max(s.largest, s.block) < SmallestLimit && s.ending != traffic.Unseen && s.ending != traffic.Malformed
 }
 
 // A reading is what a client has handed out of one stream.
@@ -81,7 +82,7 @@ func (c *Client) readings() (all []reading) {
 			return append(all, reading{Stream: s, handed: handed})
 		}
 		n := min(len(handed), len(s.events))
-		whole := s.ending == Whole || c.streams[i+1].handedBefore == len(c.handed)-len(handed)+len(s.events) && s.endsWithEvent
+		whole := s.ending == traffic.Whole || c.streams[i+1].handedBefore == len(c.handed)-len(handed)+len(s.events) && s.endsWithEvent
 		if !whole {
 			break // the events of the next stream may begin anywhere
 		}

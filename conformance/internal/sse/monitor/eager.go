@@ -7,12 +7,13 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 )
 
 // A client may ask again too soon, or when it was told to stop. New clients ask at any time, so only a series of requests counts.
 
 // seriesOf returns how many requests like r make a series. Last-Event-ID tells that a request continues a stream.
-func seriesOf(r Request) int {
+func seriesOf(r traffic.Request) int {
 	if r.LastEventID != "" {
 		return timelyRepeats
 	}
@@ -22,7 +23,7 @@ func seriesOf(r Request) int {
 // judgeRetry judges when a request has come, given the stream that it seems to continue.
 func (s *Stream) judgeRetry(old *Stream) {
 	retry, waited := old.ids.retry, s.At.Sub(old.ended)
-	if retry < leastRetry || old.ending != Whole && old.ending != Closed || !s.Accepts || s.Method != http.MethodGet {
+	if retry < leastRetry || old.ending != traffic.Whole && old.ending != traffic.Closed || !s.Accepts || s.Method != http.MethodGet {
 		return
 	}
 	s.ids.retry = retry
@@ -54,7 +55,7 @@ const (
 	dismissedFor = 10 * time.Second
 )
 
-func (m *Monitor) dismissalOf(r Request) *dismissal {
+func (m *Monitor) dismissalOf(r traffic.Request) *dismissal {
 	for _, d := range m.dismissed {
 		if d.stream.Resource == r.Resource && d.stream.LastEventID == r.LastEventID {
 			return d

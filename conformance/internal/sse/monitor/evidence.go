@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 )
 
 // maxShown bounds what a finding shows of one line, in bytes.
@@ -47,7 +48,7 @@ func (s *Stream) exchange(shown string) []conformance.Record {
 	if shown != "" {
 		records = append(records, s.record("<", shown))
 	}
-	if s.ending != Open {
+	if s.ending != traffic.Open {
 		records = append(records, conformance.Record{Conn: s.Conn, Dir: "-", Text: "the response ends"})
 	}
 	return records

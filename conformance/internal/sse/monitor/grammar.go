@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 	"github.com/assay/assay/model/eventbusmodel"
 )
 
@@ -58,13 +59,13 @@ func (s *Stream) judgeEnd(fault string) {
 	if s.stalled {
 		return
 	}
-	if s.ending == Malformed {
+	if s.ending == traffic.Malformed {
 		s.serverBroke(conformance.Break{
 			Law: LawComplete, Reason: "the body is framed as its headers say", Expected: "a well-formed body", Seen: fault,
 			Symptom: loses(conformance.SymptomMalformed, "body", "Sends a response body with broken chunked framing or content coding"),
 		}, false, "")
 	}
-	if s.ending != Whole && s.ending != Closed || s.size == 0 {
+	if s.ending != traffic.Whole && s.ending != traffic.Closed || s.size == 0 {
 		return
 	}
 	s.m.checked[LawComplete]++
@@ -78,7 +79,7 @@ func (s *Stream) judgeEnd(fault string) {
 	s.serverBroke(conformance.Break{
 		Law: LawComplete, Reason: "a browser drops an event that no blank line ends", Expected: "a blank line before the end of the response",
 		Seen: "the response ends with " + strconv.Quote(shown), Symptom: At(strings.TrimSuffix(shown, "\n"), NoBlankLine()),
-	}, s.ending == Closed, shown)
+	}, s.ending == traffic.Closed, shown)
 }
 
 var fieldNames = []string{"data", "event", "id", "retry"}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 	"github.com/assay/assay/model/eventbusmodel"
 )
 
@@ -105,12 +106,12 @@ func (m *Monitor) remember(s *Stream) {
 func (m *Monitor) forgetOldest() {
 	ended := 0
 	for _, s := range slices.Backward(m.streams) {
-		if s.ending != Open {
+		if s.ending != traffic.Open {
 			ended++
 		}
 	}
 	m.streams = slices.DeleteFunc(m.streams, func(s *Stream) bool {
-		if s.ending == Open || ended <= maxEndedStreams {
+		if s.ending == traffic.Open || ended <= maxEndedStreams {
 			return false
 		}
 		ended--
@@ -129,7 +130,7 @@ type resumption struct {
 	first       issue // of the stream that had the named event
 }
 
-func (m *Monitor) resumption(r Request) (out resumption) {
+func (m *Monitor) resumption(r traffic.Request) (out resumption) {
 	if r.LastEventID == "" {
 		return out
 	}

@@ -2,7 +2,6 @@ package monitor
 
 import (
 	"encoding/json"
-	"fmt"
 	"html"
 	"maps"
 	"net/url"
@@ -12,6 +11,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 	"github.com/assay/assay/model/eventbusmodel"
 )
 
@@ -20,17 +20,6 @@ const (
 	ReasonOrder  = "a subscriber gets every event once, in order"
 	ReasonResume = "a resumed stream brings exactly the events after Last-Event-ID"
 )
-
-// A Publication is what a server has accepted for delivery. They are numbered from 1, in their order.
-type Publication struct {
-	Text string
-	// Suffix follows Text. It is kept apart, since hundreds of large publications may share one.
-	Suffix string
-	// Type and ID are empty unless the server is known to deliver them as these fields.
-	Type, ID string
-	// Unmarked says that nothing in the text tells its number. It is then known by its place between its neighbours.
-	Unmarked bool
-}
 
 // A Ledger compares each delivery with its publication.
 type Ledger struct {
@@ -45,18 +34,18 @@ type Ledger struct {
 	// Unordered says that the order of deliveries is not judged.
 	Unordered bool
 
-	published map[int]Publication
+	published map[int]traffic.Publication
 	newest    int
 }
 
 // Keep has the monitor compare deliveries with what l is told.
 func (m *Monitor) Keep(l *Ledger) *Ledger {
-	l.published, m.ledger = map[int]Publication{}, l
+	l.published, m.ledger = map[int]traffic.Publication{}, l
 	return l
 }
 
 // Published records publication n.
-func (l *Ledger) Published(n int, p Publication) {
+func (l *Ledger) Published(n int, p traffic.Publication) {
 	l.published[n], l.newest = p, max(l.newest, n)
 }
 
@@ -107,7 +96,7 @@ func (l *Ledger) findElsewhere(v view) {
 	inOrder := slices.IsSorted(v.order)
 	for n, events := range v.of {
 		p := l.published[n]
-		holds := func(e eventbusmodel.StreamEvent) bool { return l.isText(e.Data, Normalise(p.Text)) }
+		holds := func(e eventbusmodel.StreamEvent) bool { return l.isText(e.Data, traffic.Normalise(p.Text)) }
 		if !p.Unmarked || slices.ContainsFunc(events, holds) {
 			continue
 		}
@@ -168,7 +157,7 @@ func (v view) disorder(unordered bool) (f Finding, found bool) {
 	for i < len(want) && want[i] == got[i] {
 		i++
 	}
-	b := conformance.Break{Law: LawDelivery, Reason: ReasonOrder, Expected: Spans(want), Seen: Spans(got), Symptom: eventdiff.Compare(Numbered(want), Numbered(got))}
+	b := conformance.Break{Law: LawDelivery, Reason: ReasonOrder, Expected: traffic.Spans(want), Seen: traffic.Spans(got), Symptom: eventdiff.Compare(Numbered(want), Numbered(got))}
 	if v.LastEventID != "" {
 		b.Symptom = eventdiff.Resumed(nil, nil, Numbered(want), Numbered(got))
 	}
@@ -189,7 +178,7 @@ type field struct {
 // changes compares the deliveries of publication n with it, and with each other.
 func (l *Ledger) changes(n int, views []view) (all []Finding) {
 	p := l.published[n]
-	text := Normalise(p.Text + p.Suffix)
+	text := traffic.Normalise(p.Text + p.Suffix)
 	fields := []field{{eventdiff.Data, text, func(e eventbusmodel.StreamEvent) string { return e.Data }, func(got string) bool {
 		if p.Unmarked {
 			return l.isText(got, text)
@@ -300,7 +289,7 @@ func OnOnePath(s conformance.Symptom) bool { return s.Cause != "" }
 func (l *Ledger) unwrap(n int, data string) string {
 	for _, s := range slices.Backward(jsonStrings(data)) {
 		if slices.Contains(l.Numbers(s), n) {
-			return Normalise(s)
+			return traffic.Normalise(s)
 		}
 	}
 	return data
@@ -311,11 +300,6 @@ func commonPrefix(a, b string) (n int) {
 		n++
 	}
 	return n
-}
-
-// Normalise makes every line end a LF, as an event stream does.
-func Normalise(text string) string {
-	return strings.ReplaceAll(strings.ReplaceAll(text, "\r\n", "\n"), "\r", "\n")
 }
 
 // jsonStrings returns the strings of a JSON document, each followed by those of a document inside it.
@@ -333,7 +317,7 @@ func jsonStrings(data string) (all []string) {
 
 // Holds reports whether data contains a text, as it is or in a JSON string at any depth.
 func Holds(data, text string) bool {
-	contains := func(s string) bool { return strings.Contains(s, text) || strings.Contains(Normalise(s), text) }
+	contains := func(s string) bool { return strings.Contains(s, text) || strings.Contains(traffic.Normalise(s), text) }
 	return contains(data) || slices.ContainsFunc(jsonStrings(data), contains)
 }
 
@@ -347,7 +331,7 @@ func Decoded(data string) string {
 
 // Escaped reports whether data is a text as HTML, JSON or a URL escapes it.
 func Escaped(data, text string) bool {
-	if unescaped, err := url.QueryUnescape(data); err == nil && Normalise(unescaped) == text {
+	if unescaped, err := url.QueryUnescape(data); err == nil && traffic.Normalise(unescaped) == text {
 		return true
 	}
 	return !Holds(data, text) && (Holds(html.UnescapeString(data), text) || Holds(`"`+data+`"`, text))
@@ -359,24 +343,4 @@ func Numbered(numbers []int) (all []eventdiff.Event) {
 		all = append(all, eventdiff.Event{Data: strconv.Itoa(n)})
 	}
 	return all
-}
-
-// Spans writes numbers as ranges: "events 1-3, 5".
-func Spans(numbers []int) string {
-	if len(numbers) == 0 {
-		return "no event"
-	}
-	var parts []string
-	for i := 0; i < len(numbers); i++ {
-		first := i
-		for i+1 < len(numbers) && numbers[i+1] == numbers[i]+1 {
-			i++
-		}
-		part := strconv.Itoa(numbers[first])
-		if i > first {
-			part += fmt.Sprint("-", numbers[i])
-		}
-		parts = append(parts, part)
-	}
-	return "events " + strings.Join(parts, ", ")
 }

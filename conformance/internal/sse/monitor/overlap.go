@@ -5,11 +5,12 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 )
 
 // Overlaps says that the client has sent a further request while that of s was open, and that neither side has closed either since.
 // The caller has waited long enough for a client that is only slow to close the older one.
-func (c *Client) Overlaps(s *Stream, further Request, now time.Time) {
+func (c *Client) Overlaps(s *Stream, further traffic.Request, now time.Time) {
 	symptom := misbehaves(conformance.SymptomDuplicate, "request", "Opens two connections at once when it reconnects")
 	symptom.Effect = "the application can get each later event twice"
 	c.m.found(s.clientFinding(conformance.Break{

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 )
 
 // A watch does not know when an event was published. It does see one that has begun and does not end.
@@ -35,7 +36,7 @@ func (s *Stream) Paused(at time.Time) { s.pace.heard, s.pace.since = at, time.Ti
 
 // Tick says that nothing more has come by now, and that all before has been decoded. An event may take patience to come whole.
 func (s *Stream) Tick(now time.Time, patience time.Duration, compressed bool) {
-	if s.parser == nil || !Typed(s.head.ContentType) {
+	if s.parser == nil || !traffic.Typed(s.head.ContentType) {
 		return
 	}
 	p := &s.pace

@@ -11,6 +11,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 )
 
 // Nothing in a request says which client sent it, and a new client may send no id or any old one. So a wrong Last-Event-ID counts
@@ -64,7 +65,7 @@ const reasonReportedID = "a client that reconnects reports its last event id"
 func (m *Monitor) judgeReconnection(s *Stream) {
 	var before []*Stream // the newest first
 	for _, old := range slices.Backward(m.streams) {
-		if old.Resource == s.Resource && old.ending != Open && old.ending != Unseen && !old.ids.answered && !old.ended.After(s.At) {
+		if old.Resource == s.Resource && old.ending != traffic.Open && old.ending != traffic.Unseen && !old.ids.answered && !old.ended.After(s.At) {
 			before = append(before, old)
 		}
 	}
@@ -159,7 +160,7 @@ func (s *Stream) judgeTimely(old *Stream) {
 	}
 	waited := s.At.Sub(old.ended)
 	onTime := retry >= least && waited >= retry-retry/20 && waited <= retry+retry/10+30*time.Millisecond
-	if !onTime || old.ending != Whole && old.ending != Closed || old.ids.last == "" || !s.Accepts {
+	if !onTime || old.ending != traffic.Whole && old.ending != traffic.Closed || old.ids.last == "" || !s.Accepts {
 		return
 	}
 	s.ids.timely, s.ids.retry = old.ids.timely+1, old.ids.retry

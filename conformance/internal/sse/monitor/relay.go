@@ -10,6 +10,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 	"github.com/assay/assay/model/eventbusmodel"
 )
 
@@ -52,7 +53,7 @@ type Relay struct {
 type side struct {
 	parser *eventbusmodel.StreamParser
 	events []eventbusmodel.StreamEvent
-	ending Ending
+	ending traffic.Ending
 }
 
 func (s *side) feed(piece []byte) {
@@ -77,17 +78,17 @@ func (r *Relay) Wrote(piece []byte, at time.Time) {
 }
 
 // UpstreamEnded says how the upstream's response has ended.
-func (r *Relay) UpstreamEnded(how Ending) { r.sent.ending = how }
+func (r *Relay) UpstreamEnded(how traffic.Ending) { r.sent.ending = how }
 
 // Delivered takes a piece of the client's body.
 func (r *Relay) Delivered(piece []byte) { r.got.feed(piece) }
 
 // Stands says how the client's response stands. Its status is 0 until the head has come.
-func (r *Relay) Stands(status int, how Ending) { r.status, r.got.ending = status, how }
+func (r *Relay) Stands(status int, how traffic.Ending) { r.status, r.got.ending = status, how }
 
 // Waited says that the client has read all that came until now.
 func (r *Relay) Waited(now time.Time) {
-	if r.held == 0 && r.got.ending == Open && r.sent.ending == Open && now.Sub(r.wrote) >= r.Patience && r.Behind() {
+	if r.held == 0 && r.got.ending == traffic.Open && r.sent.ending == traffic.Open && now.Sub(r.wrote) >= r.Patience && r.Behind() {
 		r.held = r.amount(r.Want())
 	}
 }
@@ -109,7 +110,7 @@ func (r *Relay) Relayed() []eventbusmodel.StreamEvent {
 	}
 	events = withoutOwnTypes(events, sent)
 	events = events[min(len(events), r.Habits.Greetings):]
-	if r.got.ending != Open && r.Habits.Farewell != "" && len(events) > 0 && events[len(events)-1].Data == r.Habits.Farewell {
+	if r.got.ending != traffic.Open && r.Habits.Farewell != "" && len(events) > 0 && events[len(events)-1].Data == r.Habits.Farewell {
 		events = events[:len(events)-1]
 	}
 	// A relay may number events that have no id.
@@ -187,10 +188,10 @@ func (r *Relay) findings() (all []Finding) {
 // changedSoFar is Difference for streams that need not be over.
 func (r *Relay) changedSoFar() (b conformance.Break, broken bool) {
 	want, got := r.Want(), r.Got()
-	switch over := r.got.ending == Whole || r.got.ending == Closed; {
-	case r.sent.ending == Whole && over:
+	switch over := r.got.ending == traffic.Whole || r.got.ending == traffic.Closed; {
+	case r.sent.ending == traffic.Whole && over:
 		return r.Difference()
-	case r.sent.ending == Cut || r.got.ending != Open:
+	case r.sent.ending == traffic.Cut || r.got.ending != traffic.Open:
 		return b, false // the relay may have put an error in place of what it still had
 	case r.Down.Joins() && len(want) > 0 && len(got) > 0:
 		n := min(len(want[0].Data), len(got[0].Data))
@@ -209,7 +210,7 @@ func (r *Relay) difference(want, got []eventdiff.Event) (b conformance.Break, br
 	i := firstDifference(want, got)
 	b = conformance.Break{
 		Law: LawIntact, Reason: "events must arrive unchanged, once and in order", Expected: shownEvent(want, got, i), Seen: shownEvent(got, want, i),
-		Symptom: eventdiff.Compare(want, got), Timed: r.got.ending == Open && len(got) < len(want),
+		Symptom: eventdiff.Compare(want, got), Timed: r.got.ending == traffic.Open && len(got) < len(want),
 	}
 	if r.Down.Joins() && b.Symptom.Kind == conformance.SymptomTruncated {
 		b.Symptom = eventdiff.Lost() // the text is that of many events
@@ -222,7 +223,7 @@ func (r *Relay) difference(want, got []eventdiff.Event) (b conformance.Break, br
 		}
 		b.Symptom.Evidence = conformance.Escape([]byte("data: " + line[:min(len(line), 60)]))
 	}
-	return b, !slices.Equal(want, got) || r.got.ending == Malformed
+	return b, !slices.Equal(want, got) || r.got.ending == traffic.Malformed
 }
 
 // Mixes is the symptom of a client that gets data of another stream.

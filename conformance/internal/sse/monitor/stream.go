@@ -4,75 +4,23 @@ import (
 	"bytes"
 	"fmt"
 	"hash/maphash"
-	"mime"
 	"net/http"
-	"regexp"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 	"github.com/assay/assay/model/eventbusmodel"
-)
-
-// A Request is what a monitor needs to know of one.
-type Request struct {
-	Conn        string // the name of its connection
-	Method      string
-	Path        string // as a finding may show it
-	Accepts     bool   // it names text/event-stream in Accept
-	Agent       string // its User-Agent
-	LastEventID string
-	At          time.Time
-	// Resource is equal for requests that are equal but for Last-Event-ID.
-	Resource uint64
-	// Secrets are for whoever shows a finding about the exchange.
-	Secrets []string
-}
-
-// A Head is the head of a response.
-type Head struct {
-	Protocol    string // as in the status line
-	Status      int
-	ContentType string
-}
-
-// Typed reports whether a Content-Type is that of an event stream. Of several, a browser takes the last that it can parse, whatever its
-// parameters (https://fetch.spec.whatwg.org/#concept-header-extract-mime-type).
-func Typed(contentType string) (typed bool) {
-	for one := range strings.SplitSeq(quotedString.ReplaceAllString(contentType, ""), ",") {
-		essence, _, _ := strings.Cut(one, ";")
-		if kind, _, err := mime.ParseMediaType(essence); err == nil && strings.Contains(kind, "/") && kind != "*/*" {
-			typed = kind == "text/event-stream"
-		}
-	}
-	return typed
-}
-
-var quotedString = regexp.MustCompile(`"(?:[^"\\]|\\.)*"?`)
-
-// An Ending says how a response has ended.
-type Ending int
-
-// The endings.
-const (
-	Open      Ending = iota
-	Whole            // as its framing says
-	Closed           // with the connection, which is all the framing that it has; a crash looks the same
-	Cut              // before its framing said so
-	Left             // the client went away
-	Malformed        // its framing or content coding is broken
-	Unseen           // the monitor was not shown the rest
 )
 
 // A Stream is one request and its response, which may turn out to be an event stream.
 type Stream struct {
-	Request
+	traffic.Request
 	m      *Monitor
-	head   Head
+	head   traffic.Head
 	parser *eventbusmodel.StreamParser // nil: the response is no event stream, or is over
-	ending Ending
+	ending traffic.Ending
 	ended  time.Time
 
 	confirmed bool      // as an event stream, by its type or its first event
@@ -104,7 +52,7 @@ var ErrLargeBlock = fmt.Errorf("an event or a line of over %d MiB", MaxBlock>>20
 const maxUntyped = 128 << 10
 
 // Open begins an exchange whose client is not known.
-func (m *Monitor) Open(r Request) *Stream {
+func (m *Monitor) Open(r traffic.Request) *Stream {
 	s := &Stream{Request: r, m: m}
 	if m.endless() {
 		m.judgeDismissed(s)
@@ -115,7 +63,7 @@ func (m *Monitor) Open(r Request) *Stream {
 }
 
 // Head takes the head of the response. Only the first call counts.
-func (s *Stream) Head(h Head) {
+func (s *Stream) Head(h traffic.Head) {
 	if s.head.Status != 0 {
 		return
 	}
@@ -123,7 +71,7 @@ func (s *Stream) Head(h Head) {
 	if h.Status == http.StatusNoContent && s.m.endless() {
 		s.m.dismiss(s)
 	}
-	typed := Typed(h.ContentType)
+	typed := traffic.Typed(h.ContentType)
 	if h.Status/100 != 2 || h.Status == http.StatusNoContent || h.Status == http.StatusPartialContent || !typed && !s.Accepts {
 		return
 	}
@@ -152,7 +100,7 @@ func (s *Stream) confirm() {
 		}
 	}
 	s.m.checked[LawType]++
-	if !Typed(s.head.ContentType) {
+	if !traffic.Typed(s.head.ContentType) {
 		symptom := At("Content-Type:", misbehaves(conformance.SymptomChanged, "Content-Type", "Sends a stream with a Content-Type other than text/event-stream"))
 		if s.head.ContentType == "" {
 			symptom = misbehaves(conformance.SymptomMissing, "Content-Type", "Sends a stream without Content-Type")
@@ -180,7 +128,7 @@ func (s *Stream) Body(piece []byte) error {
 	s.size += len(piece)
 	s.parser.Feed(piece, s.line)
 	if data, _, partial := s.parser.Block(); s.m.endless() && len(data)+len(partial) > MaxBlock {
-		s.End(Unseen, time.Time{}, "")
+		s.End(traffic.Unseen, time.Time{}, "")
 		return ErrLargeBlock
 	}
 	return nil
@@ -234,8 +182,8 @@ func (s *Stream) endBlock() {
 func (s *Stream) Stalled() { s.stalled = true }
 
 // End says how the response has ended, and with Malformed what is wrong. Only the first call counts.
-func (s *Stream) End(how Ending, at time.Time, fault string) {
-	if s.ending != Open || how == Open {
+func (s *Stream) End(how traffic.Ending, at time.Time, fault string) {
+	if s.ending != traffic.Open || how == traffic.Open {
 		return
 	}
 	s.ending, s.ended = how, at
@@ -243,11 +191,11 @@ func (s *Stream) End(how Ending, at time.Time, fault string) {
 		return
 	}
 	if s.confirmed {
-		s.m.forgotten = s.m.forgotten || how == Unseen
+		s.m.forgotten = s.m.forgotten || how == traffic.Unseen
 		s.judgeEnd(fault)
 		s.ids.finish(s.parser)
 	}
-	if s.answer != nil && !s.stalled && (how == Whole || how == Closed) {
+	if s.answer != nil && !s.stalled && (how == traffic.Whole || how == traffic.Closed) {
 		s.judgeAnswerEnd()
 	}
 	if s.m.endless() {

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 )
 
 // A bodyEnd says how far the body of a message has come.
@@ -26,8 +26,8 @@ func (e bodyEnd) String() string {
 }
 
 // Ending returns e as a monitor takes it.
-func (e bodyEnd) Ending() monitor.Ending {
-	return [...]monitor.Ending{monitor.Open, monitor.Whole, monitor.Closed, monitor.Cut, monitor.Malformed}[e]
+func (e bodyEnd) Ending() traffic.Ending {
+	return [...]traffic.Ending{traffic.Open, traffic.Whole, traffic.Closed, traffic.Cut, traffic.Malformed}[e]
 }
 
 // Clean reports whether a client takes the response for complete.

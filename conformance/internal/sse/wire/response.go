@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance/internal/mask"
-	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 )
 
 // A Field is one header field of a response, its name as it was sent.
@@ -189,9 +189,9 @@ func (r *Response) State() string {
 }
 
 // Head returns the head as a monitor takes it; its status is 0 until it is complete.
-func (r *Response) Head() monitor.Head {
+func (r *Response) Head() traffic.Head {
 	kind, _ := r.Field("Content-Type")
-	return monitor.Head{Protocol: r.version, Status: r.Status, ContentType: kind}
+	return traffic.Head{Protocol: r.version, Status: r.Status, ContentType: kind}
 }
 
 func Clip(s string, limit int) string {

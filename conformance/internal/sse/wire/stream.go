@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 )
 
 // A Stream is one request and what comes back for it: an event stream, or an answer that is none.
@@ -33,7 +33,7 @@ type Stream struct {
 	// Tap, if not nil, gets the body of a response with status 200, decompressed, in place of Body, Blocks and Events.
 	Tap func([]byte)
 	// Monitor, if not nil, is shown the response as it is read.
-	Monitor *monitor.Stream
+	Monitor traffic.Sink
 	// AnyType has a successful answer parsed as events whatever its media type.
 	AnyType bool
 	// Interpret, if set, may change each event as it arrives.
@@ -163,7 +163,7 @@ func (st *Stream) Streams() bool { return st.Resp.Status == 200 && st.Typed() }
 // Typed reports whether the media type is that of an event stream. Of several, a browser takes the last.
 func (st *Stream) Typed() bool {
 	kind, _ := st.Resp.Field("Content-Type")
-	return monitor.Typed(kind)
+	return traffic.Typed(kind)
 }
 
 // head waits for the head of the answer and, if it is no event stream, for the rest of it.

@@ -7,6 +7,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 )
 
 // soon asks for a quick reconnect. It goes into the block of an event, since some libraries make an event of a block that has only a
@@ -78,7 +79,7 @@ func (s *source) watchForOverlap() {
 	case s.request.closesWithin(s.c.Timing().Reply / 2):
 		s.take(further) // the client has replaced its request
 	case further.open():
-		s.followed.Overlaps(s.request.watched, monitor.Request{Method: further.method, At: further.at}, time.Now())
+		s.followed.Overlaps(s.request.watched, traffic.Request{Method: further.method, At: further.at}, time.Now())
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/conformance/ssetest/internal/crossed"
 	"github.com/assay/assay/model/eventbusmodel"
@@ -153,7 +154,7 @@ func (s *source) take(r *clientRequest) {
 	s.request, s.requests, r.coding = r, append(s.requests, r), s.coding
 	if s.followed != nil {
 		id, _ := r.get(monitor.LastEventIDHeader)
-		r.watched = s.followed.Open(monitor.Request{Method: r.method, LastEventID: id, At: r.at})
+		r.watched = s.followed.Open(traffic.Request{Method: r.method, LastEventID: id, At: r.at})
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 )
 
@@ -171,7 +172,7 @@ func (r *clientRequest) show(octets []byte) {
 	})
 	r.watched.Head(r.response.Head())
 	if len(extra) > 0 || r.stalled {
-		r.watched.End(monitor.Unseen, time.Now(), "")
+		r.watched.End(traffic.Unseen, time.Now(), "")
 	}
 	r.watched.End(r.response.End.Ending(), time.Now(), "")
 }
@@ -247,7 +248,7 @@ func (r *clientRequest) reset() time.Time {
 	now := time.Now()
 	r.conn.Reset()
 	if r.watched != nil {
-		r.watched.End(monitor.Cut, now, "")
+		r.watched.End(traffic.Cut, now, "")
 	}
 	return now
 }

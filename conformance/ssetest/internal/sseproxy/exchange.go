@@ -14,6 +14,7 @@ import (
 	"github.com/assay/assay/conformance/internal/repro"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/model/eventbusmodel"
 	"github.com/assay/assay/model/llmmodel"
@@ -196,7 +197,7 @@ func (x *exchange) end() {
 	}
 	x.t.Event(x.name, "the response ends")
 	x.loggedEnd()
-	x.relay.UpstreamEnded(monitor.Whole)
+	x.relay.UpstreamEnded(traffic.Whole)
 	x.over = true
 	close(x.call.done)
 }
@@ -217,7 +218,7 @@ func (x *exchange) abort(record bool) {
 		x.t.Event(x.name, "the connection breaks")
 		x.loggedBreak()
 	}
-	x.relay.UpstreamEnded(monitor.Cut)
+	x.relay.UpstreamEnded(traffic.Cut)
 	x.over = true
 	close(x.call.done)
 }

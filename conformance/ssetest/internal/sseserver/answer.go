@@ -8,6 +8,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/model/llmmodel"
 )
@@ -39,19 +40,20 @@ func (h *history) readAnswer(r wire.Request) (*wire.Stream, *llmmodel.Reader) {
 		h.Inconclusive("connection answer cannot be opened: %v", err)
 	}
 	st.AnyType = true
-	st.Monitor = h.monitor.Open(monitor.Request{Conn: "answer", Method: r.Method, Path: r.Path, Accepts: true, At: time.Now()})
+	watched := h.monitor.Open(traffic.Request{Conn: "answer", Method: r.Method, Path: r.Path, Accepts: true, At: time.Now()})
+	st.Monitor = watched
 	// A model may think for long, so only the deadline of the case bounds the answer.
 	for until := time.Now().Add(h.Timing().Case * 3 / 4); st.Resp.End == wire.BodyOpen && st.Pull(until); {
-		if a := st.Monitor.Answer(); a != nil && a.Closed() && time.Until(until) > h.Timing().Reply {
+		if a := watched.Answer(); a != nil && a.Closed() && time.Until(until) > h.Timing().Reply {
 			until = time.Now().Add(h.Timing().Reply)
 		}
 	}
-	a := st.Monitor.Answer()
+	a := watched.Answer()
 	if a == nil || !a.Recognised() {
 		return st, nil
 	}
 	if a.Closed() {
-		st.Monitor.End(monitor.Whole, time.Now(), "") // a client stops reading here
+		watched.End(traffic.Whole, time.Now(), "") // a client stops reading here
 	}
 	return st, a
 }

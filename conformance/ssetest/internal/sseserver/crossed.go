@@ -8,7 +8,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
-	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 	"github.com/assay/assay/conformance/ssetest/internal/crossed"
 )
 
@@ -85,10 +85,10 @@ func (h *history) publishValue(value string, fields []publishedField) (accepted 
 	}
 	h.publish(1)
 	h.alone[h.last+1] = value
-	count(h.submit(monitor.Publication{Text: value, Unmarked: true}))
+	count(h.submit(traffic.Publication{Text: value, Unmarked: true}))
 
 	// A profile may put these fields in headers, which lose the spaces around them.
-	p, pairs := monitor.Publication{Text: value + h.token(h.last+1) + value}, []string{}
+	p, pairs := traffic.Publication{Text: value + h.token(h.last+1) + value}, []string{}
 	for _, f := range fields {
 		switch {
 		case strings.TrimSpace(value) != value:

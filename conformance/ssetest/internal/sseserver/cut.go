@@ -7,7 +7,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/repro"
-	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 )
 
@@ -125,7 +125,7 @@ func (h *history) resumeAfterCut(cut *subscriber, start cursor, p cutPoint, rese
 		s.verify(lawResume, exactly)
 		return
 	}
-	b := conformance.Break{Law: lawResume, Reason: exactly, Expected: monitor.Spans(want), Seen: monitor.Spans(got), Symptom: s.difference(want, got)}
+	b := conformance.Break{Law: lawResume, Reason: exactly, Expected: traffic.Spans(want), Seen: traffic.Spans(got), Symptom: s.difference(want, got)}
 	// The control: an older id still gets the events, so they have not left the buffer.
 	s.Close()
 	control := h.resume(start)

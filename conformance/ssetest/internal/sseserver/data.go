@@ -11,6 +11,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 )
 
@@ -116,7 +117,7 @@ func (h *history) deliver(law, before, after string, fields ...string) (*subscri
 	return s, n
 }
 
-var normalise = monitor.Normalise
+var normalise = traffic.Normalise
 
 func survives(h *history, what, before, after string) {
 	h.policy.Cites = "" // this says all that there is to say about the text

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/model/eventbusmodel"
 )
@@ -130,7 +131,7 @@ func (h *history) publish(count int) {
 		h.advance()
 		text := h.markerText(h.last)
 		h.source.publish(h.encode(text))
-		h.ledger.Published(h.last, monitor.Publication{Text: text})
+		h.ledger.Published(h.last, traffic.Publication{Text: text})
 	}
 }
 
@@ -140,11 +141,11 @@ func (h *history) offer(before, after string, fields ...string) outcome {
 		h.Unsupported("the text of this case is larger than http.largest-event")
 	}
 	h.largest, h.around[h.last+1] = max(h.largest, len(after)), [2]string{before, after}
-	return h.submit(monitor.Publication{Text: before + h.token(h.last+1), Suffix: after}, fields...)
+	return h.submit(traffic.Publication{Text: before + h.token(h.last+1), Suffix: after}, fields...)
 }
 
 // submit asks the target to publish the next event.
-func (h *history) submit(p monitor.Publication, fields ...string) outcome {
+func (h *history) submit(p traffic.Publication, fields ...string) outcome {
 	h.advance()
 	o := h.source.offer(h.encode(p.Text+p.Suffix), fields...)
 	h.refused[h.last] = !o.accepted

@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/repro"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
-	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 	"github.com/assay/assay/model/partlaw"
 	"github.com/assay/assay/model/queuemodel"
 )
@@ -79,12 +79,12 @@ func (h *history) drain(s *subscriber) queuemodel.Observed {
 	switch {
 	case violation != nil:
 		h.claim(repro.FeedExact, s.Name, 0)
-		h.undelivered(conformance.Break{Law: lawDelivery, Reason: inOrder, Expected: monitor.Spans(want), Seen: monitor.Spans(got), Symptom: s.difference(want, got)})
+		h.undelivered(conformance.Break{Law: lawDelivery, Reason: inOrder, Expected: traffic.Spans(want), Seen: traffic.Spans(got), Symptom: s.difference(want, got)})
 	case observed.Dropped > 0 && live:
 		h.noteDrops(s, observed)
 		if notice := h.awaitNotice(s); notice == nil && !s.ended() {
 			h.when = whenItLags
-			h.undelivered(conformance.Break{Law: lawGap, Reason: noSkipping, Expected: monitor.Spans(want), Seen: monitor.Spans(got), Symptom: eventdiff.Lost()})
+			h.undelivered(conformance.Break{Law: lawGap, Reason: noSkipping, Expected: traffic.Spans(want), Seen: traffic.Spans(got), Symptom: eventdiff.Lost()})
 		} else if notice != nil && !h.isNamedNotice(notice) {
 			h.Chose(lawGap, "events were dropped, and another event may be the notice", fmt.Sprintf("%q", notice.Raw))
 		}

@@ -9,7 +9,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/repro"
-	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 	"github.com/assay/assay/model/partlaw"
 	"github.com/assay/assay/model/replaymodel"
 )
@@ -115,7 +115,7 @@ func (h *history) comeBack(name string, missed int) replay {
 	promised, earlierProcess := h.promises(at) && !s.ended(), at.n <= h.restarted
 	if s.replayViolation(promised, announced || earlierProcess) != nil {
 		want, got := s.compare()
-		h.undelivered(conformance.Break{Law: lawResume, Reason: exactly, Expected: monitor.Spans(want), Seen: monitor.Spans(got), Symptom: s.difference(want, got)})
+		h.undelivered(conformance.Break{Law: lawResume, Reason: exactly, Expected: traffic.Spans(want), Seen: traffic.Spans(got), Symptom: s.difference(want, got)})
 	}
 	if earlierProcess && r.complete && at.n < h.restarted {
 		h.memory().storesEvents.Store(true)

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/conformance/internal/variation"
 )
@@ -58,7 +58,7 @@ func (s *subscriber) dial(name string) {
 	if s.h.unmonitored {
 		return
 	}
-	st.Monitor = s.h.monitor.Open(monitor.Request{
+	st.Monitor = s.h.monitor.Open(traffic.Request{
 		Conn: name, Method: cmp.Or(s.h.HTTP().Stream.Method, http.MethodGet), Path: s.h.session.Path(""), Accepts: true, LastEventID: s.request.After, At: s.asked,
 	})
 }
@@ -251,12 +251,12 @@ func (s *subscriber) verify(law, reason string) {
 	}
 	s.awaitOvertaken(patience)
 	if want, got := s.compare(); !slices.Equal(want, got) {
-		seen, lost := monitor.Spans(got), lacking(want, got)
+		seen, lost := traffic.Spans(got), lacking(want, got)
 		if len(lost) > 0 && len(got) > 0 {
-			seen += "; lost: " + monitor.Spans(lost)
+			seen += "; lost: " + traffic.Spans(lost)
 		}
 		h.undelivered(conformance.Break{
-			Law: law, Reason: reason, Expected: monitor.Spans(want), Seen: seen, Symptom: s.difference(want, got), Timed: lost != nil && !h.orderIsJudged(),
+			Law: law, Reason: reason, Expected: traffic.Spans(want), Seen: seen, Symptom: s.difference(want, got), Timed: lost != nil && !h.orderIsJudged(),
 		})
 	}
 	switch {
@@ -277,7 +277,7 @@ func (s *subscriber) verify(law, reason string) {
 			h.OutOfTime("event %d did not reach stream %s in time; the server may be slow", owed+1, s.Name)
 		}
 		h.undelivered(conformance.Break{
-			Law: lawDelivery, Reason: "an open stream gets the events that a new stream gets", Expected: monitor.Spans(control.got), Seen: s.String(), Timed: true,
+			Law: lawDelivery, Reason: "an open stream gets the events that a new stream gets", Expected: traffic.Spans(control.got), Seen: s.String(), Timed: true,
 			Symptom: s.silence(),
 		})
 	}

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 	"github.com/assay/assay/conformance/internal/vary"
 )
 
@@ -96,7 +96,7 @@ func (h *history) subscribeVaried(name string) *subscriber {
 		text := h.padding("d", size)
 		h.publish(2)
 		h.alone[h.last+1] = text
-		h.submit(monitor.Publication{Text: text, Unmarked: true})
+		h.submit(traffic.Publication{Text: text, Unmarked: true})
 		h.publish(1)
 	}
 	if h.last > s.after || len(others) > 0 {

@@ -8,7 +8,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
-	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 )
 
@@ -326,7 +326,7 @@ func (h *history) spans(numbers []int) string {
 	const most = 6
 	w := h.witness
 	if w == nil || !w.byID || len(numbers) == 0 {
-		return monitor.Spans(numbers)
+		return traffic.Spans(numbers)
 	}
 	var parts []string
 	for i := 0; i < len(numbers) && len(parts) < most; i++ {

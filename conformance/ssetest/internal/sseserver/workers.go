@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/repro"
-	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 )
 
 const workersID = "deployment/workers"
@@ -127,7 +127,7 @@ func split(streams []*subscriber) string {
 	if len(groups) < 2 || len(slices.Compact(slices.Clone(all))) < len(all) {
 		return ""
 	}
-	return fmt.Sprintf("%d streams in %d groups with no event in common: one got %.50s, another %.50s", len(streams), len(groups), monitor.Spans(groups[0]), monitor.Spans(groups[1]))
+	return fmt.Sprintf("%d streams in %d groups with no event in common: one got %.50s, another %.50s", len(streams), len(groups), traffic.Spans(groups[0]), traffic.Spans(groups[1]))
 }
 
 func workers(h *history) {

@@ -30,7 +30,7 @@ func TestAnswersAreJudgedByTheirPath(t *testing.T) {
 		{"the client leaves", "/v1/messages", chunk(messages[:strings.Index(messages, "event: message_delta")]), "", true},
 		{"another application", "/surveys/responses", chunk("data: {\"vote\":1}\n\ndata: text\n\n") + lastChunk, "", false},
 	} {
-		x := newTraffic(false)
+		x := newPlayback(false)
 		x.ask("a", "POST "+c.path+" HTTP/1.1\r\nHost: h\r\nContent-Length: 2\r\n\r\n{}")
 		x.answer("a", head+c.response)
 		x.close("a", conformance.ClientSide, conformance.EOF)

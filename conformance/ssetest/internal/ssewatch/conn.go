@@ -12,6 +12,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 )
 
@@ -150,7 +151,7 @@ func (c *conn) readResponse(data []byte, at time.Time) (rest []byte, err error) 
 // skipRest gives up a response whose framing is sound, so that the next one on the connection is judged again.
 func (c *conn) skipRest(x *exchange) {
 	c.watch.cfg.Unread(c.name, x.err.Error())
-	x.stream.End(monitor.Unseen, time.Time{}, "")
+	x.stream.End(traffic.Unseen, time.Time{}, "")
 	x.err = nil
 }
 
@@ -163,7 +164,7 @@ func (c *conn) readHead(x *exchange) {
 	x.begun = true
 	c.tunnel = status == http.StatusSwitchingProtocols || x.request.Method == http.MethodConnect && status/100 == 2
 	head := x.response.Head()
-	if c.watch.cfg.Bodies || x.stream.Accepts || monitor.Typed(head.ContentType) {
+	if c.watch.cfg.Bodies || x.stream.Accepts || traffic.Typed(head.ContentType) {
 		x.stream.Secrets = secrets(x.request, &x.response)
 	}
 	if c.watch.cfg.Bodies {
@@ -178,10 +179,10 @@ func (c *conn) readHead(x *exchange) {
 	case !x.stream.Reads(), coding == "", coding == "identity":
 	case wire.Decoders[coding] != nil:
 		x.inflater = newInflater(coding, x.readDecoded)
-	case monitor.Typed(head.ContentType):
+	case traffic.Typed(head.ContentType):
 		x.err = errCoding
 	default:
-		x.stream.End(monitor.Unseen, time.Time{}, "")
+		x.stream.End(traffic.Unseen, time.Time{}, "")
 	}
 }
 
@@ -209,13 +210,13 @@ func (x *exchange) readDecoded(body []byte) error {
 	return x.stream.Body(body)
 }
 
-func (c *conn) end(x *exchange, how monitor.Ending, at time.Time) {
-	if x.idle && how == monitor.Left && !x.inflater.decoded && len(x.inflater.undecoded) == 0 {
+func (c *conn) end(x *exchange, how traffic.Ending, at time.Time) {
+	if x.idle && how == traffic.Left && !x.inflater.decoded && len(x.inflater.undecoded) == 0 {
 		x.idle = false
 		c.watch.cfg.Unread(c.name, errNoBytes.Error())
 	}
 	if x.inflater != nil && x.inflater.close() != nil {
-		how = monitor.Unseen
+		how = traffic.Unseen
 	}
 	x.stream.End(how, at, "")
 }
@@ -227,7 +228,7 @@ func (c *conn) Ended(side conformance.Side, how conformance.Ending, at time.Time
 			x.response.Over(how == conformance.EOF)
 			c.end(x, x.response.End.Ending(), at)
 		case x.begun:
-			c.end(x, monitor.Left, at)
+			c.end(x, traffic.Left, at)
 		default:
 			// A client may close its sending direction and go on reading, but a server may take that for its leaving.
 			x.stream.Stalled()
@@ -245,7 +246,7 @@ func (c *conn) Tick(now time.Time) {
 	switch {
 	case z == nil || z.decoded && z.caughtUp():
 		x.stream.Tick(now, patience, z != nil)
-	case z.decoded || !monitor.Typed(x.response.Head().ContentType):
+	case z.decoded || !traffic.Typed(x.response.Head().ContentType):
 	case x.silent.IsZero():
 		x.silent = now
 	case now.Sub(x.silent) < patience:
@@ -257,9 +258,9 @@ func (c *conn) Tick(now time.Time) {
 }
 
 func (c *conn) Close(whole bool) {
-	how := monitor.Left
+	how := traffic.Left
 	if !whole {
-		how = monitor.Unseen
+		how = traffic.Unseen
 		c.watch.monitor.Missed()
 	}
 	for _, x := range c.exchanges {

@@ -20,7 +20,7 @@ import (
 )
 
 // wait lets time pass as a relay does.
-func (x *traffic) wait(d time.Duration) {
+func (x *playback) wait(d time.Duration) {
 	for until := x.now.Add(d); x.now.Before(until); {
 		x.now = x.now.Add(100 * time.Millisecond)
 		for _, c := range x.conns {
@@ -31,7 +31,7 @@ func (x *traffic) wait(d time.Duration) {
 }
 
 // drip answers with pieces, and waits after each.
-func (x *traffic) drip(head string, pause time.Duration, pieces ...string) {
+func (x *playback) drip(head string, pause time.Duration, pieces ...string) {
 	x.respond(head)
 	for _, piece := range pieces {
 		x.answer("a", chunk(piece))
@@ -55,7 +55,7 @@ var encoders = map[string]func(io.Writer) flusher{
 }
 
 // compressed answers with texts in a coding, a second apart.
-func (x *traffic) compressed(coding string, flushes bool, texts ...string) {
+func (x *playback) compressed(coding string, flushes bool, texts ...string) {
 	x.respond(with("Content-Encoding: " + coding))
 	var b bytes.Buffer
 	z := encoders[coding](&b)
@@ -74,7 +74,7 @@ func (x *traffic) compressed(coding string, flushes bool, texts ...string) {
 }
 
 // comesBack is a client that asks n times, and waits in between.
-func (x *traffic) comesBack(n int, ids bool, wait time.Duration) {
+func (x *playback) comesBack(n int, ids bool, wait time.Duration) {
 	last := ""
 	for i := range n {
 		body := fmt.Sprintf("retry: 2000\ndata: %d\n\n", i)
@@ -89,7 +89,7 @@ func (x *traffic) comesBack(n int, ids bool, wait time.Duration) {
 	}
 }
 
-func (x *traffic) dismissed(n int, id string, wait time.Duration) {
+func (x *playback) dismissed(n int, id string, wait time.Duration) {
 	for range n {
 		x.ask("a", get(id))
 		x.answer("a", "HTTP/1.1 204 No Content\r\n\r\n")
@@ -113,51 +113,51 @@ func TestWhatDoesNotComeOrComesTooOften(t *testing.T) {
 		persists   = "client: Reconnects after status 204 (lax)"
 	)
 	type row struct {
-		play func(*traffic)
+		play func(*playback)
 		want string
 	}
 	rows := map[string]row{
-		"lines without a blank one":    {func(x *traffic) { x.drip(head, 200*time.Millisecond, slices.Repeat([]string{"data: a\n"}, 15)...) }, unfinished},
-		"no line end at all":           {func(x *traffic) { x.drip(head, time.Second, "data: a", "data: b", "data: c") }, unfinished},
-		"a blank line before the next": {func(x *traffic) { x.drip(head, 3*time.Second, "data: a\n", "\ndata: b\n") }, unfinished},
-		"events that reads cut":        {func(x *traffic) { x.drip(head, time.Second, slices.Repeat([]string{"\n\ndata: a"}, 5)...) }, ""},
-		"comments and silence":         {func(x *traffic) { x.drip(head, 5*time.Second, ": a\n", "retry: 5\n", "id: 1\n") }, ""},
-		"a large event on a slow link": {func(x *traffic) {
+		"lines without a blank one":    {func(x *playback) { x.drip(head, 200*time.Millisecond, slices.Repeat([]string{"data: a\n"}, 15)...) }, unfinished},
+		"no line end at all":           {func(x *playback) { x.drip(head, time.Second, "data: a", "data: b", "data: c") }, unfinished},
+		"a blank line before the next": {func(x *playback) { x.drip(head, 3*time.Second, "data: a\n", "\ndata: b\n") }, unfinished},
+		"events that reads cut":        {func(x *playback) { x.drip(head, time.Second, slices.Repeat([]string{"\n\ndata: a"}, 5)...) }, ""},
+		"comments and silence":         {func(x *playback) { x.drip(head, 5*time.Second, ": a\n", "retry: 5\n", "id: 1\n") }, ""},
+		"a large event on a slow link": {func(x *playback) {
 			x.drip(head, time.Second, slices.Repeat([]string{"data: " + strings.Repeat("x", 50<<10) + "\n"}, 6)...)
 		}, ""},
-		"an event while the relay does not read": {func(x *traffic) {
+		"an event while the relay does not read": {func(x *playback) {
 			x.drip(head, time.Second, "data: a")
 			for range 5 {
 				_ = x.conns["a"].Wrote(conformance.ServerSide, nil, x.now)
 				x.wait(time.Second)
 			}
 		}, ""},
-		"gzip without a flush": {func(x *traffic) { x.compressed("gzip", false, events("a b c")...) }, unflushed},
-		"br without a flush":   {func(x *traffic) { x.compressed("br", false, events("a b c")...) }, errNoBytes.Error()},
-		"a partial flush": {func(x *traffic) {
+		"gzip without a flush": {func(x *playback) { x.compressed("gzip", false, events("a b c")...) }, unflushed},
+		"br without a flush":   {func(x *playback) { x.compressed("br", false, events("a b c")...) }, errNoBytes.Error()},
+		"a partial flush": {func(x *playback) {
 			x.drip(with("Content-Encoding: gzip"), 5*time.Second, strings.TrimSuffix(gzipped(strings.Repeat("data: a\n\n", 20)), wire.SyncFlush))
 		}, ""},
 
-		"each event twice":               {func(x *traffic) { x.drip(head, 0, events("hello a a b b c c")...) }, twice},
-		"a state that is polled":         {func(x *traffic) { x.drip(head, 500*time.Millisecond, events("a a b b c c d d")...) }, ""},
-		"heart-beats between the events": {func(x *traffic) { x.drip(head, 0, events("p p a p p b p p c p p p p p p")...) }, ""},
+		"each event twice":               {func(x *playback) { x.drip(head, 0, events("hello a a b b c c")...) }, twice},
+		"a state that is polled":         {func(x *playback) { x.drip(head, 500*time.Millisecond, events("a a b b c c d d")...) }, ""},
+		"heart-beats between the events": {func(x *playback) { x.drip(head, 0, events("p p a p p b p p c p p p p p p")...) }, ""},
 
-		"early with ids":          {func(x *traffic) { x.comesBack(4, true, 100*time.Millisecond) }, hurries},
-		"early without ids":       {func(x *traffic) { x.comesBack(11, false, 100*time.Millisecond) }, hurries},
-		"a few new clients":       {func(x *traffic) { x.comesBack(6, false, 0) }, ""},
-		"on time":                 {func(x *traffic) { x.comesBack(12, true, 2*time.Second) }, ""},
-		"again after 204":         {func(x *traffic) { x.dismissed(4, "7", 3*time.Second) }, persists},
-		"a few clients get 204":   {func(x *traffic) { x.dismissed(6, "", 0) }, ""},
-		"204 for a poll a minute": {func(x *traffic) { x.dismissed(12, "7", time.Minute) }, ""},
+		"early with ids":          {func(x *playback) { x.comesBack(4, true, 100*time.Millisecond) }, hurries},
+		"early without ids":       {func(x *playback) { x.comesBack(11, false, 100*time.Millisecond) }, hurries},
+		"a few new clients":       {func(x *playback) { x.comesBack(6, false, 0) }, ""},
+		"on time":                 {func(x *playback) { x.comesBack(12, true, 2*time.Second) }, ""},
+		"again after 204":         {func(x *playback) { x.dismissed(4, "7", 3*time.Second) }, persists},
+		"a few clients get 204":   {func(x *playback) { x.dismissed(6, "", 0) }, ""},
+		"204 for a poll a minute": {func(x *playback) { x.dismissed(12, "7", time.Minute) }, ""},
 	}
 	for coding := range encoders {
-		rows["sound "+coding] = row{func(x *traffic) { x.compressed(coding, true, events("a b c d")...) }, ""}
-		rows["idle "+coding] = row{func(x *traffic) { x.compressed(coding, true, ": hi\n", "", "", "") }, ""}
-		rows["Latin-1 in "+coding] = row{func(x *traffic) { x.compressed(coding, true, events("a \xe9")...) }, notUTF8}
-		rows["no blank line in "+coding] = row{func(x *traffic) { x.compressed(coding, true, "data: a\n", "data: b\n", "data: c\n") }, unfinished}
+		rows["sound "+coding] = row{func(x *playback) { x.compressed(coding, true, events("a b c d")...) }, ""}
+		rows["idle "+coding] = row{func(x *playback) { x.compressed(coding, true, ": hi\n", "", "", "") }, ""}
+		rows["Latin-1 in "+coding] = row{func(x *playback) { x.compressed(coding, true, events("a \xe9")...) }, notUTF8}
+		rows["no blank line in "+coding] = row{func(x *playback) { x.compressed(coding, true, "data: a\n", "data: b\n", "data: c\n") }, unfinished}
 	}
 	for name, c := range rows {
-		x := newTraffic(false)
+		x := newPlayback(false)
 		c.play(x)
 		if got := strings.Join(x.said, "\n"); got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
@@ -166,13 +166,13 @@ func TestWhatDoesNotComeOrComesTooOften(t *testing.T) {
 }
 
 func TestLawsOfTimeAreCheckedOnlyByTrafficThatCouldBreakThem(t *testing.T) {
-	for law, play := range map[string]func(*traffic){
-		monitor.LawFlushed:   func(x *traffic) { x.compressed("zstd", true, events("a")...) },
-		monitor.LawSent:      func(x *traffic) { x.drip(head, time.Second, events("a")...) },
-		monitor.LawRetry:     func(x *traffic) { x.comesBack(2, true, 2*time.Second) },
-		monitor.LawNoContent: func(x *traffic) { x.dismissed(1, "7", time.Minute) },
+	for law, play := range map[string]func(*playback){
+		monitor.LawFlushed:   func(x *playback) { x.compressed("zstd", true, events("a")...) },
+		monitor.LawSent:      func(x *playback) { x.drip(head, time.Second, events("a")...) },
+		monitor.LawRetry:     func(x *playback) { x.comesBack(2, true, 2*time.Second) },
+		monitor.LawNoContent: func(x *playback) { x.dismissed(1, "7", time.Minute) },
 	} {
-		x := newTraffic(false)
+		x := newPlayback(false)
 		x.stream("b", "", threeIDs)
 		before := x.monitor.Checked(conformance.ServerSide, law)
 		play(x)

@@ -9,17 +9,18 @@ import (
 
 	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 )
 
 // describe returns a request as the monitor takes it.
-func (c *conn) describe(r *http.Request, at time.Time) monitor.Request {
+func (c *conn) describe(r *http.Request, at time.Time) traffic.Request {
 	// Other headers, such as those of tracing, may change when a client reconnects.
 	parts := []string{r.Method, r.RequestURI}
 	for _, name := range []string{"Accept", "Authorization", "Cookie", "User-Agent"} {
 		parts = append(parts, r.Header.Values(name)...)
 	}
-	return monitor.Request{
+	return traffic.Request{
 		Conn: c.name, Method: strings.Clone(r.Method), Path: shownPath(r), At: at, Agent: strings.Clone(wire.Clip(r.UserAgent(), 200)),
 		Accepts:     strings.Contains(strings.ToLower(strings.Join(r.Header.Values("Accept"), ",")), "text/event-stream"),
 		LastEventID: strings.Join(r.Header.Values(monitor.LastEventIDHeader), ", "),
