@@ -6,6 +6,8 @@ import (
 	"github.com/assay/assay/conformance/ssetest/internal/client"
 	"github.com/assay/assay/conformance/ssetest/internal/sseproxy"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver"
+	"github.com/assay/assay/conformance/ssetest/internal/sseserver/basic"
+	"github.com/assay/assay/conformance/ssetest/internal/sseserver/probe"
 	"github.com/assay/assay/conformance/ssetest/internal/ssewatch"
 )
 
@@ -15,14 +17,14 @@ func Server() *conformance.Suite { return sseserver.Suite() }
 
 // NoteNoRestart is the key of the note on a case of [Server] that got its verdict without the restart that it asks for, because
 // [conformance.Config.Kill] is nil.
-const NoteNoRestart = sseserver.NoteNoRestart
+const NoteNoRestart = basic.NoteNoRestart
 
 // Keys of [conformance.Capabilities.Settings] that the probe of [Server] may set. They tell where a run can get its events from.
 const (
 	// SettingFeed is the rate, in words, of a feed that makes its own events, which all streams share. It needs no way to publish.
-	SettingFeed = sseserver.SettingFeed
+	SettingFeed = probe.SettingFeed
 	// SettingClient is the member of a stream's first event that seems to name its client, if no other event has come.
-	SettingClient = sseserver.SettingClient
+	SettingClient = probe.SettingClient
 )
 
 // Proxy returns the suite for proxies and gateways of event streams. It plays both their upstream and their client.

@@ -13,6 +13,7 @@ import (
 	"github.com/assay/assay/conformance/ssetest/internal/client"
 	"github.com/assay/assay/conformance/ssetest/internal/sseproxy"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver"
+	"github.com/assay/assay/conformance/ssetest/internal/sseserver/session"
 	"github.com/assay/assay/conformance/suitetest"
 )
 
@@ -41,9 +42,9 @@ func TestServer(t *testing.T, h http.Handler, path string, o suitetest.Options) 
 // no input run only if no other is selected.
 func FuzzServer(f *testing.F, h http.Handler, path string, o suitetest.Options) {
 	f.Helper()
-	inputs := gofuzz.Inputs{SeedBytes: 100, Slow: sseserver.Slow, OnlyByID: sseserver.OnlyByID, Network: virtual.Network()}
+	inputs := gofuzz.Inputs{SeedBytes: 100, Slow: session.Slow, OnlyByID: session.OnlyByID, Network: virtual.Network()}
 	inputs.SeedCount = func(in conformance.Instance) int {
-		if sseserver.Slow(in) {
+		if session.Slow(in) {
 			return 1
 		}
 		return 4

@@ -13,18 +13,23 @@ func With[C any](begin func(*conformance.T) C, end func(C)) func(run func(C)) fu
 	return func(run func(C)) func(context.Context, *conformance.T) {
 		return func(_ context.Context, t *conformance.T) {
 			c := begin(t)
-			defer func() {
-				// If end stopped the case, a panic would be lost.
-				if fault := recover(); fault != nil {
-					panic(fault)
-				}
-				if t.Context().Err() == nil {
-					end(c)
-				}
-			}()
-			run(c)
+			Finally(t, func() { run(c) }, func() { end(c) })
 		}
 	}
+}
+
+// Finally calls run, and then end unless the case is out of time. Either may stop the case.
+func Finally(t *conformance.T, run, end func()) {
+	defer func() {
+		// If end stopped the case, a panic would be lost.
+		if fault := recover(); fault != nil {
+			panic(fault)
+		}
+		if t.Context().Err() == nil {
+			end()
+		}
+	}()
+	run()
 }
 
 // DoubtSplit is for the end of a case whose target stalled while it was given pieces. A finding stands, but a pass has tested nothing.

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 )
 
 // An app is a feed as applications write it: a ring of 100, and a queue for each stream. Without traits it obeys every law.
@@ -72,7 +74,7 @@ func (h *app) id(n int) string {
 }
 
 func (h *app) block(e appEvent) string {
-	return "id: " + h.id(e.n) + "\ndata: " + strings.ReplaceAll(normalise(e.text), "\n", "\ndata: ") + "\n\n"
+	return "id: " + h.id(e.n) + "\ndata: " + strings.ReplaceAll(traffic.Normalise(e.text), "\n", "\ndata: ") + "\n\n"
 }
 
 func (h *app) publish(user, text string) {

@@ -45,7 +45,7 @@ func TestStreamOfOnlyErrorsIsNotJudged(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			for _, p := range []wire.HTTP{{}, byForm} {
-				f := judge(t, Suite(), sending(blocks...), p, onlyStatus).Footer
+				f := judgeServer(t, Suite(), sending(blocks...), p, onlyStatus).Footer
 				if f.Exit != conformance.ExitInconclusive || !strings.Contains(f.Stopped, "no such feed") {
 					t.Errorf("exit %d: %q", f.Exit, f.Stopped)
 				}
@@ -65,7 +65,7 @@ func TestFeedWithSomeErrorsIsJudged(t *testing.T) {
 		"only pings":     {"event: ping\ndata: 1"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if f := judge(t, Suite(), sending(blocks...), wire.HTTP{}, onlyStatus).Footer; f.Exit != conformance.ExitHeld || f.Counts[conformance.Pass] != 1 {
+			if f := judgeServer(t, Suite(), sending(blocks...), wire.HTTP{}, onlyStatus).Footer; f.Exit != conformance.ExitHeld || f.Counts[conformance.Pass] != 1 {
 				t.Errorf("exit %d: %q", f.Exit, f.Stopped)
 			}
 		})
@@ -73,11 +73,11 @@ func TestFeedWithSomeErrorsIsJudged(t *testing.T) {
 }
 
 func TestRunWithoutPublishingSaysSo(t *testing.T) {
-	caveat := judge(t, Suite(), sending("event: price\ndata: 42", "data: 43"), wire.HTTP{}, onlyStatus).Footer.Caveat
+	caveat := judgeServer(t, Suite(), sending("event: price\ndata: 42", "data: 43"), wire.HTTP{}, onlyStatus).Footer.Caveat
 	if !strings.HasPrefix(caveat, "Delivery was not tested") || !strings.Contains(caveat, `event: price\ndata: 42`) {
 		t.Errorf("without publishing: %q", caveat)
 	}
-	if caveat := judge(t, Suite(), &variant{}, byForm, onlyStatus).Footer.Caveat; caveat != "" {
+	if caveat := judgeServer(t, Suite(), &variant{}, byForm, onlyStatus).Footer.Caveat; caveat != "" {
 		t.Errorf("with publishing: %q", caveat)
 	}
 }

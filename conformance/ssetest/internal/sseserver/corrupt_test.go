@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/spec/testtier"
 )
@@ -41,7 +42,7 @@ func (v *relay) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 }
 
 func dataBlock(text string) string {
-	return "data: " + strings.ReplaceAll(normalise(text), "\n", "\ndata: ") + "\n\n"
+	return "data: " + strings.ReplaceAll(traffic.Normalise(text), "\n", "\ndata: ") + "\n\n"
 }
 
 // inJSON leaves U+2028 unescaped, as JavaScript does.

@@ -73,7 +73,7 @@ func TestValuesAsTypesAndIDs(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			res := judge(t, Suite(), c.hub, p, conformance.Selection{Only: []string{"**/crossed/{numbers,escapes}"}})
+			res := judgeServer(t, Suite(), c.hub, p, conformance.Selection{Only: []string{"**/crossed/{numbers,escapes}"}})
 			var headlines []string
 			for _, result := range res.Cases {
 				for _, f := range result.Findings {
@@ -94,7 +94,7 @@ func TestValuesAsTypesAndIDs(t *testing.T) {
 func TestTextThatLooksLikeJSONIsPublishedAsText(t *testing.T) {
 	t.Parallel()
 	v := &variant{}
-	res := judge(t, Suite(), http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	res := judgeServer(t, Suite(), http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Method != http.MethodPost {
 			v.ServeHTTP(w, r)
 			return

@@ -8,7 +8,6 @@ import (
 
 	"github.com/andybalholm/brotli"
 	"github.com/klauspost/compress/zstd"
-
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 )
@@ -36,7 +35,7 @@ func TestJobStreams(t *testing.T) {
 	} {
 		expect(t, jobs(), p, verdicts{"resume/missed-events": conformance.Pass})
 	}
-	res := judge(t, Suite(), jobs(), profile(wire.Request{URL: "result.links.1"}, "", "{url}/log"), conformance.Selection{})
+	res := judgeServer(t, Suite(), jobs(), profile(wire.Request{URL: "result.links.1"}, "", "{url}/log"), conformance.Selection{})
 	if !strings.Contains(res.Footer.Stopped, "not on the target's origin") {
 		t.Errorf("a URL on another origin: %+v", res.Footer)
 	}

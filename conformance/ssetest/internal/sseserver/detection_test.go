@@ -9,6 +9,7 @@ import (
 	"github.com/assay/assay/conformance/internal/detection"
 	"github.com/assay/assay/conformance/internal/scripttest"
 	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/conformance/ssetest/internal/sseserver/judge"
 	"github.com/assay/assay/spec/testtier"
 )
 
@@ -27,7 +28,7 @@ func detect(t *testing.T, traits, defect string) (got detection.Row) {
 	if got.Test = defectCount(res); got.Test > 0 {
 		expectDefect(t, res, defect)
 		// No plain steps are known to make a whole server stand still.
-		if defect != "fail "+newStreamsSilent.Key() && !strings.HasPrefix(traits, ticks) {
+		if defect != "fail "+judge.NewStreamsSilent.Key() && !strings.HasPrefix(traits, ticks) {
 			scripttest.Of(t, res)
 		}
 		got.Named = 1

@@ -15,7 +15,9 @@ import (
 	"unicode"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/conformance/ssetest/internal/sseserver/basic"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
 )
@@ -85,7 +87,7 @@ func inChunks(size int, invalid string) func(string) string {
 }
 
 func (f *faulty) block(id int, text string, replayed bool) string {
-	text = normalise(text)
+	text = traffic.Normalise(text)
 	for _, fault := range f.faults {
 		name, inReplay := strings.CutSuffix(fault, " in a replay")
 		if change := textFaults[name]; change != nil && (replayed || !inReplay) {
@@ -211,7 +213,7 @@ var serverFaults = []struct{ fault, cases, headline string }{
 	{"retry in seconds", "stream/*-lines", "Sends a retry field whose value is not only digits"},
 	{"refuses ids", "resume/{ids-*,missed-events}", "Refuses a request whose Last-Event-ID is an id that it issued"},
 	{"replays one less", "resume/{missed-events,after-a-cut,from-*}", "Leaves the first missed event out of the replay"},
-	{"replays five", "resume/{promised-buffer,while-*}", "Replays only some of the missed events " + manyMissed},
+	{"replays five", "resume/{promised-buffer,while-*}", "Replays only some of the missed events " + basic.ManyMissed},
 	{"replays backwards", "resume/{missed-events,while-*}", "Delivers events out of order on a resumed stream"},
 	{"replays without ids", "resume/from-*", "Replays events without their ids"},
 }

@@ -268,7 +268,7 @@ func TestSessionsAddNoDefectToOneThatOtherCasesFind(t *testing.T) {
 	p.Ring = 100
 	for _, fault := range []string{"twice", "every tenth", "round robin", "tires", "replays one more", "replays one less", "replays five", "replays backwards", "replays without ids", "refuses ids"} {
 		defects := func(only string) (headlines []string) {
-			res := judge(t, Suite(), &faulty{faults: []string{fault}}, p, conformance.Selection{Only: []string{only}})
+			res := judgeServer(t, Suite(), &faulty{faults: []string{fault}}, p, conformance.Selection{Only: []string{only}})
 			for _, d := range report.Join(nil, res).Summary().Targets[0].Defects {
 				headlines = append(headlines, d.Headline)
 			}

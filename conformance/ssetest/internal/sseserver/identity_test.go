@@ -12,7 +12,7 @@ func TestTheBaselineOfTestServesFuzz(t *testing.T) {
 	testtier.Slow(t)
 	t.Parallel()
 	server := func(more ...string) *faulty { return &faulty{faults: append(more, "does not split")} }
-	tested := judge(t, Suite(), server(), byForm, conformance.Selection{Only: []string{"data/*"}})
+	tested := judgeServer(t, Suite(), server(), byForm, conformance.Selection{Only: []string{"data/*"}})
 	cfg := conformance.Config{For: 1, Sessions: 10, Baseline: new(conformance.Baseline).Update("", tested.Cases)}
 	cfg.Selection.Only = testtier.Pick([]string{"fuzz/{text,resumes}"}, nil)
 	for cfg.Seed = 1; cfg.Seed <= testtier.Pick[uint64](1, 5); cfg.Seed++ {

@@ -11,6 +11,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/ssetest/internal/sseserver/feed"
 	"github.com/assay/assay/impl/eventbus"
 	"github.com/assay/assay/impl/eventbus/sse"
 	"github.com/assay/assay/model/llmmodel"
@@ -35,9 +36,6 @@ var referenceHTTP = wire.HTTP{
 	Publish: wire.Request{Method: "POST", Path: "/publish", Body: `{"text":"{text}"}`},
 	Burst:   wire.Request{Method: "POST", Path: "/publish", Body: `{"text":"{text}","count":{count}}`},
 }
-
-// referenceAnswer asks for the reference's second stream, which has the format of an LLM.
-var referenceAnswer = wire.Request{Method: "POST", Path: "/v1/chat/completions", Body: `{"stream":true,"stream_options":{"include_usage":true}}`}
 
 func answerHandler(w http.ResponseWriter, r *http.Request) {
 	var asked struct {
@@ -80,7 +78,7 @@ func reference(ctx context.Context) (*conformance.Reference, error) {
 func referenceHandler(bus *eventbus.Bus) http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle("GET /events", sse.TextHandler(bus))
-	mux.HandleFunc("POST "+referenceAnswer.Path, answerHandler)
+	mux.HandleFunc("POST "+feed.ReferenceAnswer.Path, answerHandler)
 	mux.HandleFunc("POST /publish", func(w http.ResponseWriter, r *http.Request) {
 		var order struct {
 			Text  string

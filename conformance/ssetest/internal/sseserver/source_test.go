@@ -15,6 +15,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/ssetest/internal/sseserver/feed"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
 )
@@ -158,7 +159,7 @@ func TestTheHabitsOfApplicationsGetTrueReports(t *testing.T) {
 		{"subscribes", subscribing, "delivery/*", "", "delivery/every-subscriber"},
 	} {
 		t.Run(want.habit, func(t *testing.T) {
-			res := judge(t, Suite(), &product{habit: want.habit}, want.profile, only(want.cases))
+			res := judgeServer(t, Suite(), &product{habit: want.habit}, want.profile, only(want.cases))
 			expectDefect(t, res, want.defect)
 			if c := caseOf(res, want.holds); c.Verdict != conformance.Pass {
 				t.Errorf("%s is %.700s", c.ID, suitetest.Told(c))
@@ -172,12 +173,12 @@ func TestAFeedThatPausesAndGoesOnHasLostEvents(t *testing.T) {
 	t.Parallel()
 	p := byBody
 	p.Subscribers, p.Limits.Events = 1, 10
-	feed := &product{habit: "pauses and drops"}
-	res := judge(t, Suite(), http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.ContentLength > stallEvent {
+	server := &product{habit: "pauses and drops"}
+	res := judgeServer(t, Suite(), http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.ContentLength > feed.StallEvent {
 			time.Sleep(time.Millisecond) // so that a blocked write takes time
 		}
-		feed.ServeHTTP(w, r)
+		server.ServeHTTP(w, r)
 	}), p, only("stall/no-silent-gap"))
 	expectDefect(t, res, "fail missing")
 }
@@ -190,7 +191,7 @@ func TestWhatACaseSaysOfAFeed(t *testing.T) {
 		{"slow", "stall/no-silent-gap", "deadlines: {case: "},
 		{"subscribes", "stream/events-arrive", "{first.clientId}"},
 	} {
-		c := caseOf(judge(t, Suite(), &product{habit: want.habit}, byBody, only(want.id)), want.id)
+		c := caseOf(judgeServer(t, Suite(), &product{habit: want.habit}, byBody, only(want.id)), want.id)
 		if told := suitetest.Told(c); !strings.Contains(told, want.says) || c.Verdict == conformance.Unsupported && c.Millis > 1000 {
 			t.Errorf("%s: after %v ms, %s is %.700s", want.habit, c.Millis, want.id, told)
 		}

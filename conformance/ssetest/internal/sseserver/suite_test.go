@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/sse/traffic"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/suitetest"
@@ -103,7 +104,7 @@ func (v *variant) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 				b, _ := json.MarshalIndent(map[string]string{"text": text}, "", " ")
 				text = string(b)
 			}
-			block := "data: " + strings.ReplaceAll(normalise(text), "\n", "\ndata: ") + "\n"
+			block := "data: " + strings.ReplaceAll(traffic.Normalise(text), "\n", "\ndata: ") + "\n"
 			if !v.noIDs {
 				block += fmt.Sprintf("id:k/%x\n", next)
 			}
@@ -124,7 +125,7 @@ var byForm = wire.HTTP{
 // noLateCrash shortens the wait for a crash after a case, for which alone this suite uses deadlines.close.
 const noLateCrash = conformance.Duration(20 * time.Millisecond)
 
-func judge(t *testing.T, suite *conformance.Suite, h http.Handler, p wire.HTTP, sel conformance.Selection) *conformance.Result {
+func judgeServer(t *testing.T, suite *conformance.Suite, h http.Handler, p wire.HTTP, sel conformance.Selection) *conformance.Result {
 	t.Helper()
 	return judgeWith(t, suite, h, p, conformance.Config{Selection: sel})
 }
@@ -177,7 +178,7 @@ func TestLegalVariants(t *testing.T) {
 			if !testtier.Full() {
 				sel.Skip = []string{"eventbus/sse/stall/*", "**/buffer-size", "session/*", "departure/churn"}
 			}
-			res := judge(t, Suite(), v, byForm, sel)
+			res := judgeServer(t, Suite(), v, byForm, sel)
 			for _, c := range res.Cases {
 				if c.Verdict.Worse(conformance.Unsupported) != conformance.Unsupported {
 					t.Errorf("%s is %s", c.ID, suitetest.Told(c))
@@ -192,7 +193,7 @@ func TestLegalVariants(t *testing.T) {
 
 func TestGapBetweenReplayAndLiveFails(t *testing.T) {
 	t.Parallel()
-	res := judge(t, Suite(), &variant{gap: true}, byForm, conformance.Selection{Only: []string{"**/while-events-are-published"}})
+	res := judgeServer(t, Suite(), &variant{gap: true}, byForm, conformance.Selection{Only: []string{"**/while-events-are-published"}})
 	if res.Footer.Counts[conformance.Fail] != 1 {
 		t.Error(res.Footer.Counts)
 	}
@@ -206,7 +207,7 @@ func TestStreamStartedByPOST(t *testing.T) {
 		"data: \xff\n\n":              conformance.ExitBroken,
 		": no event\n\n":              conformance.ExitInconclusive,
 	} {
-		res := judge(t, Suite(), http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		res := judgeServer(t, Suite(), http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			if got, _ := io.ReadAll(r.Body); string(got) != p.Stream.Body || len(r.Header["Content-Type"]) != 1 {
 				t.Errorf("request %q, %v", got, r.Header)
 			}
@@ -221,7 +222,7 @@ func TestStreamStartedByPOST(t *testing.T) {
 
 func TestWhatIsNoStreamIsNotAccused(t *testing.T) {
 	for status, remedy := range map[int]string{200: "Check the URL", 401: "--header", 307: "redirects", 405: "--data"} {
-		res := judge(t, Suite(), http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { http.Error(w, "hello", status) }), wire.HTTP{}, conformance.Selection{})
+		res := judgeServer(t, Suite(), http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { http.Error(w, "hello", status) }), wire.HTTP{}, conformance.Selection{})
 		if res.Footer.Exit != conformance.ExitInconclusive || !strings.Contains(res.Footer.Stopped, remedy) {
 			t.Errorf("%d: %+v", status, res.Footer)
 		}

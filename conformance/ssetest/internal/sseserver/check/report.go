@@ -1,0 +1,80 @@
+package check
+
+import (
+	"slices"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/ssetest/internal/sseserver/feed"
+)
+
+// Circumstance is like setting when, for a check that several cases share: a failure takes the headline that the run has for its kind.
+func (t *T) Circumstance(when string) (restore func()) {
+	whenBefore, sharedBefore := t.When, t.SharedCheck
+	t.When, t.SharedCheck = when, true
+	return func() { t.When, t.SharedCheck = whenBefore, sharedBefore }
+}
+
+// Report ends the case with a finding.
+func (t *T) Report(b conformance.Break) {
+	b.Symptom = t.NoteDisorder(b.Symptom)
+	if t.Attaches {
+		t.AttachScript(b.Symptom)
+	}
+	t.Stopped(b)
+}
+
+// Deviates records a finding, which is at most lax if it is loose.
+func (t *T) Deviates(b conformance.Break, loose bool) {
+	if loose {
+		t.Loose(b)
+	} else {
+		t.Broken(b)
+	}
+}
+
+// AdoptShared ends the case with what a trial has found by the way, under the headline that the run has for its kind.
+func (t *T) AdoptShared(trial conformance.CaseResult) {
+	for _, f := range trial.Findings {
+		if f.Verdict.Deviation() {
+			known, _ := t.Symptoms().LoadOrStore(f.Key(), f.Symptom)
+			f.Symptom, f.Monitored = known.(conformance.Symptom), true
+			t.Adopt(trial, f)
+		}
+	}
+	t.Stop()
+}
+
+// ChoseOnce records a choice that several texts of a case may show.
+func (t *T) ChoseOnce(law, reason, seen string) {
+	if !slices.Contains(t.choices, reason) {
+		t.choices = append(t.choices, reason)
+		t.Chose(law, reason, seen)
+	}
+}
+
+// NoteDisorder returns the symptom of a finding with the remedy, if it is one of order.
+func (t *T) NoteDisorder(s conformance.Symptom) conformance.Symptom {
+	if s.Kind != conformance.SymptomReordered {
+		return s
+	}
+	if id, before := casecontext.CaseOf(t.Context()).ID, t.Memory().Disorder.Load(); !t.IsControl && !t.Generated {
+		t.Memory().Disorder.Store(&feed.Disorder{CaseID: id, Confirmed: before != nil && before.CaseID == id})
+	}
+	s.Effect = "if the server promises no order, say so with http.unordered in a profile"
+	return s
+}
+
+// Cites reports whether the case is about a law.
+func (t *T) Cites(law string) bool {
+	return slices.Contains(casecontext.CaseOf(t.Context()).Laws, law)
+}
+
+// StopAtGap ends the case over a gap without notice, which is a fail if the profile promises a notice.
+func (t *T) StopAtGap(b conformance.Break) {
+	if t.PromisesNotice() {
+		t.Promised(b)
+		t.Stop()
+	}
+	t.Stopped(b)
+}

@@ -1,0 +1,83 @@
+// Package check is what the cases of the suite sse-server are written with. It joins a feed to its judges, reports what they find, and
+// writes the script of a finding. What a case cannot explain by itself goes to [conformance.Suite.Diagnose] as an attempt.
+package check
+
+import (
+	"context"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/variation"
+	"github.com/assay/assay/conformance/ssetest/internal/sseserver/feed"
+	"github.com/assay/assay/conformance/ssetest/internal/sseserver/judge"
+)
+
+// T is what a case works with: a feed, the monitor of its traffic, and the means to report.
+type T struct {
+	*feed.Feed
+	Circumstances
+	Monitor *judge.Watch
+	Policy  monitor.Policy
+
+	// IsControl says that this is an experiment for the sake of another case. It plays no experiments of its own, and is not varied.
+	IsControl bool
+	// Attaches says that the runner does not ask the case for a script.
+	Attaches bool
+
+	Trace   *Trace       // nil unless the case plays steps
+	Routine []string     // the types of other events that come where there is no gap
+	Limited wire.Request // for an answer under a limit of tokens, if the case has asked for one
+
+	changed int      // the event whose text the monitor has found changed; 0: none
+	choices []string // reasons that ChoseOnce has recorded
+}
+
+// Circumstances are what a failure of the current check may be due to.
+type Circumstances struct {
+	When        string   // what the case adds to the plainest exchange, as the end of a headline
+	Example     string   // the values of this run that go with When
+	SharedCheck bool     // other cases make the current check too
+	Simpler     func(*T) // an exchange that lacks When, and is more like the case than the plainest one
+}
+
+// New opens a session. Nothing reports what its monitor finds; [Run] does that.
+func New(w *wire.T) *T {
+	t := &T{Feed: feed.New(w)}
+	t.Monitor, t.Policy.Known = judge.NewWatch(t.Marks()), t.Known.Shown
+	t.Sink = t.Monitor
+	return t
+}
+
+// Run makes a case whose streams the monitor judges at its end.
+func Run(run func(*T)) func(context.Context, *conformance.T) { return play(run, false) }
+
+// RunControl is Run for a control.
+func RunControl(run func(*T)) func(context.Context, *conformance.T) { return play(run, true) }
+
+func play(run func(*T), isControl bool) func(context.Context, *conformance.T) {
+	return func(_ context.Context, runner *conformance.T) {
+		t := New(wire.NewT(runner))
+		t.IsControl = isControl
+		t.PlainPadding, _ = t.amount(MarkerPadding)
+		if !variation.Active(runner.Context()) { // a program knows nothing of the choices
+			t.OfferScript()
+			runner.Cleanup(func() {
+				if !runner.Verdict().Deviation() {
+					runner.Explain(nil) // the result would keep every event of the case until the run ends
+				}
+			})
+		}
+		monitor.Finally(runner, func() { monitor.Finally(runner, func() { run(t) }, t.reportHalt) }, t.reportMonitored)
+	}
+}
+
+// reportHalt takes up a case that its feed has ended.
+func (t *T) reportHalt() {
+	switch {
+	case t.Witness != nil && t.Witness.Silenced:
+		t.ReportSilence(t.Witness.Stream)
+	case t.Doubted:
+		t.Case().Diagnose(Doubt{T: t})
+	}
+}

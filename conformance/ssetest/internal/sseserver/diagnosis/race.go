@@ -1,0 +1,54 @@
+package diagnosis
+
+import (
+	"sync"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/variation"
+	"github.com/assay/assay/conformance/ssetest/internal/sseserver/basic"
+	"github.com/assay/assay/conformance/ssetest/internal/sseserver/check"
+	"github.com/assay/assay/conformance/ssetest/internal/sseserver/feed"
+)
+
+// races holds by id the symptom of each case that has had a wrong result.
+type races struct{ sync.Map }
+
+func (d *diagnosis) races() *races { return feed.Kept[races](d.Context()) }
+
+// report ends the case with a finding, which a repeat that passes is going to look for again.
+func (d *diagnosis) report(b conformance.Break) {
+	if !b.Timed && !d.IsControl && !d.Generated && !variation.InSearch(d.Context()) {
+		d.races().Store(casecontext.CaseOf(d.Context()).ID, b.Symptom)
+	}
+	d.Report(b)
+}
+
+// seekRace follows the repeat of a case that has passed, although events were lost, repeated or out of order at first. That was no pause
+// but a race, which more tries bring back.
+func (d *diagnosis) seekRace(run func(*check.T)) {
+	stored, seen := d.races().Load(casecontext.CaseOf(d.Context()).ID)
+	if !seen || d.Verdict() != conformance.Pass {
+		return
+	}
+	first := stored.(conformance.Symptom)
+	simplified := first.Kind == conformance.SymptomReordered && !d.Resumes
+	if simplified {
+		run = func(c *check.T) { basic.OneSubscriber(c, 200) }
+	}
+	for start := time.Now(); time.Since(start) < d.Allowance()/2; {
+		trial, f, failed := d.control(run)
+		if failed && f.Kind == first.Kind && !f.Timed {
+			// Only the first failure had controls, which have shown what belongs in its headline.
+			if !simplified && f.Key() == first.Key() {
+				f.Headline = first.Headline
+			}
+			f.Symptom, f.Monitored = d.NoteDisorder(f.Symptom), true
+			d.Adopt(trial, f)
+		}
+		if trial.Verdict != conformance.Pass {
+			return
+		}
+	}
+}

@@ -1,0 +1,42 @@
+// Package judge holds the pure judges of the suite sse-server: functions from what package feed has recorded to symptoms.
+package judge
+
+import "github.com/assay/assay/conformance/internal/sse/monitor"
+
+// Reasons that several checks give.
+const (
+	InOrder       = monitor.ReasonOrder
+	Exactly       = monitor.ReasonResume
+	NoSkipping    = "a stream that stays open skips no event without notice"
+	AfterEviction = "a client whose id has left the replay buffer is told of the gap"
+	AfterRestart  = "a client whose id is from before a restart gets what it missed, or is told of the gap"
+)
+
+// WhenItLags ends the headline of [DroppedWhenFull].
+const WhenItLags = "without notice when a subscriber falls behind"
+
+// The laws of the suite.
+const (
+	LawStatus     = monitor.LawStatus
+	LawType       = monitor.LawType
+	LawUTF8       = monitor.LawUTF8
+	LawLines      = monitor.LawLines
+	LawComplete   = monitor.LawComplete
+	LawPrompt     = "EVENTBUS-STREAM-006"
+	LawGzip       = "EVENTBUS-STREAM-007"
+	LawKeepAlive  = "EVENTBUS-STREAM-008"
+	LawReadable   = monitor.LawReadable
+	LawDocumented = monitor.LawDocumented
+	LawLimit      = "EVENTBUS-STREAM-011"
+	LawData       = monitor.LawData
+	LawForge      = "EVENTBUS-DELIVERY-002"
+	LawDelivery   = monitor.LawDelivery
+	LawResume     = monitor.LawResume
+	LawIDs        = "EVENTBUS-DELIVERY-005"
+	LawIsolation  = "EVENTBUS-DELIVERY-006"
+	LawGap        = "EVENTBUS-DELIVERY-007"
+	LawAnnounce   = "EVENTBUS-DELIVERY-008"
+	LawDeparture  = "EVENTBUS-DELIVERY-009"
+	LawPrivate    = "EVENTBUS-DELIVERY-010"
+	LawLeak       = "EVENTBUS-DELIVERY-011"
+)
