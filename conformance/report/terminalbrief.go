@@ -132,7 +132,7 @@ func (p *terminal) evidence(t *Target, d Defect) {
 // excerpt returns the whole exchange of a STOMP script, a line for each frame, or else the gist of the exchange.
 func excerpt(d Defect) (out []string) {
 	if !d.shown.hasProgram() || d.shown.program().Protocol != repro.STOMP {
-		for _, s := range gist(d.Exchange) {
+		for _, s := range gist(d.Exchange, d.Symptom) {
 			out = append(out, s.text(0)...)
 		}
 		return out
@@ -166,7 +166,7 @@ func (s Step) oneLine() string {
 const gistLines = 6
 
 // gist returns the marked step with what it answers, or with what came of it. The HTML report has the rest.
-func gist(steps []Step) (shown []Step) {
+func gist(steps []Step, kind conformance.SymptomKind) (shown []Step) {
 	at := slices.IndexFunc(steps, func(s Step) bool { return s.Mark != "" })
 	if at < 0 {
 		return nil
@@ -178,10 +178,16 @@ func gist(steps []Step) (shown []Step) {
 	if i := publisherOf(steps[:at], steps[at].Mark); i >= 0 {
 		from = i
 	}
-	shown = []Step{steps[at]}
-	if from < at && steps[from].Dir == ">" {
-		shown = []Step{steps[from], steps[at]}
+	if i := resumptionOf(steps[:at], steps[at].Conn); i >= 0 && kind == conformance.SymptomDuplicate {
+		from = i
 	}
+	if from < at && steps[from].Dir == ">" {
+		shown = append(shown, steps[from])
+	}
+	if i := copyOf(steps[:at], steps[at]); i >= 0 && kind == conformance.SymptomDuplicate {
+		shown = append(shown, steps[i])
+	}
+	shown = append(shown, steps[at])
 	if to < len(steps) && (steps[at].Dir == ">" && to == len(steps)-1 || steps[to].Dir == "-") {
 		shown = append(shown, steps[to])
 	}
@@ -210,6 +216,18 @@ func gist(steps []Step) (shown []Step) {
 		shown[i].Text = strings.Join(kept, `\n`)
 	}
 	return shown
+}
+
+// resumptionOf returns the request with which a connection has resumed a stream, or -1.
+func resumptionOf(steps []Step, conn string) int {
+	return slices.IndexFunc(steps, func(s Step) bool {
+		return s.Conn == conn && s.Dir == ">" && strings.Contains(s.Text, `\nLast-Event-ID: `)
+	})
+}
+
+// copyOf returns an earlier step that is the same as one that the target has sent, or -1.
+func copyOf(steps []Step, later Step) int {
+	return slices.IndexFunc(steps, func(s Step) bool { return s.Dir == "<" && s.Conn == later.Conn && s.Text == later.Text })
 }
 
 // publisherOf returns the last HTTP request whose body has the text of a line of an event, or -1. Other requests may have followed it.

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/assay/assay/conformance"
 )
 
 func TestTheTerminalShowsTheRequestThatPublishedTheEvent(t *testing.T) {
@@ -12,7 +13,7 @@ func TestTheTerminalShowsTheRequestThatPublishedTheEvent(t *testing.T) {
 	}
 	event := Step{Conn: "s", Dir: "<", Text: `data: first\nsecond`, Mark: "second"}
 	want := []Step{{Conn: "p", Dir: ">", Text: `POST /publish HTTP/1.1\r\n\r\nfirst+second`}, event}
-	if diff := cmp.Diff(want, gist([]Step{post("first+second"), post("marker"), event})); diff != "" {
+	if diff := cmp.Diff(want, gist([]Step{post("first+second"), post("marker"), event}, conformance.SymptomChanged)); diff != "" {
 		t.Error(diff)
 	}
 }

@@ -3,6 +3,7 @@ package triage
 import (
 	"encoding/json"
 	"slices"
+	"strings"
 )
 
 // A Need describes something about an input that a failure may need. Anybody may describe one, but no headline takes it as it is.
@@ -22,6 +23,16 @@ type Need struct {
 
 // When returns the need that is only a clause.
 func When(clause string) Need { return Need{When: clause} }
+
+// Phrases returns the needs of phrases that begin with their lead, as "after a redirect" does. An empty one is no need.
+func Phrases(phrases ...string) (needs []Need) {
+	for _, phrase := range phrases {
+		if lead, clause, _ := strings.Cut(phrase, " "); clause != "" {
+			needs = append(needs, Need{Lead: lead, When: clause})
+		}
+	}
+	return needs
+}
 
 // A Condition is a need that one input was seen to fail with, and another to pass without. Only this package makes one, and only a
 // condition can put words into a headline.
@@ -49,6 +60,19 @@ func Compare(with, without Outcome, needs ...Need) []Condition {
 		return nil
 	}
 	return earn(needs)
+}
+
+// Beside returns the conditions of a failure that has the needs of some [Phrases], by the outcome of a control that lacks them. There
+// are none if that fails too, and they stay unnamed unless it passes.
+func Beside(control Outcome, phrases ...string) []Condition {
+	switch conditions := earn(Phrases(phrases...)); control {
+	case Passes:
+		return conditions
+	case Fails:
+		return nil
+	default:
+		return Unnamed(conditions)
+	}
 }
 
 // Unnamed returns conditions that only group a finding, since they are too uncertain for its headline.

@@ -14,8 +14,8 @@ const UnknownCondition = "in some sessions"
 // maxClauses is how many conditions a headline names. The exchange shows the others.
 const maxClauses = 2
 
-// ending returns the words for some conditions at the end of a headline; empty if there are none.
-func ending(conditions []Condition) string {
+// Ending returns the words for some conditions at the end of a headline; empty if there are none.
+func Ending(conditions []Condition) string {
 	var words, said []string
 	lead := ""
 	for _, c := range conditions {
@@ -42,15 +42,18 @@ func Under(s conformance.Symptom, conditions []Condition) conformance.Symptom {
 	if len(conditions) == 0 {
 		return s
 	}
-	s = s.For(strings.TrimSpace(s.When + " " + ending(conditions)))
+	s = s.For(strings.TrimSpace(s.When + " " + Ending(conditions)))
 	s.Conditional = Clauses(conditions) != nil
 	return s
 }
 
 // Narrowed is like Under for a symptom that says too little by itself, such as "Loses events". The conditions become a part of what
-// identifies the defect.
+// identifies the defect, if any of them is named.
 func Narrowed(s conformance.Symptom, conditions []Condition) conformance.Symptom {
-	s.Headline = strings.TrimSpace(s.Headline + " " + ending(conditions))
+	if Clauses(conditions) == nil {
+		return Under(s, conditions)
+	}
+	s.Headline += " " + Ending(conditions)
 	return s
 }
 

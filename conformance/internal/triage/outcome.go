@@ -35,26 +35,30 @@ func If(fails bool) Outcome {
 	return Passes
 }
 
-// Simplest plays samples, which are ordered from the plainest on, and returns the first that fails. play may name a sample's
-// condition only while controlled is true: until then all plainer samples were seen to pass.
-func Simplest[S any](samples []S, play func(sample S, controlled bool) Outcome) (failing S, found bool) {
-	controlled := true
+// Simplest plays samples, which are ordered from the plainest on, and returns the first that fails. control is what the samples before
+// it show, or all of them if none fails: Passes if one has passed and none was undecided, and else Undecided. play is told that too.
+func Simplest[S any](samples []S, play func(sample S, control Outcome) Outcome) (failing S, found bool, control Outcome) {
+	doubted := false
 	for _, sample := range samples {
-		switch play(sample, controlled) {
+		switch play(sample, control) {
 		case Fails:
-			return sample, true
+			return sample, true, control
 		case Undecided:
-			controlled = false
+			control, doubted = Undecided, true
+		case Passes:
+			if !doubted {
+				control = Passes
+			}
 		}
 	}
-	return failing, false
+	return failing, false, control
 }
 
-// Reduce takes each feature out of a failing input in turn, and leaves it out if the rest still fails. It returns what is left, and
-// the features without which the input was seen to pass. without reports false for a feature that the input lacks.
-func Reduce[I, F any](input I, features []F, without func(I, F) (I, bool), play func(I) Outcome) (least I, needed []F) {
+// Reduce takes each feature out of a failing input in turn, and leaves it out if the rest still fails. It returns what is left, the
+// features without which the input was seen to pass, and their conditions.
+func Reduce[I any, F Feature[I]](input I, features []F, play func(I) Outcome) (least I, needed []F, conditions []Condition) {
 	for _, feature := range features {
-		less, had := without(input, feature)
+		less, had := feature.Without(input)
 		if !had {
 			continue
 		}
@@ -62,8 +66,8 @@ func Reduce[I, F any](input I, features []F, without func(I, F) (I, bool), play 
 		case Fails:
 			input = less
 		case Passes:
-			needed = append(needed, feature)
+			needed, conditions = append(needed, feature), append(conditions, earn(feature.Needs())...)
 		}
 	}
-	return input, needed
+	return input, needed, conditions
 }

@@ -63,6 +63,6 @@ func (s *Shrinker[I]) Minimise() { shrink.Minimise(s.Least, s.Deadline, s.Keep) 
 
 // Remove is [Reduce] on the least input of a shrinker.
 func Remove[I any, F Feature[I]](s *Shrinker[I], features ...F) (needed []F) {
-	_, needed = Reduce(s.Least, features, func(input I, f F) (I, bool) { return f.Without(input) }, s.Try)
+	_, needed, _ = Reduce(s.Least, features, s.Try)
 	return needed
 }

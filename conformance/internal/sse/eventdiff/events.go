@@ -33,9 +33,21 @@ func Held() conformance.Symptom {
 	return conformance.Symptom{Kind: conformance.SymptomDelayed, Consequence: conformance.Misbehaves, Headline: "Holds an event back until more data follows"}
 }
 
-// When adds to a headline the circumstance that the failure was found to need.
-func When(s conformance.Symptom, circumstance string) conformance.Symptom {
-	s.Headline = strings.TrimSpace(s.Headline + " " + circumstance)
+// A Place is a stream on which a difference was seen. It is a part of what was seen, and no claim about what the fault needs.
+type Place struct{ words string }
+
+// The places.
+var (
+	OnResumedStream = Place{"on a resumed stream"}
+	OnlyLive        = Place{"on a live stream, but not in a replay"}
+	ForOneOfSeveral = Place{"for one of several subscribers"}
+)
+
+func (p Place) String() string { return p.words }
+
+// At adds a place to the headline of a symptom.
+func At(p Place, s conformance.Symptom) conformance.Symptom {
+	s.Headline += " " + p.words
 	return s
 }
 
@@ -95,7 +107,7 @@ func Resumed(seen, missed, live, got []Event) conformance.Symptom {
 	case s.Kind == "" || s.Subject != "":
 		return s
 	case s.Kind != conformance.SymptomMissing:
-		s = When(s, "on a resumed stream")
+		s = At(OnResumedStream, s)
 	case len(without(lost, missed)) > 0:
 		s.Headline = "Loses new events on a resumed stream"
 	case len(lost) == len(missed):

@@ -8,6 +8,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
 	"github.com/assay/assay/conformance/internal/sse/traffic"
+	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/model/eventbusmodel"
 )
 
@@ -98,7 +99,7 @@ func (c *Client) wrongID() (f Finding, found bool) {
 		if s.LastEventID != want {
 			b := conformance.Break{Law: LawReportedID, Reason: reasonReportedID, Expected: ShowID(want), Seen: ShowID(s.LastEventID), Symptom: WrongID(want, s.LastEventID)}
 			if i > 0 && s.LastEventID != "" && s.LastEventID == c.streams[i-1].LastEventID {
-				b.Symptom = eventdiff.When(otherID(), NewerID)
+				b.Symptom = triage.Narrowed(otherID(), triage.Beside(triage.Passes, NewerID)) // the request before was right
 			}
 			return s.clientFinding(b), true
 		}

@@ -270,15 +270,15 @@ func droppedType(n int, views []view) (finding Finding, found bool) {
 
 // onPath names the path on which a publication was changed, although it is intact on another.
 func onPath(s conformance.Symptom, right, wrong view) conformance.Symptom {
-	when := "for one of several subscribers"
+	place := eventdiff.ForOneOfSeveral
 	switch {
 	case wrong.LastEventID != "" && right.LastEventID == "":
-		when = "on a resumed stream"
+		place = eventdiff.OnResumedStream
 	case wrong.LastEventID == "" && right.LastEventID != "":
-		when = "on a live stream, but not in a replay"
+		place = eventdiff.OnlyLive
 	}
-	s = eventdiff.When(s, when)
-	s.When, s.Cause = "", "changes "+when
+	s = eventdiff.At(place, s)
+	s.When, s.Cause = "", "changes "+place.String()
 	return s
 }
 

@@ -171,7 +171,8 @@ func (s *source) lastEventID(r *clientRequest, law, reason, want string) {
 	if ok {
 		seen = fmt.Sprintf("Last-Event-ID: %q", got)
 	}
-	b := conformance.Break{Law: law, Reason: reason, Expected: monitor.ShowID(want), Seen: seen, Symptom: s.c.onID.of(monitor.WrongID(want, got))}
+	b := conformance.Break{Law: law, Reason: reason, Expected: monitor.ShowID(want), Seen: seen}
+	b.Symptom = s.c.onID.of(monitor.WrongID(want, got), s.c.tryPlainID())
 	stream := s.lastStream("id")
 	if len(s.requests) == 1 && want != "" {
 		b.Symptom.Headline = "Does not send the id that it was started with as Last-Event-ID"

@@ -11,6 +11,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
 	"github.com/assay/assay/conformance/generate"
+	"github.com/assay/assay/conformance/internal/triage"
 )
 
 const (
@@ -97,7 +98,8 @@ func (a application) play(c *client) {
 	s.first().stream()
 	// The same events come first without the reaction, so that a fault in reading them is not blamed on the callback.
 	want := a.feed(s)
-	if got, complete := s.toBarrier(); !complete || byData.compare(want, got, true).Kind != "" {
+	got, complete := s.toBarrier()
+	if s.unreacted = triage.If(!complete || byData.compare(want, got, true).Kind != ""); s.unreacted == triage.Fails {
 		c.Unsupported("the client misreads these events even if its callbacks do nothing")
 	}
 	if a.Do == reopen {
@@ -243,7 +245,7 @@ func (a application) playReopen(s *source) {
 
 func (a application) fails(s *source, symptom conformance.Symptom, b conformance.Break) {
 	symptom.Subject = strings.TrimSpace(symptom.Subject + " after " + a.Do)
-	b.Symptom = symptom.If(conditions[a.Do])
+	b.Symptom = triage.Under(symptom, triage.Beside(s.unreacted, "when "+conditions[a.Do]))
 	b.Reason = "a client keeps to the standard whatever its application does: " + b.Symptom.Headline
 	s.c.Stopped(b)
 }

@@ -141,14 +141,14 @@ func (q search) find(reads []string) *misreading {
 		return found
 	}
 	// No shortest stream fails, so the most unusual feature that the failure needs is named beside it.
-	if needed := q.needs(reads); needed != nil {
+	if needed, conditions := q.needs(reads); needed != nil {
 		if found, _ := q.misreads(feature{field: q.field}, reads); found != nil {
 			f := needed[0]
 			found.feature, found.outcome = feature{when: f.when, has: f.has, invalid: f.invalid}, nil
 			if f.parted() {
 				found.headline = f.headline // its shortest stream was read at once
 			}
-			return found.named(reads)
+			return found.named(reads, triage.Select(conditions, f.Needs()))
 		}
 	}
 	// The shortest stream proves a break of the feature's law. Whether the case's own law is broken too is unknown.
@@ -156,22 +156,41 @@ func (q search) find(reads []string) *misreading {
 	return q.among(reads)
 }
 
-// needs returns the features without which the client reads a stream as it should, the most unusual first.
-func (q search) needs(reads []string) []feature {
-	without := func(s parsedStream, f feature) (parsedStream, bool) {
-		rest, had := q.remove(f, s)
-		return parseReads(rest), had && rest != nil
+// A suspect is a feature of the stream of a search.
+type suspect struct {
+	feature
+	q search
+}
+
+func (f suspect) Without(s parsedStream) (parsedStream, bool) {
+	rest, had := f.q.remove(f.feature, s)
+	return parseReads(rest), had && rest != nil
+}
+
+func (f suspect) Needs() []triage.Need { return triage.Phrases(f.when) }
+
+// needs returns the features without which the client reads a stream as it should, the most unusual first, and their conditions.
+func (q search) needs(reads []string) (needed []suspect, conditions []triage.Condition) {
+	var unusualFirst []suspect
+	for _, f := range slices.Backward(features) {
+		unusualFirst = append(unusualFirst, suspect{f, q})
 	}
-	unusualFirst := slices.Clone(features)
-	slices.Reverse(unusualFirst)
-	_, needed := triage.Reduce(parseReads(reads), unusualFirst, without, func(rest parsedStream) triage.Outcome {
+	_, needed, conditions = triage.Reduce(parseReads(reads), unusualFirst, func(rest parsedStream) triage.Outcome {
 		found, told := q.misreads(feature{field: q.field}, rest.reads)
 		if !told {
 			return triage.Undecided
 		}
 		return triage.If(found != nil)
 	})
-	return needed
+	return needed, conditions
+}
+
+// control returns the outcome of a stream without any feature, once [search.plainly] has found no fault with its events.
+func (q search) control() triage.Outcome {
+	if q.idsOnly {
+		return q.c.tryPlainID()
+	}
+	return q.c.probed(carries)
 }
 
 // plainly returns how the client misreads a stream without any feature; nil if it does not.
@@ -213,7 +232,7 @@ func (q search) among(reads []string) *misreading {
 			continue
 		}
 		if rest == nil || q.unproven || q.field == "retry" || f.covers(q.law) || q.reads(rest) {
-			return found.named(shortest)
+			return found.named(shortest, triage.Beside(q.control(), f.when))
 		}
 		s = parseReads(rest)
 	}
@@ -245,7 +264,7 @@ func (q search) spoiled(i int, found *misreading) bool {
 }
 
 // named gives the symptom the feature's words, and marks its line.
-func (found *misreading) named(reads []string) *misreading {
+func (found *misreading) named(reads []string, conditions []triage.Condition) *misreading {
 	s := &found.Symptom
 	// A headline about the type or the id would be wrong for a client that loses the whole event.
 	fits := s.Kind != conformance.SymptomCloses && s.Kind != conformance.SymptomCrash
@@ -256,7 +275,7 @@ func (found *misreading) named(reads []string) *misreading {
 	case found.headline != "" && fits:
 		s.Headline = found.headline
 	case eventdiff.Vague(*s) || s.Kind == conformance.SymptomCloses || s.Subject == monitor.LastEventIDHeader && found.shortest == "":
-		*s = eventdiff.When(*s, found.when)
+		*s = triage.Narrowed(*s, conditions)
 	}
 	s.InvalidInput = found.invalid
 	lines := linesOf(strings.Join(reads, ""))

@@ -13,6 +13,7 @@ import (
 	"github.com/assay/assay/conformance/internal/sse/monitor"
 	"github.com/assay/assay/conformance/internal/sse/traffic"
 	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/ssetest/internal/crossed"
 	"github.com/assay/assay/model/eventbusmodel"
 )
@@ -88,6 +89,8 @@ type source struct {
 	request  *clientRequest // the newest
 	requests []*clientRequest
 	followed *monitor.Client // nil: it is judged by more than the HTML standard
+
+	unreacted triage.Outcome // of the events that came before the application was told to react
 }
 
 // open opens a client on a path of its own.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/internal/variation"
 )
 
@@ -45,7 +46,7 @@ func (c *client) reportFinding(f monitor.Finding) {
 	}
 	// A varied case is reported only if its values are read correctly without the choices.
 	if c.kind != nil && f.Law == lawEvents && !variation.Active(c.Context()) {
-		f.Symptom = c.kind.Name(f.Symptom)
+		f.Symptom = c.kind.Name(f.Symptom, triage.Beside(c.probed(carries), c.kind.When()))
 	}
 	for _, s := range c.sources {
 		i := slices.IndexFunc(s.requests, func(r *clientRequest) bool { return r.watched == f.Stream })

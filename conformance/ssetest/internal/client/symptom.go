@@ -8,20 +8,27 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
+	"github.com/assay/assay/conformance/internal/triage"
 )
 
 // A circumstance is what a case adds to the plainest exchange. It names a failure that the content of the stream does not explain.
 type circumstance struct {
-	when    string // the end of the headline
+	when    string // as a phrase
 	cause   string // joins cases that one fault fails together
 	always  bool   // no case with the same subject is plainer
 	invalid bool   // no correct server brings it about
 }
 
-func (w circumstance) of(s conformance.Symptom) conformance.Symptom {
-	s = eventdiff.When(s, w.when)
+// of returns a symptom in this circumstance. control is the outcome of the plainest exchange with the same subject.
+func (w circumstance) of(s conformance.Symptom, control triage.Outcome) conformance.Symptom {
+	s = triage.Narrowed(s, triage.Beside(control, w.when))
 	s.Cause, s.Always, s.InvalidInput = w.cause, w.always, w.invalid
 	return s
+}
+
+// probed returns the outcome of the probe's plain exchange for an option.
+func (c *client) probed(option string) triage.Outcome {
+	return triage.If(c.Capabilities().Missing[option] != "")
 }
 
 func misbehaves(kind conformance.SymptomKind, subject, headline string) conformance.Symptom {
@@ -56,13 +63,14 @@ func (s *source) misread(b conformance.Break, by look, want, got []sseclient.Eve
 	if !finished {
 		own.Exception = s.exception()
 	}
-	b.Symptom = s.c.onEvents.of(own)
+	b.Symptom = s.c.onEvents.of(own, s.c.probed(carries))
 	if s.c.onEvents.when == "" && len(s.requests) > 1 {
-		b.Symptom = eventdiff.When(own, "after it has reconnected")
+		b.Symptom = triage.Narrowed(own, triage.Beside(s.c.probed(carries), "after it has reconnected"))
 	}
 	if own.Kind == conformance.SymptomCloses && s.c.onEvents.cause == "Content-Type" {
 		b.Symptom.Kind, b.Symptom.Subject, b.Symptom.Cause = conformance.SymptomRefused, "Content-Type", ""
-		b.Symptom.Headline = "Refuses a stream " + s.c.onEvents.when
+		b.Symptom.Headline = "Refuses a stream"
+		b.Symptom = triage.Narrowed(b.Symptom, triage.Beside(s.c.probed(carries), s.c.onEvents.when))
 	}
 	// An earlier stream matters only if its end cut something off.
 	reads := s.request.sent
@@ -96,20 +104,21 @@ func givesUp(subject string) conformance.Symptom {
 // gaveUp ends the case over a request that did not come.
 func (s *source) gaveUp(b conformance.Break) {
 	c := s.c
-	b.Symptom = c.onEnd.of(givesUp(cmp.Or(c.onEnd.cause, "reconnection")))
+	b.Symptom = c.onEnd.of(givesUp(cmp.Or(c.onEnd.cause, "reconnection")), c.probed(again))
 	if len(s.requests) > 1 {
 		b.Symptom.Subject = "further reconnection"
 	}
 	switch {
 	case c.Capabilities().Missing[again] != "":
-		b.Symptom = eventdiff.When(givesUp("reconnection"), "within the reconnection time, however the stream ends")
+		b.Symptom = givesUp("reconnection")
+		b.Symptom.Headline = "Does not reconnect within the reconnection time, however the stream ends"
 		if s.state == sseclient.Closed {
 			b.Symptom.Headline = "Never reconnects"
 		}
 	case b.Law == clientLaw("023"):
 		b.Symptom = c.onRetry
 	case c.onEnd.when == "":
-		b.Symptom = eventdiff.When(b.Symptom, "after a valid stream")
+		b.Symptom.Headline = "Does not reconnect after a valid stream"
 		search{c: c, field: "id", header: true}.report(b, s.lastStream("data"))
 		c.Stop()
 	}

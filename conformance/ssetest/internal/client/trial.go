@@ -9,6 +9,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
 	"github.com/assay/assay/conformance/internal/longlock"
+	"github.com/assay/assay/conformance/internal/triage"
 )
 
 // An outcome is what a client of its own did in an experiment that looks for the cause of a failure.
@@ -188,4 +189,20 @@ func (c *client) tryRedirect(status string) *outcome {
 		s.collect(0, 0)
 		o.stopped, o.closed = !o.asked, s.state == sseclient.Closed
 	})
+}
+
+// tryPlainID returns whether the client sends back the id of the plainest stream.
+func (c *client) tryPlainID() triage.Outcome {
+	o := c.try("plain id", func(c *client, o *outcome) {
+		s := c.openPlain()
+		s.showsEvent(soon + "id: 1\n")
+		if s.over(); s.came() {
+			o.asked = true
+			o.lastEventID, _ = s.request.get("Last-Event-ID")
+		}
+	})
+	if o == nil || !o.asked {
+		return triage.Undecided
+	}
+	return triage.If(o.lastEventID != "1")
 }

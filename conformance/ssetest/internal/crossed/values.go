@@ -8,6 +8,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/generate"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
+	"github.com/assay/assay/conformance/internal/triage"
 )
 
 // A Kind is a kind of text that a layer beneath a stream might take for something else. Each is legal as data, as an id and as an
@@ -35,10 +36,10 @@ var Kinds = []Kind{
 // When is the end of a headline about a value of this kind.
 func (k Kind) When() string { return "when a value looks like " + k.Looks }
 
-// Name completes the symptom of a value of this kind that has changed, where plain text does not.
-func (k Kind) Name(s conformance.Symptom) conformance.Symptom {
+// Name completes the symptom of a value of this kind that has changed. conditions are what [Kind.When] has earned beside plain text.
+func (k Kind) Name(s conformance.Symptom, conditions []triage.Condition) conformance.Symptom {
 	if eventdiff.Vague(s) || s.Kind == conformance.SymptomMissing {
-		s = eventdiff.When(s, k.When())
+		s = triage.Narrowed(s, conditions)
 	}
 	if k.parsed && s.Cause == "" {
 		s.Cause = "values that are parsed"

@@ -13,8 +13,8 @@ import (
 	"github.com/assay/assay/model/llmmodel"
 )
 
-// difference compares the two ends of an exchange that is over. with is the circumstance for a headline that says little without.
-func (x *exchange) difference(with condition) (b conformance.Break, broken bool) {
+// difference compares the two ends of an exchange that is over.
+func (x *exchange) difference() (b conformance.Break, broken bool) {
 	x.t.Step()
 	b, broken = x.relay.Difference()
 	if !broken {
@@ -23,13 +23,14 @@ func (x *exchange) difference(with condition) (b conformance.Break, broken bool)
 	if status := x.client.Resp.Status; status == http.StatusTooManyRequests || status == http.StatusServiceUnavailable {
 		x.t.Inconclusive("the proxy is at a limit: %s", x.client.Answer())
 	}
-	return x.described(b, with), true
+	return b, true
 }
 
-// described adds to the monitor's finding of a difference what the response and the case tell about it.
-func (x *exchange) described(b conformance.Break, with condition) conformance.Break {
+// described adds to the monitor's finding of a difference what the response and the case tell about it. control is the outcome of
+// the exchanges that lack the circumstance.
+func (x *exchange) described(b conformance.Break, with circumstance, control triage.Outcome) conformance.Break {
 	resp, evidence := &x.client.Resp, b.Symptom.Evidence
-	b.Symptom = x.symptom(b.Symptom, with)
+	b.Symptom = x.symptom(b.Symptom, with, control)
 	b.Symptom.Evidence = evidence
 	b.Symptom.Rare = slices.Contains(x.features, cr) || slices.Contains(x.features, byteOrderMark) // no server in use writes these
 	if !resp.End.Clean() || resp.Status != http.StatusOK {
@@ -48,41 +49,37 @@ func (x *exchange) described(b conformance.Break, with condition) conformance.Br
 var endsEachLine = loses(conformance.SymptomChanged, "", "Splits one event into several when the data has several lines")
 
 // symptom names a difference. What is left of a damaged event varies with the reads, so the headline then names only the cause.
-func (x *exchange) symptom(s conformance.Symptom, with condition) conformance.Symptom {
+func (x *exchange) symptom(s conformance.Symptom, with circumstance, control triage.Outcome) conformance.Symptom {
 	switch malformed := x.client.Resp.End.Malformed(); {
 	case malformed && x.client.Gzipped():
 		return loses(conformance.SymptomMalformed, "Content-Encoding", "Sends Content-Encoding: gzip with a body that is not compressed")
 	case malformed:
 		return loses(conformance.SymptomMalformed, "framing", "Sends a response with broken HTTP framing")
-	case x.down.llm() && with == (condition{}):
+	case x.down.llm() && (with.when == "" || with.value != nil || control != triage.Passes):
 		for _, f := range x.reading().Faults() {
 			if hides(f, llmmodel.TextPart) {
 				return monitor.AnswerSymptom(f)
 			}
 		}
 	}
-	if named, ok := with.name(s); ok {
-		return named
-	}
-	switch {
-	case s.Kind == conformance.SymptomMissing && (s.Subject == eventdiff.ID || s.Subject == eventdiff.Type):
+	s, inOwnWords := with.name(s, control)
+	if !inOwnWords && s.Kind == conformance.SymptomMissing && (s.Subject == eventdiff.ID || s.Subject == eventdiff.Type) && with.value == nil {
 		s.When = s.Subject
 		if s.Subject == eventdiff.Type && bytes.Contains(x.received, []byte("event:")) {
 			s = s.After(endsEachLine)
 		}
-	case eventdiff.Vague(s):
-		s = eventdiff.When(s, with.when)
 	}
 	return s
 }
 
 // try plays a script as a trial, and reports whether its events arrived changed.
-func (t *T) try(s script, with condition) (conformance.CaseResult, bool) {
+func (t *T) try(s script, with circumstance, control triage.Outcome) (conformance.CaseResult, bool) {
 	res, _ := t.Control(func(outwaits bool) conformance.CaseResult {
 		return t.trial(func(t *T) {
 			t.Outwaits = outwaits
-			if b, broken := t.play(s).difference(with); broken {
-				t.report(b)
+			x := t.play(s)
+			if b, broken := x.difference(); broken {
+				t.report(x.described(b, with, control))
 			}
 		})
 	})
@@ -98,11 +95,11 @@ func (t *T) report(b conformance.Break) {
 }
 
 // blame reports a difference. If a simpler stream with some of its features fails too, it reports that failure instead.
-func (t *T) blame(b conformance.Break, features []feature, simpler []sample) {
-	if res, ok := t.simplerFailure(features, simpler); ok {
-		t.adopt(res, b.Monitored)
+func (x *exchange) blame(b conformance.Break, with circumstance, features []feature, simpler []sample) {
+	if res, ok, control := x.t.simplerFailure(features, simpler); ok {
+		x.t.adopt(res, b.Monitored)
 	} else {
-		t.report(b)
+		x.t.report(x.described(b, with, control))
 	}
 }
 
@@ -115,33 +112,30 @@ func (t *T) adopt(trial conformance.CaseResult, monitored bool) {
 	t.Adopt(trial, findings...)
 }
 
-// simplerFailure returns the first sample that has none but these features and fails.
-func (t *T) simplerFailure(features []feature, simpler []sample) (res conformance.CaseResult, ok bool) {
-	_, ok = triage.Simplest(simpler, func(s sample, controlled bool) triage.Outcome {
+// simplerFailure returns the first sample that has none but these features and fails, or else the outcome of them all.
+func (t *T) simplerFailure(features []feature, simpler []sample) (res conformance.CaseResult, ok bool, control triage.Outcome) {
+	_, ok, control = triage.Simplest(simpler, func(s sample, control triage.Outcome) triage.Outcome {
 		stream := s.script(t.format)
 		if s.raw && t.format != plainText || slices.ContainsFunc(stream.features(), func(f feature) bool { return !slices.Contains(features, f) }) {
 			return triage.Skipped
 		}
-		if !controlled {
-			s.with = condition{}
-		}
 		var broken bool
-		res, broken = t.try(stream, s.with)
+		res, broken = t.try(stream, s.with, control)
 		if !broken {
 			return triage.Of(res)
 		}
-		res = t.shortest(res, stream, s.with)
+		res = t.shortest(res, stream, s.with, control)
 		return triage.Fails
 	})
-	return res, ok
+	return res, ok, control
 }
 
 // shortest replaces the evidence of a failed script by that of one of its events, if that fails alone in the same way.
-func (t *T) shortest(res conformance.CaseResult, s script, with condition) conformance.CaseResult {
+func (t *T) shortest(res conformance.CaseResult, s script, with circumstance, control triage.Outcome) conformance.CaseResult {
 	for _, i := range []int{len(s.Events) / 2, len(s.Events) - 1, 0} {
 		one := s
 		one.Events = s.Events[i : i+1]
-		if alone, broken := t.try(one, with); broken && alone.Findings[0].Headline == res.Findings[0].Headline {
+		if alone, broken := t.try(one, with, control); broken && alone.Findings[0].Headline == res.Findings[0].Headline {
 			return alone
 		}
 	}
@@ -150,8 +144,17 @@ func (t *T) shortest(res conformance.CaseResult, s script, with condition) confo
 
 // needIntact ends a case that is about something else if its events did not arrive as they were sent.
 func (x *exchange) needIntact(features ...feature) {
-	if b, broken := x.difference(x.circumstance); broken {
-		x.t.blame(b, slices.Concat(features, x.features, []feature{packed}), samples)
+	if b, broken := x.difference(); broken {
+		x.blame(b, x.circumstance, slices.Concat(features, x.features, []feature{packed}), samples)
 		x.t.Stop()
+	}
+}
+
+// blameUnreadable is blame for a finding that is no difference between the two ends.
+func (t *T) blameUnreadable(b conformance.Break, features []feature) {
+	if res, ok, _ := t.simplerFailure(features, samples); ok {
+		t.adopt(res, b.Monitored)
+	} else {
+		t.report(b)
 	}
 }

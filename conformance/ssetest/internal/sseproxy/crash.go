@@ -72,7 +72,7 @@ func (t *T) explainCrash(run *conformance.T, f conformance.Finding) conformance.
 	}
 	t.crashes.Lock()
 	defer t.crashes.Unlock()
-	found, ok := triage.Simplest(t.provocations(), func(p provocation, _ bool) triage.Outcome {
+	found, ok, control := triage.Simplest(t.provocations(), func(p provocation, _ triage.Outcome) triage.Outcome {
 		if slices.ContainsFunc(p.features, t.sent.lacks) || t.crashes.byID[p.id+f.Crash] == nil && !run.CanRevive() {
 			return triage.Skipped
 		}
@@ -95,7 +95,7 @@ func (t *T) explainCrash(run *conformance.T, f conformance.Finding) conformance.
 		return f.Symptom
 	}
 	t.crash = t.crashes.byID[found.id+f.Crash]
-	return crash.Triggered(f.Symptom, found.symptom(), found.when)
+	return crash.Triggered(f.Symptom, found.symptom(), triage.Ending(triage.Beside(control, found.when)))
 }
 
 func (p provocation) symptom() conformance.Symptom {

@@ -38,7 +38,7 @@ func crossedCases() (cases []conformance.Case) {
 		for j, size := range crossed.Sizes {
 			c := crossing{lineEnd: i, size: j, coding: coding((i + j + 2) % len(codingIDs))}
 			id := fmt.Sprintf("crossed/prompt-%s-%s-%s", end.ID, size.ID, codingIDs[c.coding])
-			cases = append(cases, crossed.Case(newCase(id, "in every format, events arrive one by one"+c.hold().when, lawPrompt, c.checkFormats)))
+			cases = append(cases, crossed.Case(newCase(id, "in every format, events arrive one by one "+c.hold().when, lawPrompt, c.checkFormats)))
 		}
 	}
 	for _, k := range crossed.Kinds {
@@ -58,35 +58,68 @@ func (c crossing) hold() hold {
 	}
 	size := crossed.Sizes[c.size].Bytes
 	h := hold{id: "crossed", title: holds[0].title, law: lawPrompt, what: "events", sizes: []int{size, size}, crossed: true, format: c.format}
-	var conditions []string
-	if c.size > 0 {
-		conditions = append(conditions, "an event is large")
-	}
 	if c.coding != noGzip {
 		h.header, h.gzip = acceptsGzip, c.coding == gzipUpstream
-		conditions = append(conditions, map[bool]string{false: "the client accepts gzip", true: "the upstream uses gzip"}[h.gzip])
 	}
 	if c.format != nil {
 		h.varies = c.format.name
-		conditions = append(conditions, "the format is "+h.varies)
 	}
 	if c.lineEnd > 0 {
 		end := crossed.LineEnds[c.lineEnd]
 		h.lineEnd, h.varies, h.features = end.Text, end.Name, script{LineEnd: end.Text}.features()
-		conditions = append(conditions, "lines end with "+h.varies)
 	}
-	h.when = " when " + strings.Join(conditions, " and ")
+	var clauses []string
+	for _, n := range c.needs() {
+		clauses = append(clauses, n.When)
+	}
+	if clauses != nil {
+		h.when = "when " + strings.Join(clauses, " and ")
+	}
 	return h
 }
 
 // singles returns the plainest crossing, and each feature of c by itself.
-func (c crossing) singles() []crossing {
-	return []crossing{{}, {lineEnd: c.lineEnd}, {size: c.size}, {coding: c.coding}, {format: c.format}}
+func (c crossing) singles() []single {
+	return []single{{}, {lineEnd: c.lineEnd}, {size: c.size}, {coding: c.coding}, {format: c.format}}
 }
 
-// removals each take one feature from a crossing.
-var removals = []func(*crossing){
-	func(c *crossing) { c.format = nil }, func(c *crossing) { c.coding = noGzip }, func(c *crossing) { c.size = 0 }, func(c *crossing) { c.lineEnd = 0 },
+// needs describes the features of a crossing. The one in which holds with one cause may differ comes last.
+func (c crossing) needs() (needs []triage.Need) {
+	if c.size > 0 {
+		needs = append(needs, triage.When("an event is large"))
+	}
+	switch c.coding {
+	case gzipAccepted:
+		needs = append(needs, triage.When("the client accepts gzip"))
+	case gzipUpstream:
+		needs = append(needs, triage.When("the upstream uses gzip"))
+	}
+	if c.format != nil {
+		needs = append(needs, triage.When("the format is "+c.format.name))
+	}
+	if c.lineEnd > 0 {
+		needs = append(needs, triage.When("lines end with "+crossed.LineEnds[c.lineEnd].Name))
+	}
+	return needs
+}
+
+// A single is a crossing with at most one feature, and stands for that feature.
+type single crossing
+
+func (s single) Needs() []triage.Need { return crossing(s).needs() }
+
+func (s single) Without(c crossing) (less crossing, had bool) {
+	switch less = c; {
+	case s.format != nil:
+		less.format = nil
+	case s.coding != noGzip:
+		less.coding = noGzip
+	case s.size > 0:
+		less.size = 0
+	case s.lineEnd > 0:
+		less.lineEnd = 0
+	}
+	return less, less != c
 }
 
 func (c crossing) checkFormats(t *T) {
@@ -113,8 +146,7 @@ func (c crossing) checkFormats(t *T) {
 	}
 }
 
-// simplestHold plays c as a trial. If that deviates, it removes the features that the deviation does not need, and returns the last
-// trial that deviated. An undecided trial counts as deviating, so that the case is inconclusive and names no unproven condition.
+// simplestHold plays c as a trial. If that deviates, it returns the simplest trial that does, under the conditions that it needs.
 func (t *T) simplestHold(c crossing) conformance.CaseResult {
 	var failed conformance.CaseResult
 	play := func(c crossing) triage.Outcome {
@@ -122,22 +154,29 @@ func (t *T) simplestHold(c crossing) conformance.CaseResult {
 		if trial.Verdict.Deviation() {
 			failed = trial
 		}
-		return triage.If(trial.Verdict.Deviation())
+		return triage.Of(trial)
 	}
-	if _, found := triage.Simplest(c.singles(), func(single crossing, _ bool) triage.Outcome { return play(single) }); found {
+	least, found, _ := triage.Simplest(c.singles(), func(s single, _ triage.Outcome) triage.Outcome { return play(crossing(s)) })
+	if found {
+		c = crossing(least)
+	} else if failed = t.tryHold(c); !failed.Verdict.Deviation() {
 		return failed
 	}
-	failed = t.tryHold(c)
-	if failed.Verdict.Deviation() {
-		triage.Reduce(c, removals, crossing.without, play)
+	features := c.singles()
+	slices.Reverse(features)
+	c, _, conditions := triage.Reduce(c, features, play)
+	failed.Findings = slices.Clone(failed.Findings)
+	for i, f := range failed.Findings {
+		if f.Kind != conformance.SymptomDelayed {
+			continue
+		}
+		s := triage.Narrowed(f.Symptom, triage.Select(conditions, c.needs()))
+		if varies := c.hold().varies; strings.HasSuffix(s.Headline, " "+varies) {
+			s.When = varies
+		}
+		failed.Findings[i].Symptom = s
 	}
 	return failed
-}
-
-func (c crossing) without(remove func(*crossing)) (crossing, bool) {
-	less := c
-	remove(&less)
-	return less, less != c
 }
 
 // holdTrials keeps a *holdTrial for each crossing and deadline. A relay that holds events back makes each trial wait, and most
@@ -199,15 +238,16 @@ func (t *T) checkValues(k crossed.Kind) {
 	}
 	for _, end := range crossed.LineEnds {
 		s := script{Events: events, LineEnd: end.Text, Packed: true}
-		b, broken := t.play(s).difference(condition{})
+		x := t.play(s)
+		b, broken := x.difference()
 		if !broken {
 			continue
 		}
-		b.Symptom = k.Name(b.Symptom)
+		with := circumstance{when: k.When(), value: &k}
 		if end != crossed.LineEnds[0] {
-			b.Symptom.Headline += ", if lines end with " + end.Name
+			with.when, with.kind = with.when+" and lines end with "+end.Name, alwaysNamed
 		}
-		t.blame(b, s.features(), samples)
+		x.blame(b, with, s.features(), samples)
 		return
 	}
 }

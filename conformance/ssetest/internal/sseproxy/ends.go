@@ -129,7 +129,8 @@ func (t *T) explainHalf(b conformance.Break, lineEnded bool) conformance.Break {
 	if lineEnded {
 		b.Symptom = b.Symptom.After(endsEachLine)
 	}
-	if res, broken := t.try(samples[2].script(t.format), samples[2].with); broken {
+	plain, cut := samples[0], samples[2]
+	if res, broken, _ := t.simplerFailure(cut.script(t.format).features(), []sample{plain, cut}); broken {
 		b.Symptom = b.Symptom.After(res.Findings[0].Symptom)
 	}
 	return b

@@ -46,7 +46,7 @@ type exchange struct {
 	followed []eventbusmodel.StreamEvent
 
 	// For the headline of a difference: what the case adds to a plain stream, in words and as the features of a script.
-	circumstance condition
+	circumstance circumstance
 	features     []feature
 	crossing     crossing // of a script
 

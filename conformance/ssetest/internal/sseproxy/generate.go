@@ -10,6 +10,7 @@ import (
 	"github.com/assay/assay/conformance/generate"
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
+	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/ssetest/internal/crossed"
 )
 
@@ -77,20 +78,23 @@ func (t *T) checkGenerated(s script) {
 		t.Unsupported("not a stream")
 	}
 	t.policy.Everything = true
-	b, broken := t.play(s).difference(condition{})
+	x := t.play(s)
+	b, broken := x.difference()
 	if !broken {
 		return
 	}
 	features := s.features()
-	if res, ok := t.simplerFailure(features, samples); ok {
+	res, ok, control := t.simplerFailure(features, samples)
+	if ok {
 		f := res.Findings[0]
 		f.Reason += ": " + f.Headline
 		t.Adopt(res, f)
 		return
 	}
+	b = x.described(b, circumstance{}, control)
 	b.Reason += ": " + b.Symptom.Headline
 	if eventdiff.Vague(b.Symptom) && features != nil {
-		b.Symptom = eventdiff.When(b.Symptom, "in a stream with "+listed(features))
+		b.Symptom = triage.Narrowed(b.Symptom, triage.Beside(control, "in a stream with "+listed(features)))
 	}
 	t.report(b)
 }

@@ -14,7 +14,7 @@ import (
 // A sample is a stream with one thing that relays get wrong.
 type sample struct {
 	id     string
-	with   condition
+	with   circumstance
 	raw    bool // needs any events
 	script func(f *format) script
 }
@@ -41,16 +41,16 @@ func everyCut(s script, text string, at func(rest string) bool) func(*format) sc
 
 // samples are in the order in which they explain each other.
 var samples = []sample{
-	{"plain", condition{}, false, fixed(script{Events: texts("one", "two", "three")})},
+	{"plain", circumstance{}, false, fixed(script{Events: texts("one", "two", "three")})},
 	{"many-in-a-chunk", when("when several events share a chunk"), false, fixed(script{Packed: true, Events: texts(strings.Fields("one two three four five six seven eight nine ten")...)})},
-	{"split-event", condition{"when an event is split between reads", splitEvent}, false, everyCut(script{}, "whole", func(string) bool { return true })},
+	{"split-event", circumstance{when: "when an event is split between reads", kind: splitEvent}, false, everyCut(script{}, "whole", func(string) bool { return true })},
 	{"multi-line", when("when the data has several lines"), false, fixed(script{Events: texts("one\ntwo", "one\n\nthree", "\nfirst", "last\n")})},
-	{"crlf", condition{"when lines end with CR LF", crlfLines}, false, fixed(script{LineEnd: "\r\n", Events: texts("one", "two", "three")})},
-	{"cr", condition{"when lines end with CR", crLines}, false, fixed(script{LineEnd: "\r", Events: texts("one", "two", "three")})},
-	{"split-crlf", condition{"when CR LF is split between reads", splitCRLF}, false, everyCut(script{LineEnd: "\r\n"}, "one\ntwo", func(rest string) bool { return rest[0] == '\n' })},
+	{"crlf", circumstance{when: "when lines end with CR LF", kind: crlfLines}, false, fixed(script{LineEnd: "\r\n", Events: texts("one", "two", "three")})},
+	{"cr", circumstance{when: "when lines end with CR", kind: crLines}, false, fixed(script{LineEnd: "\r", Events: texts("one", "two", "three")})},
+	{"split-crlf", circumstance{when: "when CR LF is split between reads", kind: alwaysNamed}, false, everyCut(script{LineEnd: "\r\n"}, "one\ntwo", func(rest string) bool { return rest[0] == '\n' })},
 	{"multi-byte", when("when the data is not ASCII"), false, fixed(script{Events: texts("é € 中 😀")})},
-	{"split-character", condition{"when a character is split between reads", splitCharacter}, false, everyCut(script{}, "é€😀", func(rest string) bool { return !utf8.RuneStart(rest[0]) })},
-	{"separators", condition{"when the data has Unicode line separators", unicodeSeparators}, false, fixed(script{Events: texts("a\u2028b", "a\u2029b", "a\u0085b", "a\vb\fc", "a\x1cb\x1dc\x1ed")})},
+	{"split-character", circumstance{when: "when a character is split between reads", kind: splitCharacter}, false, everyCut(script{}, "é€😀", func(rest string) bool { return !utf8.RuneStart(rest[0]) })},
+	{"separators", circumstance{when: "when the data has Unicode line separators", kind: unicodeSeparators}, false, fixed(script{Events: texts("a\u2028b", "a\u2029b", "a\u0085b", "a\vb\fc", "a\x1cb\x1dc\x1ed")})},
 	{"spaces", when("when the data begins or ends with white space"), false, fixed(script{Events: texts(" one", "  two", "three ", "\tfour\t", " ")})},
 	{"field-like-data", when("when the data looks like a field"), false, fixed(script{Events: texts("data: one", "a: b: c", ": colon", "id: 7")})},
 	{"no-space", when("when no space follows the colon"), false, fixed(script{NoSpace: true, Events: texts("one", "two")})},
@@ -76,8 +76,9 @@ func intactCases() (cases []conformance.Case) {
 				t.checkVaried(stream)
 				return
 			}
-			if b, broken := t.play(stream).difference(s.with); broken {
-				t.blame(b, stream.features(), samples[:i+1])
+			x := t.play(stream)
+			if b, broken := x.difference(); broken {
+				x.blame(b, s.with, stream.features(), samples[:i+1])
 			}
 		}, needs...))
 	}

@@ -42,11 +42,13 @@ var planFeatures = []planFeature{
 	{"it does not end in the usual way", true, func(p *plan) { p.Ending = "" }},
 }
 
-func (p plan) without(f planFeature) (plan, bool) {
+func (f planFeature) Without(p plan) (plan, bool) {
 	less := p
 	f.remove(&less)
 	return less, toJSON(less) != toJSON(p)
 }
+
+func (f planFeature) Needs() []triage.Need { return []triage.Need{triage.When(f.when)} }
 
 // findCauses finds the features of the plan that each new deviation needs. Deviations get the same cause if they need the same way of
 // writing, or if the same smallest answer derails the reader in both.
@@ -62,7 +64,7 @@ func (t *T) findCauses(p plan, all []deviation) {
 			continue
 		}
 		first := d
-		_, needed := triage.Reduce(p, planFeatures, plan.without, func(less plan) triage.Outcome {
+		_, needed, conditions := triage.Reduce(p, planFeatures, func(less plan) triage.Outcome {
 			found, decided := trials.play(less)
 			if !decided {
 				return triage.Undecided
@@ -75,7 +77,7 @@ func (t *T) findCauses(p plan, all []deviation) {
 			}
 			return triage.If(same >= 0)
 		})
-		all[i].Symptom = d.under(needed, first)
+		all[i].Symptom = d.under(needed, conditions, first)
 		var needs string
 		for _, f := range needed {
 			needs += f.when
@@ -89,15 +91,16 @@ func (t *T) findCauses(p plan, all []deviation) {
 }
 
 // under returns the symptom with the features that it needs. least is how the least answer that fails showed it.
-func (d deviation) under(needed []planFeature, least deviation) conformance.Symptom {
+func (d deviation) under(needed []planFeature, conditions []triage.Condition, least deviation) conformance.Symptom {
 	s := d.Symptom
-	var conditions, ofWriting []string
+	var ofWriting []string
+	var telling []triage.Need
 	for _, f := range needed {
 		if !f.content {
 			ofWriting = append(ofWriting, f.when)
 		}
 		if !f.content || d.vague {
-			conditions = append(conditions, f.when)
+			telling = append(telling, f.Needs()...)
 		}
 	}
 	if ofWriting != nil {
@@ -105,11 +108,7 @@ func (d deviation) under(needed []planFeature, least deviation) conformance.Symp
 	} else if least.Symptom.Base() != s.Base() {
 		s.Cause = cmp.Or(least.Symptom.Cause, least.Symptom.Base())
 	}
-	if conditions != nil {
-		s = s.For(strings.TrimSpace(s.When + " when " + strings.Join(conditions, " and ")))
-		s.Conditional = true
-	}
-	return s
+	return triage.Under(s, triage.Select(conditions, telling))
 }
 
 // answerTrials plays plans for a search, each at most once, and only while the case has time.

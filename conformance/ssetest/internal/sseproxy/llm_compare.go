@@ -257,7 +257,7 @@ func (c *comparison) ending() {
 		headline = "Makes a cut answer look complete"
 	}
 	d := c.differs(v, conformance.SymptomChanged, "ending", headline, c.shownEnding(c.down.model.Nearest(want)), c.shownEnding(got))
-	d.Symptom, d.claims = d.Symptom.For("when "+endingClauses[want]), []repro.Expectation{atClient(true, "EVENT", strconv.Quote(word))}
+	d.Symptom, d.claims = d.Symptom.For(endingClauses[want]), []repro.Expectation{atClient(true, "EVENT", strconv.Quote(word))}
 	c.found = append(c.found, d)
 }
 
@@ -266,13 +266,13 @@ var cutEndings = []llmmodel.Ending{llmmodel.Length, llmmodel.Filtered, llmmodel.
 
 // endingClauses name the endings in no format's words, since the upstream's word may mean nothing to the client.
 var endingClauses = map[llmmodel.Ending]string{
-	llmmodel.Stop:         "the model has finished",
-	llmmodel.Length:       "it reaches the token limit",
-	llmmodel.ToolCalls:    "it calls a tool",
-	llmmodel.Filtered:     "a content filter stops it",
-	llmmodel.StopSequence: "it reaches a stop sequence",
-	llmmodel.Paused:       "the model pauses",
-	llmmodel.ContextFull:  "the context window is full",
+	llmmodel.Stop:         "at its usual end",
+	llmmodel.Length:       "at the token limit",
+	llmmodel.ToolCalls:    "at a tool call",
+	llmmodel.Filtered:     "at a content filter",
+	llmmodel.StopSequence: "at a stop sequence",
+	llmmodel.Paused:       "at a pause of the model",
+	llmmodel.ContextFull:  "at the end of the context window",
 }
 
 // shownEnding returns an ending as the client's format has it.

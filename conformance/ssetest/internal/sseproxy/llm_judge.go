@@ -266,7 +266,7 @@ func (t *T) reportAnswer(x *exchange, p plan, all []deviation) {
 		if p.Pings && x.up.format != anthropic {
 			features = append(features, commented)
 		}
-		if res, ok := t.simplerFailure(features, samples); ok {
+		if res, ok, _ := t.simplerFailure(features, samples); ok {
 			t.adopt(res, false)
 			t.Stop()
 		}

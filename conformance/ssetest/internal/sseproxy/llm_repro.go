@@ -9,8 +9,8 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/repro"
-	"github.com/assay/assay/conformance/internal/shrink"
 	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/model/llmmodel"
 )
 
@@ -33,7 +33,9 @@ func (t *T) answerProgram(run *conformance.T, f conformance.Finding) (*repro.Rep
 	if !shows(*t.planned) {
 		return nil, repro.Outcome{}, wire.ErrNotAgain
 	}
-	p := shrink.Minimise(*t.planned, time.Now().Add(t.Timing().Reply), shows)
+	shrinker := triage.Shrinker[plan]{Least: *t.planned, Deadline: time.Now().Add(t.Timing().Reply), Play: func(p plan) triage.Outcome { return triage.If(shows(p)) }}
+	shrinker.Minimise()
+	p := shrinker.Least
 	// A claim must hold for a stream that is right, and not for the one that came.
 	right, came := wire.AsReceived(wire.OnTheWire(p.events(least.down, least.up.format))), wire.AsReceived(string(least.received))
 	for _, e := range claims {

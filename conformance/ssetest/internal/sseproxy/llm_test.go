@@ -131,13 +131,13 @@ func faultyGateways() map[string]gateway {
 		"drops the last usage":   {edit(`,"usage":\{"output_tokens":.*\}\}`, "}"), messages, "fail Omits usage from message_delta"},
 		"drops delta.type":       {edit(`"type":"(text|thinking|signature|input_json)_delta",`, ""), messages, "fail Omits delta.type from content_block_delta"},
 		"drops the signature":    {edit(`(?s).*signature_delta.*`, ""), messages, "fail Drops signature"},
-		"changes stop_reason":    {edit("max_tokens", "end_turn"), messages, "fail Makes a cut answer look complete when it reaches the token limit"},
+		"changes stop_reason":    {edit("max_tokens", "end_turn"), messages, "fail Makes a cut answer look complete at the token limit"},
 		"adds no part":           {edit(`(?s)^event: response.content_part.added.*`, ""), responsesPath, "fail Omits the event response.content_part.added"},
 		"drops sequence numbers": {edit(`"sequence_number":\d+,`, ""), responsesPath, "lax Omits sequence_number from response.created"},
 		"translates length to stop": {
 			translating(llmmodel.Messages, llmmodel.Chat, func(a *llmmodel.Answer) {
 				a.Ending = cmp.Or(map[llmmodel.Ending]llmmodel.Ending{llmmodel.Length: llmmodel.Stop}[a.Ending], a.Ending)
-			}), chat, "fail Makes a cut answer look complete when it reaches the token limit",
+			}), chat, "fail Makes a cut answer look complete at the token limit",
 		},
 	}
 }

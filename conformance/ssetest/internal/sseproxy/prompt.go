@@ -9,6 +9,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/longlock"
 	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/triage"
 )
 
 // A hold is a part of a stream that a relay may delay: an event, the head or a comment.
@@ -32,11 +33,11 @@ var holds = []hold{
 	{id: "event", title: "each event arrives before the next is sent", law: lawPrompt, what: "events", sizes: []int{0, 0, 0}},
 	{id: "large-event", title: "a large event arrives before the next is sent", law: lawPrompt, what: "the end of a large event", sizes: []int{5000, 20_000, 60_000}},
 	{
-		id: "client-accepts-gzip", title: "events arrive one by one if the client accepts gzip", law: lawPrompt, what: "events", when: " when the client accepts gzip",
+		id: "client-accepts-gzip", title: "events arrive one by one if the client accepts gzip", law: lawPrompt, what: "events", when: "when the client accepts gzip",
 		header: acceptsGzip, sizes: []int{0, 2000, 0},
 	},
 	{
-		id: "gzip-upstream", title: "the events of a gzip upstream arrive one by one", law: lawPrompt, what: "events", when: " when the upstream uses gzip",
+		id: "gzip-upstream", title: "the events of a gzip upstream arrive one by one", law: lawPrompt, what: "events", when: "when the upstream uses gzip",
 		header: acceptsGzip, gzip: true, sizes: []int{0, 0, 0},
 	},
 	{id: "head", title: "the response head arrives before any event", law: lawHead, what: "the response head"},
@@ -58,7 +59,7 @@ func promptCases() (cases []conformance.Case) {
 // held sends one thing at a time, and returns the test for the first that does not arrive; nil if all do.
 func (t *T) held(h hold, name string, fields ...string) (x *exchange, arrived func() bool) {
 	x = t.open(name, ask{header: h.header})
-	x.circumstance, x.features, x.lineEnd = when(strings.TrimSpace(h.when)), h.features, h.lineEnd
+	x.circumstance, x.features, x.lineEnd = when(h.when), h.features, h.lineEnd
 	t.sent.add(h.features...)
 	if h.format != nil {
 		x.speak(h.format, h.format)
@@ -194,16 +195,18 @@ func (t *T) checkHold(h hold) {
 	}
 	x.abort(false) // or a relay that serves one stream at a time would keep the trial waiting
 	b.Seen = fmt.Sprintf("nothing within %v; it was held %s", wire.ShortReply(t.T.T), until)
+	b.Symptom = misbehaves(conformance.SymptomDelayed, h.id, fmt.Sprintf("Holds back %s %s", h.what, until))
 	if h.crossed {
-		b.Symptom = misbehaves(conformance.SymptomDelayed, h.id, fmt.Sprintf("Holds back %s %s%s", h.what, until, h.when))
-		b.Symptom.When = h.varies
-		t.Stopped(b)
+		t.Stopped(b) // simplestHold finds its conditions
+	}
+	if h.when != "" {
+		b.Symptom = triage.Narrowed(b.Symptom, triage.Beside(triage.Of(t.tryHold(crossing{})), h.when))
 	}
 	cured, cure := isCured(), "despite"
 	if cured {
 		cure = "unless the upstream sends"
 	}
-	b.Symptom = misbehaves(conformance.SymptomDelayed, h.id, fmt.Sprintf("Holds back %s %s%s, %s X-Accel-Buffering: no", h.what, until, h.when, cure))
+	b.Symptom.Headline, b.Symptom.When = b.Symptom.Headline+", "+cure+" X-Accel-Buffering: no", ""
 	switch s := &b.Symptom; {
 	case h.id == "event":
 		s.Cause, s.Always = buffering.Cause, true

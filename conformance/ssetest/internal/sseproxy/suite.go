@@ -163,7 +163,7 @@ func (t *T) reportMonitored() {
 			if t.planned != nil && t.format.llm() {
 				continue // the monitor knows only texts, and the case has compared the whole answers
 			}
-			t.blame(x.described(f.Break, x.circumstance), append(x.features, packed, split, large), samples)
+			x.blame(f.Break, x.circumstance, append(x.features, packed, split, large), samples)
 		case lawPrompt:
 			t.blameHold(f.Break, x)
 		default:
@@ -173,7 +173,7 @@ func (t *T) reportMonitored() {
 	for _, x := range t.exchanges {
 		for _, b := range x.unreadable() {
 			if t.Verdict() != conformance.Fail && !slices.Contains(t.shown, b.Symptom.Headline) && !slices.Contains(t.following, b.Symptom.Headline) {
-				t.blame(b, append(x.features, packed), samples)
+				t.blameUnreadable(b, append(x.features, packed))
 			}
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/internal/vary"
 )
 
@@ -61,7 +62,8 @@ func (t *T) checkVaried(s script) {
 		earlier = append(earlier, strings.Repeat("d", size))
 	}
 	s.Events = append(texts(earlier...), s.Events...)
-	if b, broken := t.play(s).difference(condition{}); broken {
-		t.report(b)
+	x := t.play(s)
+	if b, broken := x.difference(); broken {
+		t.report(x.described(b, circumstance{}, triage.Undecided))
 	}
 }

@@ -22,7 +22,7 @@ var tickerFaults = []struct{ traits, defect, headline string }{
 	{"subscribes late by 3", "fail missing:events-during-a-replay", "Loses events between the replay and the live events"},
 	{"no notice, greets", "lax missing:gap-notice", "Skips events without notice when Last-Event-ID is older than its replay buffer"},
 	{"dies at a resume", "fail ", ""},
-	{"skips an event for later readers", "fail missing", "Loses events when several streams are open"},
+	{"skips an event for later readers", "fail missing", "Loses events for one of several subscribers"},
 	{"an id twice", "fail duplicate:id", "Gives two events the same id, so that a resume repeats one"},
 	{"skips the newest", "fail missing:replay", "Leaves the newest missed event out of the replay"},
 	{"skips the third, opaque ids", "fail missing:replay", "Replays only some of the missed events"},

@@ -9,6 +9,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/repro"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
+	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/check"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/feed"
 )
@@ -147,8 +148,8 @@ func reportAge(t *check.T, b Exchange, now int64, trial conformance.CaseResult, 
 		Remembered(t.Context()).ages.update(b, func(kept *ageRange) { *kept = r })
 	}
 	// The counts differ from run to run, so they stay out of what a baseline compares.
-	found.Symptom = found.For("once it has been in use")
-	found.Conditional, found.Monitored = true, true
+	found.Symptom = triage.Under(found.For(""), triage.Beside(triage.If(r.firstHeld == 0), "once it has been in use"))
+	found.Monitored = true
 	found.Example = fmt.Sprintf("correct after %s events of this run, wrong after %s", humanize.Comma(r.lastHeld), humanize.Comma(r.failed))
 	found.Reason = "what held earlier in the run still holds: " + found.Reason
 	if !found.Timed && !(t.Generated && t.Reported(found.Law, found.Reason)) {

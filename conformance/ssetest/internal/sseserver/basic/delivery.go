@@ -5,7 +5,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/repro"
-	"github.com/assay/assay/conformance/internal/sse/eventdiff"
+	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/check"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/feed"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/judge"
@@ -26,13 +26,14 @@ func plainDelivery(t *check.T, names ...string) {
 		stopped(judge.PublishUnanswered, o.Answer)
 	}
 	var streams []*feed.Reader
+	var first triage.Outcome // of the stream that was alone
 	for i, name := range names {
 		s := t.Request(name, "", "identity")
 		live := s.Sync()
 		switch open := s.Resp.Status == http.StatusOK && !s.Ended(); {
 		case live:
 		case open && i > 0:
-			stopped(eventdiff.When(judge.NewStreamsSilent, "beside an open one"), s.String())
+			stopped(triage.Narrowed(judge.NewStreamsSilent, triage.Beside(first, "beside an open one")), s.String())
 		case open:
 			stopped(judge.NewStreamsSilent, s.String())
 		case s.Busy() || t.Memory().RefusesStreams.Load():
@@ -41,6 +42,7 @@ func plainDelivery(t *check.T, names ...string) {
 			t.Inconclusive("no published event arrived on the new stream %s: %s", name, s)
 		}
 		s.Settle()
+		first = triage.Passes
 		streams = append(streams, s)
 	}
 	t.Publish(3)

@@ -104,8 +104,9 @@ func (t *Texts) survives(what, before, after string) {
 	}
 	d := s.Delivery(n)
 	damaged := func(loose bool) {
-		b.Symptom = judge.Damage(d)
-		t.Damaged(n, b, loose)
+		symptom, suspect := judge.Damage(d)
+		b.Symptom = symptom
+		t.Damaged(n, b, suspect, loose)
 	}
 	switch {
 	case monitor.Escaped(got, want):

@@ -75,7 +75,7 @@ func cannotForge(t *basic.Texts, eol string) {
 			t.Damaged(n, conformance.Break{
 				Law: judge.LawForge, Reason: "published text stays inside the data field", Expected: "each line prefixed with data:", Seen: fmt.Sprintf("%q", e.Raw),
 				Symptom: monitor.At(e.Lines[slices.IndexFunc(e.Lines, judge.Containing(word))], judge.Injects("")),
-			}, false)
+			}, "", false)
 			t.Stop()
 		}
 	}

@@ -38,13 +38,18 @@ func (t *T) Undelivered(b conformance.Break) {
 		t.Unsupported("an event that the case needs was skipped, which http.lossy allows")
 	}
 	t.RequireComparableIDs()
-	t.Case().Diagnose(Undelivered{t, b})
-	t.Report(b) // in a suite without a diagnosis
+	t.Suspect = t.When
+	t.handOver(Undelivered{t, b})
+	t.Report(b) // if no diagnosis has ended the case
 }
 
-// Damaged reports the text that was published as event n.
-func (t *T) Damaged(n int, b conformance.Break, loose bool) {
-	if !t.Case().Diagnose(Damaged{T: t, Break: b, Loose: loose, Before: t.Around[n][0], After: t.Around[n][1]}) {
+// Damaged reports the text that was published as event n, and the feature of it that may be to blame.
+func (t *T) Damaged(n int, b conformance.Break, suspect string, loose bool) {
+	t.Suspect = suspect
+	if !t.handOver(Damaged{T: t, Break: b, Loose: loose, Before: t.Around[n][0], After: t.Around[n][1]}) {
 		t.Deviates(b, loose)
 	}
 }
+
+// handOver reports whether a diagnosis has taken the attempt. A control gets none, and so reports only its bare symptom.
+func (t *T) handOver(attempt any) bool { return !t.IsControl && t.Case().Diagnose(attempt) }

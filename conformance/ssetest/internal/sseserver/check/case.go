@@ -54,7 +54,7 @@ func NewCase(id, title, law string, run func(*T), needs ...string) conformance.C
 			run(t)
 			// A generator that plays this case has its own way to repeat a finding.
 			if casecontext.CaseOf(t.Context()).ID == "eventbus/sse/"+id && !variation.InSearch(t.Context()) {
-				t.Case().Diagnose(Passed{t, run})
+				t.handOver(Passed{t, run})
 			}
 		}),
 	}

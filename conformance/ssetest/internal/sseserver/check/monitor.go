@@ -6,6 +6,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/ssetest/internal/crossed"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/feed"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/judge"
@@ -33,8 +34,10 @@ func (t *T) reportMonitored() {
 		case f.Law == judge.LawDelivery:
 			undelivered, t.When = &f.Break, judge.WhenText(text)
 		case f.Symptom.Kind == conformance.SymptomMissing && f.Symptom.Subject == "":
-			f.Symptom = t.named(f)
 			undelivered, t.When = &f.Break, ""
+			if kind, ok := t.kindOf(f); ok {
+				undelivered.Symptom, t.When = kind.Name(f.Symptom, nil), kind.When()
+			}
 		default:
 			t.reportChange(f)
 		}
@@ -49,13 +52,23 @@ func (t *T) isEmpty(n int) bool {
 	return unmarked && text == ""
 }
 
-// named returns the symptom of a finding with the kind of value that it concerns, unless the path is to blame.
-func (t *T) named(f monitor.Finding) conformance.Symptom {
+// kindOf returns the kind of value that a finding concerns, unless the path is to blame.
+func (t *T) kindOf(f monitor.Finding) (crossed.Kind, bool) {
 	kind, ok := crossed.KindOf(t.Alone[f.Publication] + t.Around[f.Publication][0])
-	if !ok || monitor.OnOnePath(f.Symptom) {
+	return kind, ok && !monitor.OnOnePath(f.Symptom)
+}
+
+// named returns the symptom of a finding with its kind of value. The control is the plain event that precedes each such value.
+func (t *T) named(f monitor.Finding) conformance.Symptom {
+	kind, ok := t.kindOf(f)
+	if !ok {
 		return f.Symptom
 	}
-	return kind.Name(f.Symptom)
+	plainFails := slices.ContainsFunc(t.Monitor.Findings(), func(other monitor.Finding) bool {
+		_, special := crossed.KindOf(t.Alone[other.Publication] + t.Around[other.Publication][0])
+		return other.Publication > 0 && !special && other.Symptom.Key() == f.Symptom.Key()
+	})
+	return kind.Name(f.Symptom, triage.Beside(triage.If(plainFails), kind.When()))
 }
 
 func (t *T) reportChange(f monitor.Finding) {
@@ -66,6 +79,7 @@ func (t *T) reportChange(f monitor.Finding) {
 		t.Deviates(b, f.Loose)
 		return
 	}
-	b.Symptom = judge.Damage(t.Streams[i].Delivery(n))
-	t.Damaged(n, b, f.Loose)
+	symptom, suspect := judge.Damage(t.Streams[i].Delivery(n))
+	b.Symptom = symptom
+	t.Damaged(n, b, suspect, f.Loose)
 }

@@ -200,6 +200,11 @@ func (p *program) writeResumption(f conformance.Finding) []repro.Expectation {
 		claims = append(claims, p.expects("r", live, true))
 	case conformance.SymptomDuplicate:
 		claims = append(claims, p.expects("r", older, false), p.expects("r", named, false))
+		if p.t.HTTP().Publish.Events <= 1 {
+			for _, event := range append(missed, live) {
+				claims = append(claims, p.expects("r", event.Times(2), false))
+			}
+		}
 	case conformance.SymptomMissing:
 		for _, event := range missed {
 			claims = append(claims, p.expects("r", event, true))

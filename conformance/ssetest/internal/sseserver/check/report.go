@@ -2,10 +2,13 @@ package check
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/repro"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/feed"
+	"github.com/assay/assay/conformance/ssetest/internal/sseserver/judge"
 )
 
 // Circumstance is like setting when, for a check that several cases share: a failure takes the headline that the run has for its kind.
@@ -18,10 +21,40 @@ func (t *T) Circumstance(when string) (restore func()) {
 // Report ends the case with a finding.
 func (t *T) Report(b conformance.Break) {
 	b.Symptom = t.NoteDisorder(b.Symptom)
+	if b.Symptom.Kind == conformance.SymptomDuplicate {
+		t.exhibitCopies(b.Symptom.Headline)
+	}
 	if t.Attaches {
 		t.AttachScript(b.Symptom)
 	}
 	t.Stopped(b)
+}
+
+// exhibitCopies shows a repeated event by its two copies, which may lie far apart in the transcript.
+func (t *T) exhibitCopies(headline string) {
+	for _, s := range slices.Backward(t.Streams) {
+		if exchange := copiesOn(s); exchange != nil {
+			var records []conformance.Record
+			for _, r := range exchange {
+				records = append(records, conformance.Record{Conn: r.Conn, Dir: r.Dir, Text: conformance.Escape([]byte(r.Raw))})
+			}
+			t.Exhibit(headline, records)
+			return
+		}
+	}
+}
+
+// copiesOn returns the request of a stream and both copies of an event that it has brought twice; nil if there is none.
+func copiesOn(s *feed.Reader) []repro.Record {
+	copies := judge.Copies(s.Tally, s.Events)
+	if copies == nil {
+		return nil
+	}
+	exchange := []repro.Record{{Conn: s.Name, Dir: ">", Raw: s.Request}}
+	for _, e := range copies {
+		exchange = append(exchange, repro.Record{Conn: s.Name, Dir: "<", Raw: strings.Join(e.Lines, "\n") + "\n\n"})
+	}
+	return exchange
 }
 
 // Deviates records a finding, which is at most lax if it is loose.

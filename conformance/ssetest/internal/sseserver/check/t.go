@@ -25,6 +25,9 @@ type T struct {
 	// Attaches says that the runner does not ask the case for a script.
 	Attaches bool
 
+	// Suspect is what an attempt has that its failure may need, as a phrase. It is set when the attempt is over.
+	Suspect string
+
 	Trace   *Trace       // nil unless the case plays steps
 	Routine []string     // the types of other events that come where there is no gap
 	Limited wire.Request // for an answer under a limit of tokens, if the case has asked for one
@@ -35,7 +38,7 @@ type T struct {
 
 // Circumstances are what a failure of the current check may be due to.
 type Circumstances struct {
-	When        string   // what the case adds to the plainest exchange, as the end of a headline
+	When        string   // what the case adds to the plainest exchange, as a phrase; a headline gets it only from the diagnosis
 	Example     string   // the values of this run that go with When
 	SharedCheck bool     // other cases make the current check too
 	Simpler     func(*T) // an exchange that lacks When, and is more like the case than the plainest one
@@ -78,6 +81,6 @@ func (t *T) reportHalt() {
 	case t.Witness != nil && t.Witness.Silenced:
 		t.ReportSilence(t.Witness.Stream)
 	case t.Doubted:
-		t.Case().Diagnose(Doubt{T: t})
+		t.handOver(Doubt{T: t})
 	}
 }

@@ -59,7 +59,7 @@ func (t *T) Verify(s *feed.Reader, law, reason string) {
 			return
 		}
 		if s.Reaches(owed+1, t.Timing().Quiet) || !served {
-			t.Case().Diagnose(Doubt{T: t, Slow: true})
+			t.handOver(Doubt{T: t, Slow: true})
 			t.OutOfTime("event %d did not reach stream %s in time; the server may be slow", owed+1, s.Name)
 		}
 		t.Undelivered(conformance.Break{

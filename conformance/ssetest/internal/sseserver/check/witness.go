@@ -24,6 +24,9 @@ func (t *T) ReportSilence(s *feed.Reader) {
 func (t *T) ReportOn(s *feed.Reader, n int, b conformance.Break) {
 	feed.Kept[memory](t.Context()).sighted.Store(casecontext.CaseOf(t.Context()).ID, true)
 	t.ShowAround(s, n)
+	if copies := copiesOn(s); copies != nil && b.Symptom.Kind == conformance.SymptomDuplicate {
+		t.Trace.exchange = copies
+	}
 	b.Symptom = t.NoteDisorder(b.Symptom)
 	t.Stopped(b)
 }

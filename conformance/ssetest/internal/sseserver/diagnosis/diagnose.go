@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/basic"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/check"
 )
@@ -23,7 +24,7 @@ func Diagnose(_ *conformance.T, attempt any) {
 	case check.Undelivered:
 		(&diagnosis{T: a.T}).undelivered(a.Break)
 	case check.Damaged:
-		a.Break.Symptom = (&diagnosis{T: a.T}).textCause(a.Before, a.After, a.Break.Symptom)
+		a.Break.Symptom = (&diagnosis{T: a.T}).textCause(a)
 		a.T.Deviates(a.Break, a.Loose)
 	case check.Doubt:
 		(&diagnosis{T: a.T}).doubt(a.Slow)
@@ -40,30 +41,41 @@ func (d *diagnosis) doubt(slow bool) {
 	}
 }
 
-// control runs a simpler experiment, and returns its first deviation if it has one. It closes the case's streams, which might
-// be the cause.
-func (d *diagnosis) control(run func(*check.T)) (trial conformance.CaseResult, found conformance.Finding, failed bool) {
+// An experiment is what came of a control.
+type experiment struct {
+	trial   conformance.CaseResult // without a verdict if there was no time for it
+	failed  bool
+	found   conformance.Finding // its first deviation
+	suspect string              // what it has that the deviation may need
+}
+
+// control plays a simpler exchange. It closes the streams of the case, which might be the cause.
+func (d *diagnosis) control(run func(*check.T)) (e experiment) {
 	// A case that runs out of time loses its finding.
-	late := time.Since(d.Began) > d.Timing().Case/2
-	if late && d.paused {
-		d.OutOfTime("the server stood still, which left no time to find the cause of a deviation")
-	}
-	if late || d.IsControl {
-		return trial, found, false
+	if time.Since(d.Began) > d.Timing().Case/2 {
+		if d.paused {
+			d.OutOfTime("the server stood still, which left no time to find the cause of a deviation")
+		}
+		return e
 	}
 	for _, s := range d.Streams {
 		s.Close()
 	}
+	var played *check.T
 	trial, paused := d.Control(func(outwaits bool) conformance.CaseResult {
-		return d.Case().Try(check.RunControl(func(c *check.T) {
-			c.Outwaits = outwaits
-			run(c)
+		return d.Case().Try(check.RunControl(func(t *check.T) {
+			played, t.Outwaits = t, outwaits
+			run(t)
 		}))
 	})
-	d.paused = d.paused || paused
-	i := slices.IndexFunc(trial.Findings, func(f conformance.Finding) bool { return f.Verdict.Deviation() })
-	if i < 0 {
-		return trial, found, false
+	e.trial, d.paused = trial, d.paused || paused
+	if i := slices.IndexFunc(trial.Findings, func(f conformance.Finding) bool { return f.Verdict.Deviation() }); i >= 0 {
+		e.failed, e.found, e.suspect = true, trial.Findings[i], played.Suspect
 	}
-	return trial, trial.Findings[i], true
+	return e
+}
+
+// named returns the symptom of an experiment that has failed, by the outcome of the plainer ones.
+func (e experiment) named(control triage.Outcome) conformance.Symptom {
+	return triage.Narrowed(e.found.Symptom, triage.Beside(control, e.suspect))
 }

@@ -19,7 +19,7 @@ func (d *diagnosis) races() *races { return feed.Kept[races](d.Context()) }
 
 // report ends the case with a finding, which a repeat that passes is going to look for again.
 func (d *diagnosis) report(b conformance.Break) {
-	if !b.Timed && !d.IsControl && !d.Generated && !variation.InSearch(d.Context()) {
+	if !b.Timed && !d.Generated && !variation.InSearch(d.Context()) {
 		d.races().Store(casecontext.CaseOf(d.Context()).ID, b.Symptom)
 	}
 	d.Report(b)
@@ -38,16 +38,16 @@ func (d *diagnosis) seekRace(run func(*check.T)) {
 		run = func(c *check.T) { basic.OneSubscriber(c, 200) }
 	}
 	for start := time.Now(); time.Since(start) < d.Allowance()/2; {
-		trial, f, failed := d.control(run)
-		if failed && f.Kind == first.Kind && !f.Timed {
+		e := d.control(run)
+		if f := e.found; e.failed && f.Kind == first.Kind && !f.Timed {
 			// Only the first failure had controls, which have shown what belongs in its headline.
 			if !simplified && f.Key() == first.Key() {
 				f.Headline = first.Headline
 			}
 			f.Symptom, f.Monitored = d.NoteDisorder(f.Symptom), true
-			d.Adopt(trial, f)
+			d.Adopt(e.trial, f)
 		}
-		if trial.Verdict != conformance.Pass {
+		if e.trial.Verdict != conformance.Pass {
 			return
 		}
 	}

@@ -40,45 +40,45 @@ var simpleTexts = []simpleText{
 
 func sameKind(simple, own conformance.Symptom) bool { return simple.Kind == own.Kind }
 
-// textCause returns the symptom of the simplest text that has a feature of this one and is damaged too, or else own.
-func (d *diagnosis) textCause(before, after string, own conformance.Symptom) conformance.Symptom {
-	simpler := slices.DeleteFunc(slices.Clone(simpleTexts), func(t simpleText) bool { return !t.in(before + "x" + after) })
-	if same := slices.IndexFunc(simpler, func(t simpleText) bool { return t.before == before && t.after == after }); same >= 0 {
-		simpler = simpler[:same]
-	}
-	var simple conformance.Symptom
-	_, found := triage.Simplest(simpler, func(t simpleText, _ bool) triage.Outcome {
-		_, f, failed := d.control(func(c *check.T) { basic.Survives(c, "one feature", t.before, t.after) })
-		simple = f.Symptom
-		return triage.If(failed && (t.explains == nil || t.explains(simple, own)))
-	})
-	if found {
-		simple.Evidence = own.Evidence
-		return simple
-	}
-	if len(after) <= feed.Large || !judge.NotASCII(after) {
-		return d.separatorCause(after, own)
-	}
-	if _, f, failed := d.control(func(t *check.T) { basic.Survives(t, "its size", "", t.Padding("x", len(after))) }); failed {
-		f.Evidence = own.Evidence
-		return f.Symptom
-	}
-	if own.Kind == conformance.SymptomRecoded && own.Headline != judge.FalseLineEnd(eventdiff.Data).Headline && !d.IsControl {
-		return eventdiff.When(own, "when the text is long")
-	}
-	return own
+func endsALine(simple, _ conformance.Symptom) bool {
+	return simple.Headline == judge.FalseLineEnd(eventdiff.Data).Headline
 }
 
-// separatorCause is textCause for the separators in a text that has more than one feature.
-func (d *diagnosis) separatorCause(text string, own conformance.Symptom) conformance.Symptom {
-	i, falseEnd := strings.IndexAny(text, judge.Separators), judge.FalseLineEnd(eventdiff.Data)
-	if i < 0 || own.Headline == falseEnd.Headline {
-		return own
+// textCause returns the symptom of the simplest text that has a feature of the attempt's and is damaged too, or else its own.
+func (d *diagnosis) textCause(a check.Damaged) conformance.Symptom {
+	own := a.Break.Symptom
+	var e experiment
+	_, found, control := triage.Simplest(d.simplerTexts(a), func(s simpleText, _ triage.Outcome) triage.Outcome {
+		e = d.control(func(t *check.T) { basic.Survives(t, "one feature", s.before, s.after) })
+		if e.failed && s.explains != nil && !s.explains(e.found.Symptom, own) {
+			return triage.Skipped
+		}
+		return triage.Of(e.trial)
+	})
+	switch {
+	case found:
+		e.found.Evidence = own.Evidence
+		return e.named(control)
+	case isLongAndNotASCII(a.After) && own.Kind == conformance.SymptomRecoded && !endsALine(own, own):
+		return triage.Narrowed(own, triage.Beside(control, "when the text is long"))
 	}
-	separator, _ := utf8.DecodeRuneInString(text[i:])
-	if _, f, failed := d.control(func(t *check.T) { basic.AllSurvive(t, "one feature", basic.Around(string(separator))) }); failed && f.Headline == falseEnd.Headline {
-		falseEnd.Evidence = own.Evidence
-		return falseEnd
+	return triage.Narrowed(own, triage.Beside(control, d.Suspect))
+}
+
+func isLongAndNotASCII(text string) bool { return len(text) > feed.Large && judge.NotASCII(text) }
+
+// simplerTexts returns the controls of a damaged text, the plainest first.
+func (d *diagnosis) simplerTexts(a check.Damaged) []simpleText {
+	simpler := slices.DeleteFunc(slices.Clone(simpleTexts), func(s simpleText) bool { return !s.in(a.Before + "x" + a.After) })
+	if same := slices.IndexFunc(simpler, func(s simpleText) bool { return s.before == a.Before && s.after == a.After }); same >= 0 {
+		simpler = simpler[:same]
 	}
-	return own
+	switch i, own := strings.IndexAny(a.After, judge.Separators), a.Break.Symptom; {
+	case isLongAndNotASCII(a.After):
+		simpler = append(simpler, simpleText{after: d.Padding("x", len(a.After))})
+	case i >= 0 && !endsALine(own, own):
+		separator, _ := utf8.DecodeRuneInString(a.After[i:])
+		simpler = append(simpler, simpleText{after: basic.Around(string(separator))[0], explains: endsALine})
+	}
+	return simpler
 }

@@ -27,7 +27,7 @@ func (d *diagnosis) suspectWorkers() {
 // suspectWorkersOfMarkers rules out that the markers of a campaign's round have all gone to another worker. A fixed case is repeated instead.
 func (d *diagnosis) suspectWorkersOfMarkers() {
 	once := strings.HasPrefix(casecontext.CaseOf(d.Context()).ID, check.OnceGroup)
-	if (d.Generated || once) && !d.IsControl && d.Last > 0 && d.Witness == nil {
+	if (d.Generated || once) && d.Last > 0 && d.Witness == nil {
 		d.suspectWorkers()
 	}
 }

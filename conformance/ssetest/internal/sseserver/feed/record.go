@@ -86,5 +86,8 @@ func (d Delivery) Line() string { return lineWith(d.Event, d.Token) }
 
 // lineWith returns the line of an event that holds a word, or else the first.
 func lineWith(e *wire.Event, word string) string {
+	if e == nil {
+		return "" // it has come inside another
+	}
 	return e.Lines[max(0, slices.IndexFunc(e.Lines, func(line string) bool { return strings.Contains(line, word) }))]
 }

@@ -33,6 +33,13 @@ func destroysCharacters() conformance.Symptom {
 
 // Corruption returns the symptom of such a change; the zero Symptom if there is none.
 func Corruption(d feed.Delivery) conformance.Symptom {
+	if s := brokenCharacters(d); s.Kind != "" || d.Bare {
+		return s
+	}
+	return lostStretch(d)
+}
+
+func brokenCharacters(d feed.Delivery) conformance.Symptom {
 	data := d.Event.Data()
 	switch {
 	case breaksAtSeparator(d):
@@ -41,8 +48,6 @@ func Corruption(d feed.Delivery) conformance.Symptom {
 		return monitor.NotUTF8(invalidLine(d))
 	case losesCharacters(Unwrap(data, d.Token), d.Want()):
 		return monitor.At(changedLine(d), destroysCharacters())
-	case !d.Bare:
-		return lostStretch(d)
 	}
 	return conformance.Symptom{}
 }

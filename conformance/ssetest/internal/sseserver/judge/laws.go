@@ -12,7 +12,7 @@ const (
 	AfterRestart  = "a client whose id is from before a restart gets what it missed, or is told of the gap"
 )
 
-// WhenItLags ends the headline of [DroppedWhenFull].
+// WhenItLags is the circumstance of a reader whose queue has overflowed.
 const WhenItLags = "without notice when a subscriber falls behind"
 
 // The laws of the suite.

@@ -100,3 +100,20 @@ const (
 	WorkersID   = "deployment/workers"
 	SplitReason = "a stream gets only some of the events; workers may not share them"
 )
+
+// Copies returns the first event that a stream has brought twice, and its second copy; nil if there is none.
+func Copies(s feed.Tally, events []*wire.Event) []*wire.Event {
+	seen := map[int]bool{}
+	for _, n := range s.Got {
+		if !seen[n] {
+			seen[n] = true
+			continue
+		}
+		first := s.ByNumber[n]
+		isCopy := func(e *wire.Event) bool { return e != first && e.Data() == first.Data() && e.Kind() == first.Kind() }
+		if i := slices.IndexFunc(events, isCopy); i >= 0 {
+			return []*wire.Event{first, events[i]}
+		}
+	}
+	return nil
+}

@@ -42,9 +42,6 @@ func lostStretch(d feed.Delivery) conformance.Symptom {
 	case strings.HasPrefix(want, kept):
 		symptom = eventdiff.Value(eventdiff.Data, want, kept)
 	}
-	if len(want) > feed.Large {
-		symptom = eventdiff.When(symptom, WhenText(want))
-	}
 	return monitor.At(d.Line(), symptom)
 }
 

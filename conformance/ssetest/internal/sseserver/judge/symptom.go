@@ -17,9 +17,6 @@ var (
 	NewStreamsSilent  = Loses(conformance.SymptomMissing, "all events", "Sends no events to new streams")
 )
 
-// DroppedWhenFull also explains what a bystander lacks, since a flood can fill a short queue of any reader.
-var DroppedWhenFull = eventdiff.When(eventdiff.Lost(), WhenItLags)
-
 // MisplacedID is the symptom of an id that does not stand for the events before it.
 func MisplacedID() conformance.Symptom {
 	s := Loses(conformance.SymptomUnexpected, "id", "Sends a greeting or keep-alive with an id that does not match the events sent so far")

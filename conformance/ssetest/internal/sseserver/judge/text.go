@@ -24,25 +24,31 @@ func Containing(part string) func(string) bool {
 	return func(text string) bool { return strings.Contains(text, part) }
 }
 
-// Damage says what became of a published text.
-func Damage(d feed.Delivery) conformance.Symptom {
+// Damage says what became of a published text. If that says little by itself, suspect is the feature of the text that may be to blame.
+func Damage(d feed.Delivery) (symptom conformance.Symptom, suspect string) {
 	want, got := d.Want(), d.Event.Data()
-	if symptom := Corruption(d); symptom.Kind != "" {
-		return symptom
+	if symptom = brokenCharacters(d); symptom.Kind != "" {
+		return symptom, ""
+	}
+	if symptom = Corruption(d); symptom.Kind != "" {
+		if len(want) > feed.Large {
+			suspect = WhenText(want)
+		}
+		return symptom, suspect
 	}
 	if !d.Bare {
 		want, got = want[len(traffic.Normalise(d.Before)):], got[max(0, strings.Index(got, d.Token)):]
 	}
 	for _, line := range strings.Split(want, "\n")[1:] {
 		if line != "" && slices.Contains(d.Lines, line) {
-			return unsplit(d.After, line)
+			return unsplit(d.After, line), ""
 		}
 	}
-	symptom := eventdiff.Value(eventdiff.Data, want, got)
+	symptom = eventdiff.Value(eventdiff.Data, want, got)
 	if eventdiff.Vague(symptom) {
-		symptom = eventdiff.When(symptom, WhenText(d.Before+"x"+d.After))
+		suspect = WhenText(d.Before + "x" + d.After)
 	}
-	return monitor.At(changedLine(d), symptom)
+	return monitor.At(changedLine(d), symptom), suspect
 }
 
 // changedLine returns the first data line of the event that is not the line of the text at its place, or else the last, behind which

@@ -9,11 +9,14 @@ import (
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/feed"
 )
 
-// Holds reports whether an event has the data of entry n inside it, as when a server sends a replay as one event.
-func Holds(r *feed.Log, e *wire.Event, n int) bool {
+// HeldInAnother reports whether a stream has got the data of entry n inside an event of another form, as when a server sends a replay
+// as one event. That may have the id of the last event that it holds.
+func HeldInAnother(l *feed.Log, events []*wire.Event, n int) bool {
 	const distinctive = 6
-	data := r.Entry(n).Data()
-	return len(data) >= distinctive && monitor.Holds(e.Data(), strings.TrimSpace(data))
+	data := l.Entry(n).Data()
+	return len(data) >= distinctive && slices.ContainsFunc(events, func(e *wire.Event) bool {
+		return l.IsForeign(e) && monitor.Holds(e.Data(), strings.TrimSpace(data))
+	})
 }
 
 // HasStandIn reports whether a stream has an unknown event of the feed in the place of event n. That happens where an id describes all

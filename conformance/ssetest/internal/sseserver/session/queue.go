@@ -125,7 +125,7 @@ func (t *session) bracketEviction(survived, evicted int) string {
 	for n := max(2*survived, 64); n < evicted && time.Since(t.Began) < t.Timing().Case/4; n *= 2 {
 		var ended bool
 		var held int
-		trial := t.Case().Try(check.RunControl(inSteps(func(c *session) {
+		trial := t.Case().Try(check.Run(inSteps(func(c *session) {
 			s, large := c.joinAmongBystanders("a"), min(n, feed.StallTotal/t.Largest)
 			c.flood(s, large*t.Largest, n-large)
 			c.AddStep(repro.FeedPublish, "", evicted-n) // the socket buffers of a script may hold more

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/sse/eventdiff"
+	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/check"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/judge"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/probe"
@@ -32,7 +32,8 @@ func dividedFeed(t *check.T) {
 	}
 	switch judge.DivisionOf(first.Record(), second.Record(), opening, alone) {
 	case judge.TakenOver:
-		b.Symptom, b.Timed = eventdiff.When(judge.Silence(first.Record()), "when a second stream is opened"), true
+		control := triage.If(alone == opening) // the first stream, while it was the only one
+		b.Symptom, b.Timed = triage.Narrowed(judge.Silence(first.Record()), triage.Beside(control, "when a second stream is opened")), true
 		t.Broken(b)
 	case judge.InTurns:
 		// From outside, a work queue looks the same.

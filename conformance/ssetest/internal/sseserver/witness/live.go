@@ -11,6 +11,7 @@ import (
 	"github.com/assay/assay/conformance/internal/repro"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
 	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/basic"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/check"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/feed"
@@ -86,7 +87,7 @@ func (w *witness) requireLive(s *feed.Reader) bool {
 }
 
 // judgeLive ends the case unless the readers have got what the witness has. It returns how many events they were owed.
-func (w *witness) judgeLive(when string, readers ...*feed.Reader) (owed int) {
+func (w *witness) judgeLive(conditions []triage.Condition, readers ...*feed.Reader) (owed int) {
 	t := w.t
 	t.Step()
 	follow := func() (differs bool) {
@@ -109,14 +110,14 @@ func (w *witness) judgeLive(when string, readers ...*feed.Reader) (owed int) {
 		want, got := s.Compare()
 		owed += len(want)
 		if lost := feed.Lacking(want, got); !slices.Equal(want, got) && (lost == nil || !w.mayBeTold(s, lost[0])) {
-			w.reportLive(s, when, want, got)
+			w.reportLive(s, conditions, want, got)
 		}
 	}
 	if e := w.skipped(readers); e != nil {
 		w.requireLossless()
 		w.losesLive = true
 		w.t.ReportOn(readers[0], readers[0].Newest, conformance.Break{
-			Law: judge.LawDelivery, Reason: judge.InOrder, Symptom: eventdiff.When(eventdiff.Lost(), when),
+			Law: judge.LawDelivery, Reason: judge.InOrder, Symptom: placed(eventdiff.Lost(), conditions),
 			Expected: fmt.Sprintf("the event with the id %q, which %d other streams have got", e.LastID, len(readers)), Seen: "later events, on the oldest stream",
 		})
 	}
@@ -152,7 +153,7 @@ func (w *witness) requireLossless() {
 	}
 }
 
-func (w *witness) reportLive(s *feed.Reader, when string, want, got []int) {
+func (w *witness) reportLive(s *feed.Reader, conditions []triage.Condition, want, got []int) {
 	t, symptom := w.t, judge.Difference(s.Record(), want, got)
 	w.requireLossless()
 	if !w.ByID && symptom.Kind != conformance.SymptomMissing && slices.ContainsFunc(w.Entries, func(e *feed.Entry) bool { return e.Ambiguous }) {
@@ -160,11 +161,17 @@ func (w *witness) reportLive(s *feed.Reader, when string, want, got []int) {
 	}
 	w.losesLive = true
 	w.t.ReportOn(s, feed.FirstDifference(want, got), conformance.Break{
-		Law: judge.LawDelivery, Reason: judge.InOrder, Expected: t.Spans(want), Seen: t.Spans(got), Symptom: eventdiff.When(symptom, when),
+		Law: judge.LawDelivery, Reason: judge.InOrder, Expected: t.Spans(want), Seen: t.Spans(got), Symptom: placed(symptom, conditions),
 	})
 }
 
-const whenSeveral = "when several streams are open"
+// placed completes the symptom of one stream that differs from another. Without conditions, that is all that is known.
+func placed(s conformance.Symptom, conditions []triage.Condition) conformance.Symptom {
+	if triage.Clauses(conditions) == nil {
+		s = eventdiff.At(eventdiff.ForOneOfSeveral, s)
+	}
+	return triage.Narrowed(s, conditions)
+}
 
 func sameEvents(t *check.T) {
 	events := t.Afford(6, 110, 3)
@@ -173,7 +180,7 @@ func sameEvents(t *check.T) {
 	readers := w.join("a", "b", "c")
 	for range rounds(t, 1) {
 		w.Await(events)
-		if w.judgeLive(whenSeveral, readers...) < judge.LeastCompared {
+		if w.judgeLive(nil, readers...) < judge.LeastCompared {
 			t.Unsupported("too few events could be compared: the server has ended the streams, or the values repeat")
 		}
 	}
@@ -191,7 +198,10 @@ func othersLeave(t *check.T) {
 	if w.losesLive {
 		t.Unsupported("readers lose events even if nobody leaves; see witness/same-events")
 	}
-	w.judgeLive(whenSeveral, first...)
+	control := triage.Undecided
+	if w.judgeLive(nil, first...) > 0 {
+		control = triage.Passes
+	}
 	for round := range rounds(t, usual) {
 		joined := w.join("leaves", "younger")
 		if len(joined) < 2 {
@@ -202,7 +212,7 @@ func othersLeave(t *check.T) {
 		}
 		joined[0].Close()
 		w.Await(3) // a server notices a closed stream only at its second write
-		w.judgeLive("after another subscriber has disconnected", first[0], joined[1])
+		w.judgeLive(triage.Beside(control, "after another subscriber has disconnected"), first[0], joined[1])
 		joined[1].Close()
 	}
 }
@@ -229,13 +239,14 @@ func stalledReader(t *check.T) {
 	w.requireLive(s)
 	observed, violation := judge.Queued(s.Record(), last)
 	want, got := s.Compare()
+	lags := triage.Beside(triage.If(w.losesLive), judge.WhenItLags) // the control is the witness, which has read on
 	switch lost := feed.Lacking(want, got); {
 	case violation != nil:
-		w.reportLive(s, judge.WhenItLags, want, got)
+		w.reportLive(s, lags, want, got)
 	case lost != nil && !w.mayBeTold(s, lost[0]) && !s.Ended():
 		w.requireLossless()
 		basic.NoteDrops(t, s, observed)
-		w.t.ReportOn(s, lost[0], conformance.Break{Law: judge.LawGap, Reason: judge.NoSkipping, Expected: t.Spans(want), Seen: t.Spans(got), Symptom: judge.DroppedWhenFull})
+		w.t.ReportOn(s, lost[0], conformance.Break{Law: judge.LawGap, Reason: judge.NoSkipping, Expected: t.Spans(want), Seen: t.Spans(got), Symptom: placed(eventdiff.Lost(), lags)})
 	case lost == nil && s.Newest >= last:
 		t.Unsupported("all of %d unread events arrived, so no queue has overflowed; %s", len(want), basic.GoFurther)
 	}

@@ -23,7 +23,7 @@ import (
 // accountsFor reports whether a stream that lacks event n has been told of a gap, or has got the event inside another. It ends the case
 // if the stream may have got the event in a form that the witness does not know.
 func (w *witness) accountsFor(s *feed.Reader, n int) bool {
-	if w.Notices(s).Sure != nil || slices.ContainsFunc(w.ForeignEvents(s), func(e *wire.Event) bool { return judge.Holds(w.Log, e, n) }) {
+	if w.Notices(s).Sure != nil || judge.HeldInAnother(w.Log, s.Events, n) {
 		return true
 	}
 	if judge.HasStandIn(w.Witnessed, s.Record(), n) {
@@ -87,6 +87,24 @@ func (w *witness) keeps(n, after int) bool {
 	return false
 }
 
+// missedPart is [feed.Reader.MissedPart] with the events that have come inside another.
+func (w *witness) missedPart(s *feed.Reader) (want, got []int) {
+	const mostCompared = 100_000 // pairs of events; a long replay may lack thousands
+	want, got = s.MissedPart()
+	lost := feed.Lacking(want, got)
+	if lost == nil || !slices.IsSorted(got) {
+		return want, got
+	}
+	others := slices.DeleteFunc(slices.Clone(s.Events), func(e *wire.Event) bool { return !w.IsForeign(e) })
+	for _, n := range lost[:min(len(lost), mostCompared/max(1, len(others)))] {
+		if judge.HeldInAnother(w.Log, others, n) {
+			got = append(got, n)
+		}
+	}
+	slices.Sort(got)
+	return want, got
+}
+
 // judgeReplay ends the case if a replay is provably wrong. It returns the events that the replay lacks and the server may not have.
 func (w *witness) judgeReplay(s *feed.Reader) (lost []int) {
 	t := w.t
@@ -95,7 +113,7 @@ func (w *witness) judgeReplay(s *feed.Reader) (lost []int) {
 		return nil
 	}
 	s.Close()
-	want, got := s.MissedPart()
+	want, got := w.missedPart(s)
 	lost = feed.Lacking(want, got)
 	switch {
 	case slices.Equal(want, got), w.Notices(s).Sure != nil:
@@ -206,7 +224,7 @@ func (w *witness) judgeFields(s *feed.Reader) {
 				judge.Loses(conformance.SymptomChanged, "replayed id", "Replays events with the ids of other events"))
 		case again.EventLines == nil && live.Kind() != again.Kind():
 			report(n, "a replayed event keeps its type", fmt.Sprintf("%q", live.Kind()), "no event field",
-				eventdiff.When(eventdiff.Value(eventdiff.Type, live.Kind(), ""), "on a resumed stream"))
+				eventdiff.At(eventdiff.OnResumedStream, eventdiff.Value(eventdiff.Type, live.Kind(), "")))
 		case w.ByData && live.Data() != again.Data():
 			remembered(t).replay.Load().changesData = true
 			t.ChoseOnce(judge.LawResume, "a replayed event has other data than it had live", fmt.Sprintf("%.200q", again.Data()))

@@ -55,9 +55,18 @@ func TestKindsNameOnlyKindsBeforeThem(t *testing.T) {
 	}
 }
 
+// A suspect is a kind as a feature of an input.
+type suspect struct{ kind }
+
+func (s suspect) Needs() []triage.Need { return []triage.Need{triage.When(s.String())} }
+
 func TestHarmlessKindsAreNotBlamed(t *testing.T) {
 	in := edits{{Kind: "nul"}, {Kind: "eol"}, {Kind: "colon"}, {Kind: "eol"}, {Kind: "text"}}
-	got, _ := triage.Reduce(in, in.kinds(streamKinds, false), func(in edits, k kind) (edits, bool) { return k.Without(in) }, func(less edits) triage.Outcome {
+	var suspects []suspect
+	for _, k := range in.kinds(streamKinds, false) {
+		suspects = append(suspects, suspect{k})
+	}
+	got, _, _ := triage.Reduce(in, suspects, func(less edits) triage.Outcome {
 		return triage.If(slices.ContainsFunc(less, func(e edit) bool { return e.Kind == "colon" }))
 	})
 	if len(got) != 1 || got[0].Kind != "colon" {
