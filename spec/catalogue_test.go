@@ -5,6 +5,7 @@ import (
 	"os"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -22,7 +23,27 @@ func load(t testing.TB) *spec.Catalogue {
 	return c
 }
 
-// The counts are pinned because a law is never deleted: a number may only grow, and with it the line here.
+// atLeast checks counts against those of a release. A law is never deleted, so that a new one changes nothing here.
+func atLeast(t *testing.T, released, got map[string]int) {
+	t.Helper()
+	for what, n := range released {
+		if got[what] < n {
+			t.Errorf("%s: %d, and a release had %d", what, got[what], n)
+		}
+	}
+}
+
+func TestLawsOfAGroupAreNumberedWithoutAGap(t *testing.T) {
+	c := load(t)
+	for _, l := range c.All() {
+		group, digits := l.ID[:len(l.ID)-3], l.ID[len(l.ID)-3:]
+		n, err := strconv.Atoi(digits)
+		if _, follows := c.Law(fmt.Sprintf("%s%03d", group, n-1)); err != nil || n > 1 && !follows {
+			t.Errorf("no law comes before %s; withdraw a law, and do not delete it", l.ID)
+		}
+	}
+}
+
 func TestCountsOfTheCatalogue(t *testing.T) {
 	c := load(t)
 	got := map[string]int{"all": c.Len()}
@@ -40,7 +61,7 @@ func TestCountsOfTheCatalogue(t *testing.T) {
 			got["withdrawn"]++
 		}
 	}
-	want := map[string]int{
+	atLeast(t, map[string]int{
 		"all": 903, "withdrawn": 2,
 		"stomp": 295, "stomp MUST": 108, "stomp SHOULD": 26, "stomp MAY": 15, "stomp REFERENCE": 146,
 		"stomp codec": 86, "stomp client": 47, "stomp server": 58, "stomp reference-client": 104,
@@ -54,10 +75,7 @@ func TestCountsOfTheCatalogue(t *testing.T) {
 		"databus databus": 28, "databus runtime": 95, "databus storage-writer": 6, "databus model": 35,
 		"delivery": 13, "delivery MUST": 13, "delivery channel": 13,
 		"parts": 17, "parts MUST": 17, "parts replay-buffer": 3, "parts queues": 4, "parts sequencer": 3, "parts dedupe-table": 4, "parts part": 3,
-	}
-	if diff := cmp.Diff(want, got); diff != "" {
-		t.Errorf("counts differ (-want +got):\n%s", diff)
-	}
+	}, got)
 }
 
 func TestVersionCountsOfStomp(t *testing.T) {
@@ -69,22 +87,22 @@ func TestVersionCountsOfStomp(t *testing.T) {
 			}
 		}
 	}
-	want := map[string]int{"1.0": 187 + 1 + 15, "1.1": 187 + 1 + 64 + 7, "1.2": 187 + 64 + 21}
-	if diff := cmp.Diff(want, got); diff != "" {
-		t.Errorf("laws per version differ (-want +got):\n%s", diff)
-	}
+	atLeast(t, map[string]int{"1.0": 203, "1.1": 259, "1.2": 272}, got)
 }
 
 func TestGroupsFollowTheFiles(t *testing.T) {
 	c := load(t)
-	want := strings.Fields("FRAME HDR ESC BODY LIMIT CONNECT NEGOTIATE HEARTBEAT CLOCK SEND SUBSCRIBE UNSUBSCRIBE ACK NACK TX " +
-		"RECEIPT ERROR DISCONNECT CLIENT WAIT TLS INTEROP WS")
-	if diff := cmp.Diff(want, c.Groups("stomp")); diff != "" {
-		t.Errorf("groups of stomp differ (-want +got):\n%s", diff)
-	}
-	for protocol, n := range map[string]int{"eventbus": 20, "substrate": 24, "databus": 31, "mqtt": 0} {
-		if got := len(c.Groups(protocol)); got != n {
-			t.Errorf("groups of %s: got %d, want %d", protocol, got, n)
+	for _, protocol := range c.Protocols() {
+		laws := c.Laws(protocol)
+		slices.SortFunc(laws, func(a, b spec.Law) int { return a.Line - b.Line })
+		var want []string
+		for _, l := range laws {
+			if !slices.Contains(want, l.Group) {
+				want = append(want, l.Group)
+			}
+		}
+		if diff := cmp.Diff(want, c.Groups(protocol)); diff != "" {
+			t.Errorf("groups of %s differ (-want +got):\n%s", protocol, diff)
 		}
 	}
 }

@@ -16,30 +16,47 @@ import (
 
 func TestSelect(t *testing.T) {
 	c := load(t)
+	type law = spec.Law
+	among := func(word string, words ...string) bool { return slices.Contains(words, word) }
+	has := func(l law, versions ...string) bool {
+		return slices.ContainsFunc(l.Versions, func(v string) bool { return among(v, versions...) })
+	}
 	for name, tc := range map[string]struct {
 		filter spec.Filter
-		want   int
+		keeps  func(law) bool // nil: none
 	}{
-		"zero":               {spec.Filter{}, 901},
-		"protocol":           {spec.Filter{Protocols: []string{"stomp"}}, 293},
-		"two protocols":      {spec.Filter{Protocols: []string{"databus", "STOMP"}}, 457},
-		"group everywhere":   {spec.Filter{Groups: []string{"limit"}}, 25 + 5 + 8 + 5},
-		"group of one":       {spec.Filter{Protocols: []string{"stomp"}, Groups: []string{"LIMIT", "ack"}}, 35},
-		"level":              {spec.Filter{Protocols: []string{"stomp"}, Levels: []spec.Level{"must", spec.Should}}, 134},
-		"role":               {spec.Filter{Roles: []string{"codec"}}, 94},
-		"version":            {spec.Filter{Versions: []string{"1.0"}}, 201},
-		"version or version": {spec.Filter{Versions: []string{"1.1", "1.2"}}, 278},
-		"version of few":     {spec.Filter{Versions: []string{"fenced"}}, 153},
-		"kind":               {spec.Filter{Kinds: []string{"liveness"}}, 30},
-		"since":              {spec.Filter{Sinces: []string{"later"}}, 19},
-		"decisions":          {spec.Filter{Decisions: true}, 96},
-		"glob":               {spec.Filter{Globs: []string{"stomp-frame-*", "*-ACK-001"}}, 26 + 2},
-		"whole id":           {spec.Filter{Globs: []string{"STOMP-FRAME-001"}}, 1},
-		"known, yet none":    {spec.Filter{Groups: []string{"RACE"}, Roles: []string{"codec"}}, 0},
+		"zero":             {spec.Filter{}, func(law) bool { return true }},
+		"protocol":         {spec.Filter{Protocols: []string{"stomp"}}, func(l law) bool { return l.Protocol == "stomp" }},
+		"two protocols":    {spec.Filter{Protocols: []string{"databus", "STOMP"}}, func(l law) bool { return among(l.Protocol, "databus", "stomp") }},
+		"group everywhere": {spec.Filter{Groups: []string{"limit"}}, func(l law) bool { return l.Group == "LIMIT" }},
+		"group of one": {
+			spec.Filter{Protocols: []string{"stomp"}, Groups: []string{"LIMIT", "ack"}},
+			func(l law) bool { return l.Protocol == "stomp" && among(l.Group, "LIMIT", "ACK") },
+		},
+		"level": {
+			spec.Filter{Protocols: []string{"stomp"}, Levels: []spec.Level{"must", spec.Should}},
+			func(l law) bool { return l.Protocol == "stomp" && (l.Level == spec.Must || l.Level == spec.Should) },
+		},
+		"role":               {spec.Filter{Roles: []string{"codec"}}, func(l law) bool { return l.Role == "codec" }},
+		"version":            {spec.Filter{Versions: []string{"1.0"}}, func(l law) bool { return has(l, "1.0") }},
+		"version or version": {spec.Filter{Versions: []string{"1.1", "1.2"}}, func(l law) bool { return has(l, "1.1", "1.2") }},
+		"version of few":     {spec.Filter{Versions: []string{"fenced"}}, func(l law) bool { return l.Protocol == "databus" && l.AppliesTo("fenced") }},
+		"kind":               {spec.Filter{Kinds: []string{"liveness"}}, func(l law) bool { return l.Kind == "liveness" }},
+		"since":              {spec.Filter{Sinces: []string{"later"}}, func(l law) bool { return l.Since == "later" }},
+		"decisions":          {spec.Filter{Decisions: true}, func(l law) bool { return l.Decision }},
+		"glob": {
+			spec.Filter{Globs: []string{"stomp-frame-*", "*-ACK-001"}},
+			func(l law) bool {
+				return strings.HasPrefix(l.ID, "STOMP-FRAME-") || strings.HasSuffix(l.ID, "-ACK-001")
+			},
+		},
+		"whole id":        {spec.Filter{Globs: []string{"STOMP-FRAME-001"}}, func(l law) bool { return l.ID == "STOMP-FRAME-001" }},
+		"known, yet none": {spec.Filter{Groups: []string{"RACE"}, Roles: []string{"codec"}}, nil},
 	} {
+		want := slices.DeleteFunc(c.All(), func(l law) bool { return !l.Active() || tc.keeps == nil || !tc.keeps(l) })
 		got, err := c.Select(tc.filter)
-		if err != nil || len(got) != tc.want || got == nil {
-			t.Errorf("%s: got %d laws, want %d, error %v", name, len(got), tc.want, err)
+		if err != nil || !cmp.Equal(want, got) || len(got) == 0 && tc.keeps != nil {
+			t.Errorf("%s: got %d laws, want %d, error %v", name, len(got), len(want), err)
 		}
 	}
 }
@@ -52,7 +69,7 @@ func TestSelectNamesTheKnownWords(t *testing.T) {
 		want   string
 	}{
 		{spec.Filter{Protocols: []string{"mqtt"}}, `unknown protocol "mqtt", known: stomp, eventbus, substrate, databus, delivery, parts`},
-		{spec.Filter{Protocols: []string{"eventbus"}, Groups: []string{"FRAME"}}, `unknown group "FRAME", known: ID, RING, PUBLISH, SUBSCRIBE, REPLAY, RESYNC, QUEUE, WARN, EVICT, ABORT, CLOSE, LIMIT, SSE, HTTP, REDUCER, CONCURRENCY, WHATWG, STREAM, DELIVERY, PROXY`},
+		{spec.Filter{Protocols: []string{"eventbus"}, Groups: []string{"FRAME"}}, `unknown group "FRAME", known: ` + strings.Join(c.Groups("eventbus"), ", ")},
 		{spec.Filter{Levels: []spec.Level{"SHALL"}}, `unknown level "SHALL", known: MUST, SHOULD, MAY, REFERENCE`},
 		{spec.Filter{Protocols: stomp, Roles: []string{"broker"}}, `unknown role "broker", known: codec, server, client, reference-client`},
 		{spec.Filter{Versions: []string{"1.3"}}, `unknown version "1.3", known: 1.0, 1.1, 1.2, bounded, fenced, later, seed, v010`},

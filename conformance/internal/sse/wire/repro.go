@@ -27,12 +27,17 @@ var (
 	errLogin      = errors.New("a script would hold the values of http.open, which may be secrets")
 )
 
-// OfferProgram has the runner ask for the program that shows a finding of the case. The finding stays as it is, unless Diagnose is set.
-func (w *T) OfferProgram(program func(*conformance.T, conformance.Finding) (*repro.Repro, repro.Outcome, error)) {
-	w.Explain(func(t *conformance.T, f conformance.Finding) conformance.Explanation {
-		if w.Diagnose != nil {
-			f.Symptom = w.Diagnose(t, f)
-		}
+// A Writer returns the program that shows a finding, and what came of it.
+type Writer func(*conformance.T, conformance.Finding) (*repro.Repro, repro.Outcome, error)
+
+// OfferProgram has the runner ask for the program that shows a finding of the case.
+func (w *T) OfferProgram(program Writer) {
+	w.Explain(w.WithProgram(program))
+}
+
+// WithProgram returns the function for [conformance.T.Explain] that leaves a finding as it is, and offers its program.
+func (w *T) WithProgram(program Writer) func(*conformance.T, conformance.Finding) conformance.Explanation {
+	return func(t *conformance.T, f conformance.Finding) conformance.Explanation {
 		casecontext.EvidenceOf(t.Context()).Reproduce(func() (*repro.Repro, repro.Outcome, error) {
 			if err := w.unscriptable(); err != nil {
 				return nil, repro.Outcome{}, err
@@ -40,7 +45,7 @@ func (w *T) OfferProgram(program func(*conformance.T, conformance.Finding) (*rep
 			return program(t, f)
 		})
 		return conformance.Explanation{Symptom: f.Symptom}
-	})
+	}
 }
 
 // unscriptable returns why no script can talk to the target, if none can.

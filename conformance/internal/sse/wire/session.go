@@ -30,9 +30,6 @@ type T struct {
 	// Heavy says that the case publishes so much that a rate limit makes it unsupported, and not blocked.
 	Heavy bool
 
-	// Diagnose, if not nil, gives a finding its symptom once the verdict is confirmed; see [T.OfferProgram].
-	Diagnose func(*conformance.T, conformance.Finding) conformance.Symptom
-
 	HTTP2 bool // requests go over HTTP/2
 	// Answered is whether any request got a response, and Served whether one succeeded.
 	Answered, Served bool

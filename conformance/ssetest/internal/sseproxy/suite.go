@@ -119,9 +119,11 @@ type T struct {
 
 func newT(t *conformance.T) *T {
 	c := newTWith(t, t.Capabilities().State.(*known))
-	c.Diagnose = c.explainCrash
 	if !variation.Active(t.Context()) { // a program shows one stream, without those before it
-		c.OfferProgram(c.program)
+		t.Explain(func(run *conformance.T, f conformance.Finding) conformance.Explanation {
+			f.Symptom = c.explainCrash(run, f)
+			return c.WithProgram(c.program)(run, f)
+		})
 	}
 	return c
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
+	"github.com/assay/assay/conformance/stomptest/internal/record"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 )
@@ -95,7 +96,7 @@ func reader(version string, pieces ...string) *driver.T {
 	p := &check.Conn{Conn: &wire.Conn{Version: version}}
 	c := &driver.T{Subjects: []*check.Conn{p}, Fed: driver.Follow(p)}
 	for _, piece := range pieces {
-		p.Tap([]byte(piece))
+		p.Sinks[0].Take(record.Event{Kind: record.Written, Data: []byte(piece)})
 	}
 	return c
 }

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/record"
 	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
@@ -39,7 +39,7 @@ type dialogue struct {
 	framed   map[*check.Conn]string // the latest unusual framing of each connection
 	refused  bool                   // the target has ended a session
 	stuck    bool                   // a write has timed out, so that the target may have half a frame
-	heard    time.Time              // when the latest bytes came
+	reads    record.Reads           // of all its connections
 	reusable []string               // its destinations that later dialogues may have
 	observer observer
 
@@ -169,7 +169,7 @@ func (d *dialogue) dial(c int) bool {
 	}
 	p := d.s.Wrap(name, conn)
 	p.Version, d.peers[c] = d.version, p
-	p.Heard = func(chunk conformance.Chunk) { d.heard = chunk.At }
+	p.Sinks = append(p.Sinks, &d.reads)
 	p.Send(d.s.ConnectFrame(d.version))
 	return true
 }

@@ -3,6 +3,7 @@ package property
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"fmt"
 	"mime"
 	"slices"
@@ -80,11 +81,8 @@ func (d *dialogue) emit(p *check.Conn, m move, frames []*wire.Frame) {
 		octets = append(bytes.ReplaceAll(octets[:end], []byte("\n"), []byte("\r\n")), octets[end:]...)
 	case "fragments", "ping":
 		if codec.IsText(string(octets[:len(octets)-1])) {
-			defer func() { p.Write = nil }()
-			// A failure shows as a missing answer.
-			p.Write = func([]byte) {
-				_ = p.Socket.WriteFragments(d.s.Context(), m.Framing == "ping", octets[:at], octets[at:])
-			}
+			defer func() { p.Out = nil }()
+			p.Out = fragments{d.s.Context(), p.Socket, m.Framing == "ping", [][]byte{octets[:at], octets[at:]}}
 		}
 	}
 	p.Raw(octets)
@@ -266,4 +264,16 @@ func (d *dialogue) unknownBody(f *wire.Frame) *departure {
 		}
 	}
 	return found
+}
+
+// fragments write one frame as a WebSocket message in several parts, perhaps with a ping between them.
+type fragments struct {
+	ctx    context.Context
+	socket *conformance.Conn
+	ping   bool
+	parts  [][]byte
+}
+
+func (f fragments) Write(frame []byte) (int, error) {
+	return len(frame), f.socket.WriteFragments(f.ctx, f.ping, f.parts...)
 }

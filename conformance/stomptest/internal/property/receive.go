@@ -23,10 +23,10 @@ func (d *dialogue) await(c int, id string, within time.Duration) bool {
 
 // extended returns the deadline of a wait. A target that is still sending gets more time, but not without end.
 func (d *dialogue) extended(began time.Time, within time.Duration) time.Time {
-	if d.heard.After(began) {
+	if d.reads.Latest.After(began) {
 		// An answer may stand behind a whole queue that a slow target delivers.
 		delivering := time.Duration(min(len(d.judge.book.hands), 4*mostMessages)) * d.s.Timing().Quiet / 2
-		return earlier(d.heard.Add(within), began.Add(4*within+delivering))
+		return earlier(d.reads.Latest.Add(within), began.Add(4*within+delivering))
 	}
 	return began.Add(within)
 }

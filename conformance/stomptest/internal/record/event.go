@@ -32,3 +32,16 @@ const (
 	Ended     // by the target
 	LostTrack // from now on the target may get frames that no event shows
 )
+
+// Reads is a [Sink] that counts what has been read.
+type Reads struct {
+	Octets int
+	Latest time.Time
+}
+
+// Take counts a read.
+func (r *Reads) Take(e Event) {
+	if e.Kind == Read {
+		r.Octets, r.Latest = r.Octets+len(e.Data), e.At
+	}
+}

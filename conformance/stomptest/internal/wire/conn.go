@@ -2,6 +2,7 @@ package wire
 
 import (
 	"errors"
+	"io"
 	"os"
 	"strings"
 	"time"
@@ -26,9 +27,10 @@ type Conn struct {
 	Receipts bool          // gives the receipts that a client asks for as soon as its frames are read
 	Promise  time.Duration // of heart-beats, if the case leaves it to the connection to notice that it was not kept
 	Opened   time.Time
-	Tap      func([]byte)            // if set, sees each write
-	Heard    func(conformance.Chunk) // if set, sees each read
-	Write    func([]byte)            // if set, makes each write in place of the socket
+	// Sinks are shown each write and each read, also of a connection that is not recorded.
+	Sinks []record.Sink
+	// Out, if not nil, takes each write in place of the socket.
+	Out io.Writer
 	// WriteTimedOut says that the target has stopped reading, and may have half a frame. Nothing more is written.
 	WriteTimedOut bool
 	// ReadWait is how long AwaitRead waits, if that is more than the quiet window.
@@ -45,6 +47,12 @@ type Conn struct {
 
 	wroteAt        time.Time
 	longestSilence time.Duration // between two writes
+}
+
+func (p *Conn) show(kind record.EventKind, octets []byte, at time.Time) {
+	for _, sink := range p.Sinks {
+		sink.Take(record.Event{Conn: p.ID, Kind: kind, At: at, Data: octets})
+	}
 }
 
 // Bounds of what a peer keeps.
@@ -74,11 +82,9 @@ func (p *Conn) Raw(octets []byte) {
 	}
 	p.traffic.sent(octets)
 	p.longestSilence, p.wroteAt = p.LongestSilence(), time.Now()
-	if p.Tap != nil {
-		p.Tap(octets)
-	}
-	if p.Write != nil {
-		p.Write(octets)
+	p.show(record.Written, octets, time.Now())
+	if p.Out != nil {
+		_, _ = p.Out.Write(octets) // a failure shows as a missing answer
 		return
 	}
 	p.write(octets)
@@ -213,9 +219,7 @@ func (p *Conn) Pull(deadline time.Time) bool {
 	}
 	p.Arrivals = append(p.Arrivals, chunk.At)
 	p.traffic.read(chunk)
-	if p.Heard != nil {
-		p.Heard(chunk)
-	}
+	p.show(record.Read, chunk.Data, chunk.At)
 	frames := p.Reader.Feed(chunk.Data, chunk.At)
 	for _, f := range frames {
 		if meant := (&Frame{Command: strings.ToUpper(f.Command)}); p.traffic != nil && codec.FromServer(meant) {

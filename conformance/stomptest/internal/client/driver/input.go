@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/record"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -122,14 +123,20 @@ type input struct {
 // Follow has an input see the writes to p.
 func Follow(p *check.Conn) *input {
 	in := &input{unshown: map[string]int{}}
-	monitored := p.Tap
-	p.Tap = func(octets []byte) {
-		if monitored != nil {
-			monitored(octets)
-		}
-		in.wrote(octets, p.Version)
-	}
+	p.Sinks = append(p.Sinks, follower{in, p})
 	return in
+}
+
+// A follower shows an input the writes to a connection, in the version that this has at the time.
+type follower struct {
+	in   *input
+	conn *check.Conn
+}
+
+func (f follower) Take(e record.Event) {
+	if e.Kind == record.Written {
+		f.in.wrote(e.Data, f.conn.Version)
+	}
 }
 
 func (in *input) add(has bool, f Feature) {

@@ -8,6 +8,7 @@ import (
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
+	"github.com/assay/assay/conformance/stomptest/internal/record"
 	"github.com/assay/assay/spec"
 )
 
@@ -38,14 +39,24 @@ func (c *T) Monitored(conn *conformance.Conn) *check.Conn {
 	}
 	p, judge := c.Wrap(conn.Name, conn), t.monitor.Open(conn.Name)
 	t.conns[p] = judge
-	watchHeader := c.watchChosenHeader()
-	// An error only says that the monitor has stopped, after it has reported why if that is the client's fault.
-	p.Tap = func(octets []byte) {
-		watchHeader(octets)
-		_ = judge.Wrote(conformance.ServerSide, octets, time.Now())
-	}
-	p.Heard = func(chunk conformance.Chunk) { _ = judge.Wrote(conformance.ClientSide, chunk.Data, chunk.At) }
+	p.Sinks = append(p.Sinks, watched{judge, c.watchChosenHeader()})
 	return p
+}
+
+// watched shows the monitor a connection on which Assay is the broker.
+type watched struct {
+	judge       *monitor.Conn
+	watchHeader func(written []byte)
+}
+
+func (w watched) Take(e record.Event) {
+	side := conformance.ClientSide
+	if e.Kind == record.Written {
+		side = conformance.ServerSide
+		w.watchHeader(e.Data)
+	}
+	// An error only says that the monitor has stopped, after it has reported why if that is the client's fault.
+	_ = w.judge.Wrote(side, e.Data, e.At)
 }
 
 // Unmonitored ends the monitoring of a session. Call it before an order that misuses the library, since the fault is then its user's,

@@ -51,7 +51,7 @@ func (c *T) Dial(f Fields) (*check.Conn, *wire.Frame, *Order) {
 func (c *T) addSubject(p *check.Conn) {
 	c.Subjects, c.Fed = append(c.Subjects, p), Follow(p)
 	c.Fed.webSocket = p.Socket.OverWebSocket()
-	p.Write = (&sessionWriter{c: c, p: p, in: c.Fed}).write
+	p.Out = &sessionWriter{c: c, p: p, in: c.Fed}
 }
 
 // AnswerReconnect accepts the session that the client opens after its last one has ended. It returns nil if no CONNECT comes.

@@ -111,3 +111,9 @@ func WholeCharacters(p []byte) int {
 	}
 	return len(p)
 }
+
+// Write reports no failure, since that ends the case or shows in what the client does.
+func (w *sessionWriter) Write(octets []byte) (int, error) {
+	w.write(octets)
+	return len(octets), nil
+}

@@ -222,7 +222,7 @@ func (m *meter) writeBuffer() {
 		}
 		m.Sample()
 		if lost := b.isDelivered(); lost.Beyond != "" {
-			s.Unsupported("no call fails, but of %d bytes only %d arrive: %s", b.accepted, b.read, describe(lost))
+			s.Unsupported("no call fails, but of %d bytes only %d arrive: %s", b.accepted, b.reads.Octets, describe(lost))
 		}
 		return o
 	}))

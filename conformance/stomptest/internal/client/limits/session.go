@@ -48,7 +48,7 @@ func open(c *driver.T) *session {
 	c.Oversized = true
 	p := c.Connect()
 	c.Unmonitored(p)
-	p.Tap, p.Heard = nil, nil
+	p.Sinks = nil
 	return &session{T: c, conn: p, limits: statedOf(c.T.T)}
 }
 

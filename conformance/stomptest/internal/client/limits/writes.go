@@ -3,18 +3,18 @@ package limits
 import (
 	"time"
 
-	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/limit"
 	"github.com/assay/assay/conformance/result"
+	"github.com/assay/assay/conformance/stomptest/internal/record"
 )
 
 // A backlog is what a client has sent to a broker that has stopped reading.
 type backlog struct {
 	session  *session
 	message  outgoing
-	size     int // of its frame
-	accepted int // bytes of the calls that have returned
-	read     int // a read that was under way still completes
+	size     int          // of its frame
+	accepted int          // bytes of the calls that have returned
+	reads    record.Reads // a read that was under way still completes
 }
 
 // stopReading sends one message of that size as a control first.
@@ -26,7 +26,7 @@ func (s *session) stopReading(body int) *backlog {
 	if _, known := s.conn.Socket.InTransit(); !known {
 		s.Unsupported("this platform does not tell what the kernel holds of a client's writes")
 	}
-	s.conn.Heard = func(chunk conformance.Chunk) { b.read += len(chunk.Data) }
+	s.conn.Sinks = append(s.conn.Sinks, &b.reads)
 	s.conn.Socket.Hold()
 	s.Spent = true
 	return b
@@ -36,7 +36,7 @@ func (s *session) stopReading(body int) *backlog {
 func (b *backlog) held() int {
 	inKernel, _ := b.session.conn.Socket.InTransit()
 	b.session.conn.TakeIn()
-	return max(b.accepted-b.read-inKernel, 0)
+	return max(b.accepted-b.reads.Octets-inKernel, 0)
 }
 
 // add sends one more. Reached is what the library held before.
@@ -79,7 +79,7 @@ func (b *backlog) fill(most int, until time.Time) limit.Outcome {
 // isDelivered reads again, and returns how the bytes of the accepted calls fail to come. A library may have closed without failing a call.
 func (b *backlog) isDelivered() limit.Outcome {
 	b.session.conn.Socket.Release()
-	for b.read < b.accepted-b.size/2 {
+	for b.reads.Octets < b.accepted-b.size/2 {
 		b.session.conn.Inbox = nil
 		if b.session.conn.Pull(b.session.replyDeadline()) {
 			continue
