@@ -124,6 +124,12 @@ func largeEventsArrive(t *check.T) {
 }
 
 func eventsArriveWithGzip(t *check.T) {
+	var control *feed.Reader
+	if !t.CanPublish() {
+		// It is opened first, so that a server which serves only its newest stream treats the two alike in every run.
+		control = t.Request("control", "", "identity")
+		control.Until(t.Timing().Quiet/10, control.Answered)
+	}
 	s := t.Request("gzip", "", "gzip")
 	seen := "no event"
 	if t.CanPublish() {
@@ -138,7 +144,6 @@ func eventsArriveWithGzip(t *check.T) {
 			t.Inconclusive("a single event did not arrive on the uncompressed stream either")
 		}
 	} else {
-		control := t.Request("control", "", "identity")
 		served := control.Until(t.EventWait(), control.HasEvent)
 		if !served && !s.Until(t.Timing().Quiet, s.HasEvent) {
 			t.Inconclusive("no event arrived on the uncompressed stream either")
