@@ -21,6 +21,8 @@ type Application struct {
 	Unknown []string `json:"unknown"`
 	// Caveat says what the watch has missed.
 	Caveat string `json:"caveat,omitempty"`
+	// LeftOut is what the recordings lack and the application could notice.
+	LeftOut []string `json:"left_out,omitempty"`
 }
 
 // A Fit is an application on one broker.
@@ -30,11 +32,15 @@ type Fit struct {
 	Works  int        `json:"works"`
 	Breaks []Reliance `json:"breaks"`
 	Open   []Reliance `json:"open"` // not tested, undecided, or a break only if the application relies on it
-	// Origin says that the recordings were made on a broker of this name and version.
+	// Origin says that all the recordings were made on a broker of this name and version.
 	Origin bool `json:"origin,omitempty"`
+	// NotAdded are the headers that only the original broker adds. They break nothing, unless the application reads them.
+	NotAdded []string `json:"not_added,omitempty"`
 
 	undecided, estimated bool
+	partial              bool // a recording or its play lacks something that the application could notice
 	recordings, messages int
+	recordedHere         int
 }
 
 // A Reliance is something that an application needs.
@@ -64,8 +70,29 @@ func (r Reliance) evidence() []string {
 	if r.Difference == nil {
 		return nil
 	}
-	return append(slices.Clip(r.Difference.Steps), "seen: "+r.Difference.Seen)
+	steps := slices.Clone(r.Difference.Steps)
+	if n := len(steps); n > 0 {
+		steps[n-1] += "   <-- " + cmp.Or(marks[r.Difference.Kind], "does not hold")
+	}
+	return append(steps, "seen: "+r.Difference.Seen)
 }
+
+// marks say what has happened at the step that does not hold.
+var marks = map[result.DifferenceKind]string{
+	result.DifferenceRefused: "refused", result.DifferenceAccepted: "did not come", result.DifferenceMissing: "did not come",
+	result.DifferenceUnanswered: "did not come", result.DifferenceExtra: "one came", result.DifferenceChanged: "came changed",
+	result.DifferenceOrder: "came out of order", result.DifferenceEarly: "came too soon",
+}
+
+// instead returns the edit that a play has confirmed; empty if there is none.
+func (r Reliance) instead() string {
+	if r.Difference == nil || r.Instead == nil {
+		return ""
+	}
+	return r.Instead[0]
+}
+
+const insteadLead, insteadHolds = "Write instead:", "The recording holds there with that edit."
 
 // remarks returns the sentences below the evidence.
 func (r Reliance) remarks() (lines []string) {
@@ -116,6 +143,7 @@ func (c *Compatibility) application(watches []*conformance.Result) *Application 
 		a.Fits = append(a.Fits, c.playedOn(at))
 		for _, played := range b.plays() {
 			usage.Uses, leftOut = append(usage.Uses, played.Uses...), append(leftOut, played.LeftOut...)
+			a.LeftOut = append(a.LeftOut, played.Noticeable...)
 		}
 	}
 	origin := slices.IndexFunc(a.Fits, func(f Fit) bool { return f.Origin })
@@ -123,11 +151,14 @@ func (c *Compatibility) application(watches []*conformance.Result) *Application 
 		a.Fits[at].addSuspicions(suspected, c, origin)
 	}
 	a.Caveat = "This covers the traffic that was recorded."
-	if leftOut = slices.Compact(slices.Sorted(slices.Values(leftOut))); leftOut != nil {
-		a.Caveat += " The recording has left out " + strings.Join(leftOut, "; ") + "."
+	a.LeftOut = distinct(a.LeftOut)
+	if leftOut = slices.DeleteFunc(distinct(leftOut), func(text string) bool { return slices.Contains(a.LeftOut, text) }); len(leftOut) > 0 {
+		a.Caveat += " The recording has " + map[bool]string{true: "also "}[a.LeftOut != nil] + "left out " + strings.Join(leftOut, "; ") + "."
 	}
 	return a
 }
+
+func distinct(texts []string) []string { return slices.Compact(slices.Sorted(slices.Values(texts))) }
 
 func (b *Broker) plays() (all []*result.Played) {
 	for _, one := range cmp.Or(b.played, &Target{}).Cases {
@@ -160,7 +191,13 @@ func (c *Compatibility) playedOn(at int) Fit {
 			continue
 		}
 		played := one.Support.Played
-		f.Origin, f.messages = f.Origin || played.Origin, f.messages+played.Messages
+		f.messages, f.NotAdded = f.messages+played.Messages, distinct(append(f.NotAdded, played.NotAdded...))
+		if f.partial = f.partial || played.Noticeable != nil || played.OtherTransport; played.Origin {
+			f.recordedHere++
+		}
+		if played.OtherTransport && !slices.ContainsFunc(f.Open, func(r Reliance) bool { return r.What == otherTransport.What }) {
+			f.Open = append(f.Open, Reliance{Case: one.ID, What: otherTransport.What, Outcome: otherTransport.Outcome, File: file})
+		}
 		for _, why := range played.Unplayed {
 			unplayed(one.ID, file, why)
 		}
@@ -171,7 +208,13 @@ func (c *Compatibility) playedOn(at int) Fit {
 			f.Works++
 		}
 	}
+	f.Origin = f.recordedHere > 0 && f.recordedHere == f.recordings
 	return f
+}
+
+var otherTransport = Reliance{
+	What:    "The application uses WebSocket, and this play did not",
+	Outcome: "limits and other rules of that transport were not tested; give the broker's ws:// address",
 }
 
 func (f *Fit) addDifference(r Reliance) {
@@ -181,7 +224,7 @@ func (f *Fit) addDifference(r Reliance) {
 		f.Open, f.undecided = append(f.Open, r), true
 		return
 	case d.Instead != "":
-		r.Instead, r.advice = []string{d.Instead}, "Write instead: "+d.Instead+". The recording holds there with that edit."
+		r.Instead = []string{d.Instead}
 	default:
 		r.advice = "Assay knows no edit with which the recording holds there."
 	}
@@ -238,14 +281,19 @@ func (f Fit) headline() string {
 		text = "the estimate finds no difference"
 	case f.undecided || f.Works == 0:
 		text = fmt.Sprintf("the answer is incomplete: %d of %s held", f.Works, count(f.recordings, "recording"))
+	case f.partial:
+		text = fmt.Sprintf("the answer is partial: what was played holds, in %s with %s", count(f.recordings, "recording"), count(f.messages, "message"))
 	default:
 		text = fmt.Sprintf("nothing breaks in %s with %s", count(f.recordings, "recording"), count(f.messages, "message"))
 	}
 	if len(f.Open) > 0 && !f.undecided {
 		text += "; " + english.Plural(len(f.Open), "question is open", "questions are open")
 	}
-	if f.Origin {
+	switch {
+	case f.Origin:
 		return fmt.Sprintf("On %s, where it was recorded, %s", f.Broker, text)
+	case f.recordedHere > 0:
+		return fmt.Sprintf("On %s, where %d of the recordings %s made, %s", f.Broker, f.recordedHere, english.PluralWord(f.recordedHere, "was", "were"), text)
 	}
 	return fmt.Sprintf("On %s, %s", f.Broker, text)
 }
@@ -254,7 +302,7 @@ func (f Fit) colour() conformance.Verdict {
 	switch {
 	case len(f.Breaks) > 0:
 		return conformance.Fail
-	case f.Works == 0 || len(f.Open) > 0 || f.estimated:
+	case f.Works == 0 || len(f.Open) > 0 || f.estimated || f.partial:
 		return conformance.Lax
 	}
 	return conformance.Pass
@@ -265,6 +313,52 @@ func (a *Application) heading() string {
 		return "Your application: an estimate"
 	}
 	return "Your application"
+}
+
+// answer says in one line whether the application runs on the brokers.
+func (a *Application) answer() string {
+	on := func(holds func(Fit) bool) string {
+		var brokers []string
+		for _, f := range a.Fits {
+			if holds(f) {
+				brokers = append(brokers, f.Broker)
+			}
+		}
+		return english.OxfordWordSeries(brokers, "and")
+	}
+	breaks, undecided := on(func(f Fit) bool { return len(f.Breaks) > 0 }), on(func(f Fit) bool { return f.undecided || f.Works == 0 })
+	switch all := on(func(Fit) bool { return true }); {
+	case a.Estimate:
+		return a.heading()
+	case breaks != "":
+		return "Your application breaks on " + breaks
+	case undecided != "":
+		return "Your application: the answer is incomplete for " + undecided
+	case slices.ContainsFunc(a.Fits, func(f Fit) bool { return f.partial }):
+		return "Your application: a part of it was not tested, and the rest holds on " + all
+	default:
+		return "Your application: nothing breaks on " + all
+	}
+}
+
+// summary is the first line of a page, which has the answer for its title.
+func (a *Application) summary() string {
+	var sentences []string
+	for _, f := range a.Fits {
+		sentences = append(sentences, f.headline()+".")
+	}
+	return strings.Join(sentences, " ")
+}
+
+const leftOutLead = "Not tested, since the recording left it out:"
+
+// notAddedText is empty if the broker adds all headers that the original one did.
+func (f Fit) notAddedText() string {
+	if len(f.NotAdded) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("Only the original broker adds the %s %s. That matters only if the application reads %s.",
+		english.PluralWord(len(f.NotAdded), "header", ""), english.OxfordWordSeries(f.NotAdded, "and"), english.PluralWord(len(f.NotAdded), "it", "them"))
 }
 
 func (a *Application) unknownText() string {

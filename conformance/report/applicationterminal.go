@@ -31,7 +31,7 @@ func (p *terminal) lead(fit Fit, i int) string {
 }
 
 func (p *terminal) application(a *Application) {
-	p.line(p.paint(bold, a.heading()))
+	p.wrapped("", bold, a.answer())
 	for _, fit := range a.Fits {
 		p.line(p.paint(hue(fit.colour())+";"+bold, fit.headline()))
 		for i, r := range slices.Concat(fit.Breaks, fit.Open) {
@@ -42,7 +42,18 @@ func (p *terminal) application(a *Application) {
 			for _, line := range r.remarks() {
 				p.wrapped(belowLead, "", line)
 			}
+			if edit := r.instead(); edit != "" {
+				p.wrapped(belowLead+p.paint(bold, insteadLead)+" ", "", edit)
+				p.wrapped(belowLead, dim, insteadHolds)
+			}
 		}
+		p.wrapped("  ", dim, fit.notAddedText())
+	}
+	if a.LeftOut != nil {
+		p.line(p.paint(yellow, leftOutLead))
+	}
+	for _, text := range a.LeftOut {
+		p.wrapped("  - ", "", text)
 	}
 	p.wrapped("", "", a.unknownText())
 	p.wrapped("", dim, a.Caveat)

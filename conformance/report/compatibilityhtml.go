@@ -10,7 +10,7 @@ import (
 )
 
 // compatibilityFuncs give the template what it cannot reach by exported names.
-var compatibilityFuncs = template.FuncMap{"opening": (*Compatibility).opening, "view": newCompatibilityView}
+var compatibilityFuncs = template.FuncMap{"opening": (*Compatibility).firstLine, "view": newCompatibilityView}
 
 type compatibilityView struct {
 	*Compatibility
@@ -22,15 +22,15 @@ type compatibilityView struct {
 }
 
 type fitView struct {
-	Headline string
-	Colour   conformance.Verdict
-	Items    []relianceView
+	Headline, NotAdded string
+	Colour             conformance.Verdict
+	Items              []relianceView
 }
 
 type relianceView struct {
-	What, Outcome, Evidence string
-	Remarks                 []string
-	Colour                  conformance.Verdict
+	Label, What, Outcome, Evidence, Instead string
+	Remarks                                 []string
+	Colour                                  conformance.Verdict
 }
 
 type tableView struct {
@@ -88,14 +88,16 @@ func newCompatibilityView(c *Compatibility) compatibilityView {
 }
 
 func newFitView(fit Fit) fitView {
-	v := fitView{Headline: fit.headline(), Colour: fit.colour()}
+	v := fitView{Headline: fit.headline(), NotAdded: fit.notAddedText(), Colour: fit.colour()}
 	for i, r := range slices.Concat(fit.Breaks, fit.Open) {
-		item := relianceView{What: r.What, Evidence: strings.Join(r.evidence(), "\n"), Remarks: r.remarks(), Colour: conformance.Lax}
+		item := relianceView{
+			Label: "Open question", What: r.What, Evidence: strings.Join(r.evidence(), "\n"), Remarks: r.remarks(), Instead: r.instead(), Colour: conformance.Lax,
+		}
 		if r.Difference == nil {
 			item.Outcome = r.Outcome
 		}
 		if i < len(fit.Breaks) {
-			item.Colour = conformance.Fail
+			item.Colour, item.Label = conformance.Fail, map[bool]string{false: "Breaks", true: "May break"}[fit.estimated]
 		}
 		v.Items = append(v.Items, item)
 	}

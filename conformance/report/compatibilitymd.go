@@ -7,7 +7,7 @@ import (
 )
 
 func (md *markdown) compatibility(c *Compatibility, withExchanges bool) {
-	md.printf("# %s\n\n", mdEscape(c.title()))
+	md.printf("# %s\n\n", mdEscape(c.pageTitle()))
 	if c.Application != nil {
 		md.application(c.Application)
 	}
@@ -56,7 +56,7 @@ func (md *markdown) application(a *Application) {
 	for _, fit := range a.Fits {
 		md.printf("**%s.**\n\n", mdEscape(fit.headline()))
 		for i, r := range slices.Concat(fit.Breaks, fit.Open) {
-			lead := "Open:"
+			lead := "Open question:"
 			if i < len(fit.Breaks) {
 				lead = map[bool]string{false: "**Breaks:**", true: "**May break:**"}[fit.estimated]
 			}
@@ -64,8 +64,18 @@ func (md *markdown) application(a *Application) {
 			if lines := r.evidence(); lines != nil {
 				md.printf("\n  %s\n  %s\n  %[1]s\n\n", mdFence(lines), strings.Join(lines, "\n  "))
 			}
+			if edit := r.instead(); edit != "" {
+				md.printf("  > **%s** %s. %s\n\n", insteadLead, mdEscape(edit), insteadHolds)
+			}
 		}
 		md.printf("\n")
+		if text := fit.notAddedText(); text != "" {
+			md.printf("%s\n\n", mdEscape(text))
+		}
+	}
+	if a.LeftOut != nil {
+		md.printf("%s\n\n", leftOutLead)
+		md.list(a.LeftOut)
 	}
 	md.printf("%s\n\n", mdEscape(strings.TrimSpace(a.unknownText()+" "+a.Caveat)))
 }

@@ -54,6 +54,22 @@ func (c *Compatibility) hasTable() bool {
 	return slices.ContainsFunc(c.Brokers, func(b *Broker) bool { return b.run != b.played })
 }
 
+// pageTitle answers the question with which the recordings of an application were played, if any were.
+func (c *Compatibility) pageTitle() string {
+	if a := c.Application; a != nil && !a.Estimate {
+		return a.answer()
+	}
+	return c.title()
+}
+
+// firstLine stands below the title of a page.
+func (c *Compatibility) firstLine() string {
+	if a := c.Application; a != nil && !a.Estimate {
+		return a.summary()
+	}
+	return c.opening()
+}
+
 // opening counts the rows.
 func (c *Compatibility) opening() string {
 	if !c.hasTable() {

@@ -91,7 +91,7 @@ func newPage(m *Matrix) *page {
 	p.embed(m)
 	if c := m.Compatibility; c != nil {
 		c.addExchanges()
-		p.Compatibility, p.Kind, p.Title = c, "compatibility", c.title()
+		p.Compatibility, p.Kind, p.Title = c, "compatibility", c.pageTitle()
 		p.Date, p.Assay = c.Brokers[0].run.Header.Started.UTC().Format(pageDate), c.Brokers[0].run.Header.Assay
 	}
 	return p

@@ -11,6 +11,12 @@ type Played struct {
 	Unplayed []string `json:"unplayed,omitempty"`
 	// LeftOut is what the recording says that it lacks of the traffic.
 	LeftOut []string `json:"left_out,omitempty"`
+	// Noticeable are those of LeftOut that the application could notice, so that a play which holds is no whole answer.
+	Noticeable []string `json:"noticeable,omitempty"`
+	// OtherTransport says that the application has used WebSocket, and the play has not.
+	OtherTransport bool `json:"other_transport,omitempty"`
+	// NotAdded are the headers that the original broker has added to its frames, and this one does not.
+	NotAdded []string `json:"not_added,omitempty"`
 	// Uses are the entries of a [Usage] for the recording's frames.
 	Uses []string `json:"uses,omitempty"`
 }
@@ -61,7 +67,10 @@ func (p *Played) WithTexts(change func(string) string) *Played {
 		}
 		return changed
 	}
-	out := &Played{Origin: p.Origin, Messages: p.Messages, Unplayed: all(p.Unplayed), LeftOut: all(p.LeftOut), Uses: all(p.Uses)}
+	out := &Played{
+		Origin: p.Origin, Messages: p.Messages, Unplayed: all(p.Unplayed), LeftOut: all(p.LeftOut), Noticeable: all(p.Noticeable),
+		OtherTransport: p.OtherTransport, NotAdded: all(p.NotAdded), Uses: all(p.Uses),
+	}
 	for _, d := range p.Differences {
 		out.Differences = append(out.Differences, Difference{
 			Kind: d.Kind, Headline: change(d.Headline), Line: d.Line, Steps: all(d.Steps), Seen: change(d.Seen), Headers: all(d.Headers), Uses: all(d.Uses),

@@ -63,6 +63,9 @@ func (st Step) Uses() (captures []string) {
 	if st.Do == Inspect {
 		captures = append(captures, st.Of)
 	}
+	if st.With != "" {
+		captures = append(captures, st.With)
+	}
 	for _, f := range st.Frames() {
 		if f.Settles != "" {
 			captures = append(captures, f.Settles)

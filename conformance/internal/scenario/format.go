@@ -17,8 +17,18 @@ func (sc *Scenario) Format() string {
 	}
 	if r := sc.Recording; r != nil {
 		lines = append(lines, strings.TrimSuffix("recorded "+Literal(r.Software).quoted(), ` ""`))
-		for _, text := range r.LeftOut {
-			lines = append(lines, "left-out "+Literal(text).quoted())
+		if r.WebSocket {
+			lines = append(lines, "over websocket")
+		}
+		if r.Added != nil {
+			adds := "broker-adds"
+			for _, name := range r.Added {
+				adds += " " + Literal(name).quoted()
+			}
+			lines = append(lines, adds)
+		}
+		for _, o := range r.LeftOut {
+			lines = append(lines, "left-out "+Literal(o.Text).quoted()+map[bool]string{true: " harmless"}[o.Harmless])
 		}
 		lines = append(lines, "")
 	}
@@ -65,6 +75,9 @@ func (st Step) expectation() string {
 	text := quantities[st.Quantity] + strings.Join(outcomes, " | ")
 	if st.Time != (Duration{}) {
 		text += " within " + st.Time.String()
+	}
+	if st.With != "" {
+		text += " with " + st.With
 	}
 	if st.Capture != "" {
 		text += " as " + st.Capture

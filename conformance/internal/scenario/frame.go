@@ -39,7 +39,7 @@ func (p *parser) sent(l *line) (f Frame) {
 }
 
 func endsFrame(word string) bool {
-	return slices.Contains([]string{"", "|", "=", "->", "as", "within", "after"}, word) || lawShape.MatchString(word)
+	return slices.Contains([]string{"", "|", "=", "->", "as", "within", "with", "after"}, word) || lawShape.MatchString(word)
 }
 
 // parts reads the headers and the body of a frame.

@@ -157,13 +157,13 @@ func (p *parser) statements(lines []line, mayUse bool) {
 }
 
 var keywords = strings.Fields("scenario steps use versions needs transports laws alone as-written rule lax info choice means headline given wait require control " +
-	"spelling source uses neutral excludes without-control separate finally restart recorded left-out")
+	"spelling source uses neutral excludes without-control separate finally restart recorded over broker-adds left-out")
 
 // setting reads a line that is no step, and reports whether it was one.
 func (p *parser) setting(l *line) bool {
 	whole := *l
 	keyword := l.word()
-	if slices.Contains(operators, l.peek()) && strings.ContainsAny(l.peek(), "<>") {
+	if slices.Contains(operators, l.peek()) && (strings.ContainsAny(l.peek(), "<>") || keyword == "over") {
 		keyword = "" // a connection may have any name
 	}
 	switch keyword {
@@ -183,7 +183,15 @@ func (p *parser) setting(l *line) bool {
 		p.recorded(l)
 	case "left-out":
 		if p.requireRecording(l, keyword) {
-			p.Recording.LeftOut = append(p.Recording.LeftOut, l.label("text"))
+			p.Recording.LeftOut = append(p.Recording.LeftOut, omission(l))
+		}
+	case "over":
+		if p.requireRecording(l, keyword) {
+			p.Recording.WebSocket = l.oneOf("transport", "tcp", "websocket") == "websocket"
+		}
+	case "broker-adds":
+		for p.requireRecording(l, keyword) && l.peek() != "" && l.err == nil {
+			p.Recording.Added = append(p.Recording.Added, l.label("name of a header"))
 		}
 	case "as-written":
 		p.AsWritten = true
@@ -214,6 +222,15 @@ func (p *parser) recorded(l *line) {
 	if l.peek() != "" {
 		p.Recording.Software = l.label("name of the broker")
 	}
+}
+
+// releasedRepeats matches the harmless omissions of recordings that were written before a line could say so.
+var releasedRepeats = regexp.MustCompile(`^[\d,]+ \w+ like (those that are|one that is) kept$`)
+
+func omission(l *line) Omission {
+	o := Omission{Text: l.label("text")}
+	o.Harmless = l.takes("harmless") || releasedRepeats.MatchString(o.Text)
+	return o
 }
 
 func (p *parser) requireRecording(l *line, what string) bool {

@@ -38,8 +38,19 @@ type Scenario struct {
 type Recording struct {
 	// Software is what the broker called itself while it was watched; it may be empty.
 	Software string
+	// WebSocket says that the application has used that transport.
+	WebSocket bool
+	// Added are the names of the headers that the broker has added to what the application got.
+	Added []string
 	// LeftOut says what the steps lack of the traffic.
-	LeftOut []string
+	LeftOut []Omission
+}
+
+// An Omission is a part of the traffic that a recording lacks.
+type Omission struct {
+	Text string
+	// Harmless says that no application could notice it, as with more messages like those that are kept.
+	Harmless bool
 }
 
 // Fresh is the name that makes a destination or a subscription of a recording unique to one play.
@@ -74,6 +85,8 @@ type Step struct {
 	Argument string // of that check
 	// Or names competing consumers, any of which may get the message in place of Of.
 	Or []string
+	// With names the captured message whose consumer has to get this one too.
+	With string
 
 	Frame     Frame // without a Command, Body is written raw
 	Unordered bool  // nothing waits until the broker has dealt with it

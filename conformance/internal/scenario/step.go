@@ -142,11 +142,19 @@ func (p *parser) expectation(l *line, st *Step) {
 		}
 	}
 	p.outcomes(l, st)
-	for l.peek() == "within" || l.peek() == "as" {
-		if l.word() == "within" {
+	for slices.Contains([]string{"within", "with", "as"}, l.peek()) && l.err == nil {
+		switch l.word() {
+		case "within":
 			st.Time = l.duration()
-		} else if st.Capture = l.word(); !identifier.MatchString(st.Capture) {
-			l.fail("as needs a name, such as m")
+		case "with":
+			if st.With = l.word(); st.Or == nil {
+				l.fail("with is for competing consumers, as in: a,b < some MESSAGE with m1")
+			}
+			p.requireCapture(l, st.With)
+		default:
+			if st.Capture = l.word(); !identifier.MatchString(st.Capture) {
+				l.fail("as needs a name, such as m")
+			}
 		}
 	}
 	for _, o := range st.Outcomes {

@@ -10,6 +10,7 @@ import (
 	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/result"
+	"github.com/assay/assay/conformance/stomptest/internal/diagnosis"
 	"github.com/assay/assay/conformance/stomptest/internal/scripted"
 )
 
@@ -23,7 +24,7 @@ type edit struct {
 }
 
 func (e *edit) applied(sc *scenario.Scenario) *scenario.Scenario {
-	edited := *sc
+	edited, stale := *sc, e.changedHeaders(sc)
 	edited.Steps = nil
 	for _, st := range sc.Steps {
 		if added, has := e.added[st.Line]; has {
@@ -32,9 +33,41 @@ func (e *edit) applied(sc *scenario.Scenario) *scenario.Scenario {
 		if f, changed := e.lines[st.Line]; changed {
 			st.Frame = f
 		}
+		if stale := stale[bodyKey(st)]; st.AwaitsMessage() && stale != nil {
+			st.Outcomes = slices.Clone(st.Outcomes)
+			diagnosis.DroppingHeaders(func(*scenario.Step, scenario.Header) bool { return true }, stale...)(&st)
+		}
 		edited.Steps = append(edited.Steps, st)
 	}
 	return &edited
+}
+
+func bodyKey(st scenario.Step) string {
+	body, _ := bodyOf(st)
+	return body
+}
+
+// changedHeaders returns by body the headers that the edit changes in a SEND. A consumer can no longer expect them as they were.
+func (e *edit) changedHeaders(sc *scenario.Scenario) map[string][]string {
+	changed := map[string][]string{}
+	for _, st := range sc.Steps {
+		f, isEdited := e.lines[st.Line]
+		for _, h := range st.Frame.Headers {
+			if name := h.Name.String(); isEdited && st.Sends("SEND") && !h.Absent && (f.Value(name) == nil || f.Get(name) != h.Value.String()) {
+				changed[bodyKey(st)] = append(changed[bodyKey(st)], name)
+			}
+		}
+	}
+	return changed
+}
+
+// withHost gives each CONNECT the host of the broker's profile.
+func withHost(sc *scenario.Scenario, host string) *edit {
+	return newEdit(sc, func(st *scenario.Step) {
+		if st.Sends("CONNECT", "STOMP") {
+			st.Frame.Set("host", scenario.Literal(host))
+		}
+	})
 }
 
 // newEdit returns nil if change changes nothing. It words the edit by the headers that come and go.
@@ -117,6 +150,9 @@ func (e *examiner) advise(sc *scenario.Scenario, d *scripted.Difference) (*edit,
 	const most = 24
 	// Where leaving a header out is enough, a spelling that the broker ignores would hold as well.
 	edits := slices.Concat(removals(sc, d), e.respellings(sc), []*edit{subscribingToReplies(sc)}, e.renamings(sc))
+	if d.Kind == result.DifferenceRefused {
+		edits = slices.Insert(edits, 0, withHost(sc, e.Host()))
+	}
 	var distinct []*edit
 	for _, one := range edits {
 		if one != nil && len(distinct) < most && !slices.ContainsFunc(distinct, func(other *edit) bool { return other.words == one.words }) {
@@ -143,7 +179,7 @@ func removals(sc *scenario.Scenario, d *scripted.Difference) (edits []*edit) {
 	}
 	for _, st := range sc.Steps {
 		for _, h := range st.Frame.Headers {
-			if name := h.Name.String(); isOptional(&st, h) && isOption(&st, h) && name != "selector" {
+			if name := h.Name.String(); isOptional(&st, h) && isOption(&st, h) && name != "selector" && name != "host" {
 				edits = append(edits, newEdit(sc, func(st *scenario.Step) { st.Frame.Remove(name) }))
 			}
 		}

@@ -6,6 +6,7 @@ import (
 	"io"
 	"math/rand/v2"
 	"regexp"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -139,6 +140,48 @@ func expiring(header string) edit {
 	}
 }
 
+// exclusive gives each destination's messages to its first subscriber, by passing the others' SUBSCRIBE on for a queue that stays empty.
+func exclusive() edit {
+	var taken sync.Map
+	return on("SUBSCRIBE", always, func(_ *link, f *wire.Frame) bool {
+		if d := f.Get("destination"); strings.HasPrefix(d, "/queue/jobs") {
+			if _, has := taken.LoadOrStore(d, true); has {
+				f.Without("destination").With("destination", d+".standby")
+			}
+		}
+		return true
+	})
+}
+
+// grouping gives the messages of the group y to the second subscriber, and all others to the first.
+func grouping() edit {
+	standby := exclusive()
+	return func(l *link, f *wire.Frame) bool {
+		switch d := f.Get("destination"); {
+		case f.Command == "SEND" && f.Get("JMSXGroupID") == "y":
+			f.Without("destination").With("destination", d+".standby")
+		case f.Command == "MESSAGE":
+			f.Without("destination").With("destination", strings.TrimSuffix(d, ".standby"))
+		}
+		return standby(l, f)
+	}
+}
+
+// holdsReceipts answers the frames of a transaction only at its COMMIT.
+func holdsReceipts(l *link, f *wire.Frame) bool {
+	switch id, asks := f.Lookup("receipt"); {
+	case f.Command == "SEND" && f.Get("transaction") != "" && asks:
+		l.notes["held"] += " " + id
+		f.Without("receipt")
+	case f.Command == "COMMIT":
+		for id := range strings.FieldsSeq(l.notes["held"]) {
+			l.toClient(wire.NewFrame("RECEIPT", "receipt-id", id))
+		}
+		l.notes["held"] = ""
+	}
+	return true
+}
+
 var moves = map[string]struct {
 	app            app
 	origin, target edit
@@ -179,6 +222,8 @@ var moves = map[string]struct {
 		target: func(_ *link, f *wire.Frame) bool {
 			if d := f.Get("destination"); strings.HasPrefix(d, "/topic/news") {
 				f.Without("destination").With("destination", "/queue/"+d[len("/topic/"):])
+			} else if f.Command == "MESSAGE" && strings.HasPrefix(d, "/queue/news") {
+				f.Without("destination").With("destination", "/topic/"+d[len("/queue/"):])
 			}
 			return true
 		},
@@ -192,6 +237,41 @@ var moves = map[string]struct {
 		app:      listens("/queue/jobs", nil, []string{"tenant", "acme", "trace", "1"}),
 		target:   on("MESSAGE", always, func(_ *link, f *wire.Frame) bool { f.Without("tenant"); return true }),
 		headline: `^Drops the header tenant of a message`, steps: 3,
+	},
+	"dropped header that a broker defines": {
+		app:      listens("/queue/jobs", nil, []string{"persistent", "true", "priority", "7"}),
+		target:   on("MESSAGE", always, func(_ *link, f *wire.Frame) bool { f.Without("persistent").Without("priority"); return true }),
+		headline: `^Drops the headers persistent and priority of a message`, steps: 3,
+	},
+	"changed destination": {
+		app:      listens("/queue/jobs", nil, nil),
+		target:   on("MESSAGE", always, func(_ *link, f *wire.Frame) bool { f.Without("destination").With("destination", "jobs"); return true }),
+		headline: `^Changes the header destination of a message`, steps: 3,
+	},
+	"the address as host": {
+		app: func(w *world) string {
+			w.host = "127.0.0.1"
+			return listens("/queue/jobs", nil, nil)(w)
+		},
+		target:   on("CONNECT", func(f *wire.Frame) bool { return f.Get("host") != "h" }, func(l *link, _ *wire.Frame) bool { return l.refuse() }),
+		headline: `^Refuses CONNECT$`, steps: 1, instead: `^host:h in CONNECT$`,
+	},
+	"leaves at once": {
+		app:      leavesAtOnce,
+		target:   on("MESSAGE", having("again"), func(*link, *wire.Frame) bool { return false }),
+		headline: `^Does not deliver a message`, steps: 3,
+	},
+	"an exclusive consumer": {
+		app: competes(times(8)...), origin: exclusive(),
+		headline: `to another of its consumers$`, steps: 8,
+	},
+	"message groups": {
+		app: competes(slices.Concat(times(3, "JMSXGroupID", "x"), times(3, "JMSXGroupID", "y"))...), origin: grouping(),
+		headline: `to another of its consumers$`, steps: 8,
+	},
+	"receipts at the COMMIT": {
+		app: transacts(true), target: holdsReceipts,
+		headline: `^Holds back the RECEIPT for a SEND to \S+ until its transaction is committed$`, steps: 4,
 	},
 	"changed body": {
 		app:      listens("/queue/jobs", nil, nil),

@@ -86,7 +86,7 @@ func generated(r *rand.Rand, topic string) app {
 			own := rand.New(rand.NewPCG(r.Uint64(), 0))
 			running.Go(func() {
 				for range 1 + own.IntN(3) {
-					consume(w, own, destinations[own.IntN(len(destinations))], answers, identical)
+					consume(w, own, destinations[own.IntN(len(destinations))], answers)
 				}
 			})
 		}
@@ -127,12 +127,9 @@ func produce(w *world, r *rand.Rand, destinations []string, producer int, identi
 	c.disconnect()
 }
 
-func consume(w *world, r *rand.Rand, destination string, answers, identical bool) {
+func consume(w *world, r *rand.Rand, destination string, answers bool) {
 	dawdle(r)
 	c, mode := w.connect(), []string{"auto", "client", "client-individual"}[r.IntN(3)]
-	if identical {
-		mode = "auto" // nothing tells which of several equal messages a consumer has given back (docs/recordings.md#limits)
-	}
 	c.write(wire.NewFrame("SUBSCRIBE", "id", "1", "destination", destination, "ack", mode))
 	for range 1 + r.IntN(15) {
 		m := c.next()
@@ -158,3 +155,51 @@ func consume(w *world, r *rand.Rand, destination string, answers, identical bool
 }
 
 func times(n int, headers ...string) [][]string { return slices.Repeat([][]string{headers}, n) }
+
+// leavesAtOnce ends as soon as a second message has come, and does not acknowledge that.
+func leavesAtOnce(w *world) string {
+	a := w.connect()
+	a.subscribe(w.name("/queue/jobs"), "ack", "client-individual")
+	a.send(w.name("/queue/jobs"), "job")
+	a.settle("ACK", a.next())
+	a.send(w.name("/queue/jobs"), "retry", "again", "yes")
+	came := a.next() != nil
+	a.close()
+	return fmt.Sprint(came)
+}
+
+// competes has two consumers, and sends a message for each list of headers.
+func competes(sends ...[]string) app {
+	return func(w *world) string {
+		a, b, c := w.connect(), w.connect(), w.connect()
+		a.subscribe(w.name("/queue/jobs"))
+		b.subscribe(w.name("/queue/jobs"))
+		for i, headers := range sends {
+			c.send(w.name("/queue/jobs"), fmt.Sprint("message ", i), headers...)
+		}
+		return a.bodies() + "|" + b.bodies()
+	}
+}
+
+// transacts asks for the receipts of two SENDs in a transaction. Unless it waits for each, it writes the second before the first is answered.
+func transacts(waits bool) app {
+	return func(w *world) string {
+		a := w.connect()
+		a.subscribe(w.name("/queue/jobs"))
+		a.write(wire.NewFrame("BEGIN", "transaction", "t"))
+		var frames []*wire.Frame
+		for _, body := range []string{"one", "two"} {
+			frames = append(frames, sendFrame(w.name("/queue/jobs"), body, "transaction", "t", "receipt", body))
+			if waits {
+				a.write(frames[len(frames)-1])
+				a.awaitAnswer()
+			}
+		}
+		if !waits {
+			a.write(frames...)
+			time.Sleep(100 * time.Millisecond)
+		}
+		a.write(wire.NewFrame("COMMIT", "transaction", "t"))
+		return a.bodies()
+	}
+}

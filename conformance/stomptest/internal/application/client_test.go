@@ -1,10 +1,12 @@
 package application_test
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -26,11 +28,13 @@ type world struct {
 	ctx    context.Context
 	broker conformance.Config
 	suffix string // of its destinations
+	host   string // in CONNECT; empty: that of the profile
 
 	mu       sync.Mutex
 	recorder *recording.Recorder
 	monitor  monitor.Watching
 	clients  []*client
+	seen     []*wire.Frame // by the watch
 }
 
 // An app returns what it has seen.
@@ -40,7 +44,7 @@ type app func(w *world) string
 func record(ctx context.Context, t *testing.T, broker conformance.Config, run app) (outcome, dir string) {
 	t.Helper()
 	w := &world{t: t, ctx: ctx, broker: broker, recorder: recording.New(false), suffix: fmt.Sprint(time.Now().UnixNano() % 1e9)}
-	w.monitor = monitor.NewWatching(conformance.MonitorConfig{Found: func(conformance.Sighting) {}, Secret: func(string) {}}, w.recorder.Open)
+	w.monitor = monitor.NewWatching(conformance.MonitorConfig{Found: func(conformance.Sighting) {}, Secret: func(string) {}}, func() monitor.Tap { return witnessed{w.recorder.Open(), w} })
 	outcome, dir = run(w), t.TempDir()
 	for _, c := range w.clients {
 		c.close()
@@ -50,6 +54,19 @@ func record(ctx context.Context, t *testing.T, broker conformance.Config, run ap
 		t.Fatal(err)
 	}
 	return outcome, dir
+}
+
+// witnessed keeps a copy of each frame that the recorder is given.
+type witnessed struct {
+	monitor.Tap
+	w *world
+}
+
+func (t witnessed) Frame(side conformance.Side, f *wire.Frame) {
+	seen := wire.NewFrame(f.Command)
+	seen.Headers = slices.Clone(f.Headers)
+	t.w.seen = append(t.w.seen, seen)
+	t.Tap.Frame(side, f)
 }
 
 func filesIn(dir string) (text string) {
@@ -121,7 +138,7 @@ func (w *world) open(watched bool, headers []string) *client {
 	w.mu.Unlock()
 	go c.read()
 	p := conformance.SectionOf[traits.Section](w.broker.Profile)
-	c.write(wire.NewFrame("CONNECT", append([]string{"accept-version", "1.2", "host", p.Host, "login", p.Login, "passcode", p.Passcode}, headers...)...))
+	c.write(wire.NewFrame("CONNECT", append([]string{"accept-version", "1.2", "host", cmp.Or(w.host, p.Host), "login", p.Login, "passcode", p.Passcode}, headers...)...))
 	c.awaitAnswer()
 	return c
 }
@@ -164,8 +181,12 @@ func (c *client) failure() string {
 	return c.refusal
 }
 
-func (c *client) write(f *wire.Frame) {
-	if data := f.Encode("1.2"); c.passes(conformance.ClientSide, data) {
+func (c *client) write(frames ...*wire.Frame) {
+	var data []byte
+	for _, f := range frames {
+		data = append(data, f.Encode("1.2")...)
+	}
+	if c.passes(conformance.ClientSide, data) {
 		_, _ = c.conn.Write(data)
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/diagnosis"
 	"github.com/assay/assay/conformance/stomptest/internal/scripted"
 	"github.com/assay/assay/conformance/stomptest/internal/usage"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -26,6 +27,7 @@ type examiner struct {
 	seat     *seat
 	control  *conformance.T // of the original broker; nil if that is not among the targets
 	played   result.Played
+	headers  map[string]bool // that the broker has sent in the first play of the whole recording, if that has held
 }
 
 // mostDifferences bounds the search in one recording.
@@ -38,7 +40,13 @@ func (e *examiner) patient() time.Duration { return 2 * e.Timing().Reply }
 func (e *examiner) answer(sc *scenario.Scenario) {
 	defer e.seat.leave()
 	software := sc.Recording.Software
-	e.played = result.Played{Origin: software != "" && software == e.Capabilities().Software, LeftOut: sc.Recording.LeftOut, Uses: usesOf(sc)}
+	e.played = result.Played{Origin: software != "" && software == e.Capabilities().Software, Uses: usesOf(sc)}
+	for _, o := range sc.Recording.LeftOut {
+		if e.played.LeftOut = append(e.played.LeftOut, o.Text); !o.Harmless {
+			e.played.Noticeable = append(e.played.Noticeable, o.Text)
+		}
+	}
+	e.played.OtherTransport = sc.Recording.WebSocket && !slices.Contains([]string{"ws", "wss"}, e.Target().Scheme)
 	if e.played.Origin {
 		e.seat.origin.keep(e.T.T)
 	}
@@ -46,6 +54,7 @@ func (e *examiner) answer(sc *scenario.Scenario) {
 	held := e.examine(e.playable(sc))
 	e.seat.trusted.keep(held)
 	if held != nil {
+		e.played.NotAdded = e.notAdded(sc)
 		e.played.Messages = len(slices.DeleteFunc(slices.Clone(held.Steps), func(st scenario.Step) bool { return !st.AwaitsMessage() }))
 	}
 	e.seat.leave()
@@ -63,6 +72,14 @@ func (e *examiner) answer(sc *scenario.Scenario) {
 		support.Status = result.SupportOther
 	}
 	e.Supports(support)
+}
+
+// notAdded returns the headers that only the original broker adds. A part of the recording may lack the messages that would have them.
+func (e *examiner) notAdded(sc *scenario.Scenario) []string {
+	if e.played.Origin || e.headers == nil || e.played.Unplayed != nil {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(sc.Recording.Added), func(name string) bool { return e.headers[name] })
 }
 
 // rest lets another case begin while this one waits for the other brokers.
@@ -101,6 +118,14 @@ func withoutThreads(sc *scenario.Scenario, keys []string) *scenario.Scenario {
 	return rest
 }
 
+// withoutExpecting returns a recording that does not look at some headers of its messages; nil if there are none.
+func withoutExpecting(sc *scenario.Scenario, headers []string) *scenario.Scenario {
+	if headers == nil {
+		return nil
+	}
+	return sc.Edited(diagnosis.DroppingHeaders(func(st *scenario.Step, _ scenario.Header) bool { return st.AwaitsMessage() }, headers...))
+}
+
 // examine notes the differences, and returns the part of the recording that has held, with the edits that it needs; nil if none has.
 func (e *examiner) examine(sc *scenario.Scenario) (held *scenario.Scenario) {
 	if sc == nil {
@@ -109,6 +134,7 @@ func (e *examiner) examine(sc *scenario.Scenario) (held *scenario.Scenario) {
 	}
 	first := e.firstPlay(sc)
 	if first.Held() {
+		e.headers = first.Headers
 		e.seat.holds.keep(true)
 		return sc
 	}
@@ -158,7 +184,8 @@ func (e *examiner) findControl(sc *scenario.Scenario) (trusted *scenario.Scenari
 	return origins[0].trusted.await(e.Context()), true
 }
 
-// differences goes on behind each difference: with the edit that removes it, or else without its destinations.
+// differences goes on behind each difference: with the edit that removes it, without the headers that it is about, or else without its
+// destinations.
 func (e *examiner) differences(sc *scenario.Scenario, seen scripted.Replayed, doubt string) (held *scenario.Scenario) {
 	for !seen.Held() {
 		if len(e.played.Differences) == mostDifferences {
@@ -200,7 +227,7 @@ func (e *examiner) differences(sc *scenario.Scenario, seen scripted.Replayed, do
 			x.found.Doubt = cmp.Or(doubt, "That matters only if the application relies on the refusal, which may also have been one of its login.")
 		}
 		e.played.Differences = append(e.played.Differences, x.found)
-		if sc = cmp.Or(x.edited, withoutThreads(sc, x.keys)); sc == nil {
+		if sc = cmp.Or(x.edited, withoutExpecting(sc, confirmed.Difference.Headers), withoutThreads(sc, x.keys)); sc == nil {
 			return nil
 		}
 		seen = e.firstPlay(sc)

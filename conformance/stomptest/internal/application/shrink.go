@@ -46,7 +46,7 @@ func (e *examiner) explain(sc *scenario.Scenario, d *scripted.Difference, advise
 	var advising sync.WaitGroup
 	var instead *edit
 	edited := triage.Undecided
-	if advises {
+	if advises && d.Headers == nil {
 		advising.Go(func() { instead, edited = e.advise(own, d) })
 	}
 	failure := e.failureOf(sc, own, d)
@@ -56,7 +56,7 @@ func (e *examiner) explain(sc *scenario.Scenario, d *scripted.Difference, advise
 	x.steady = learnt.Shows == triage.Always
 	x.found = result.Difference{
 		Kind: shown.Kind, Headline: shown.Headline, Line: shown.Line, Seen: shown.Seen, Steps: stepsUpTo(least, shown.Line),
-		Headers: optionsOf(least), Needs: triage.Clauses(learnt.Conditions), Uses: usesOf(least),
+		Headers: optionsOf(least, triage.Clauses(learnt.Conditions)), Needs: triage.Clauses(learnt.Conditions), Uses: usesOf(least),
 	}
 	// An edit says nothing of a difference that comes and goes by itself.
 	if instead != nil {
@@ -126,12 +126,20 @@ func (e *examiner) shrink(s diagnosis.Shrinker, own *scenario.Scenario, d *scrip
 	if len(own.Steps) < len(s.Least.Steps) {
 		s.Keep(own)
 	}
+	s.Simplify(func(st *scenario.Step) {
+		if st.AwaitsMessage() {
+			pattern := &st.Outcomes[0].Frame
+			pattern.Headers = slices.DeleteFunc(slices.Clone(pattern.Headers), func(h scenario.Header) bool {
+				return h.Name.String() != "subscription" && !slices.Contains(d.Headers, h.Name.String())
+			})
+		}
+	})
 	// Whether a message stays away on the original broker may depend on all others.
 	if isFree || d.Kind != result.DifferenceExtra {
 		dropMessages(s, d)
 	}
 	s.DropHeaders(func(st *scenario.Step, h scenario.Header) bool {
-		return isOptional(st, h) && (isFree || !isOption(st, h)) && !isSelected(s.Least, h)
+		return isOptional(st, h) && (isFree || !isOption(st, h)) && !isSelected(s.Least, h) && !slices.Contains(d.Headers, h.Name.String())
 	})
 	if isFree {
 		s.DropGroups(subscriptionOrWait)
@@ -215,11 +223,21 @@ func options(sc *scenario.Scenario) (all []option) {
 	return all
 }
 
-func optionsOf(sc *scenario.Scenario) (headers []string) {
+func optionsOf(sc *scenario.Scenario, needs []string) (headers []string) {
 	for _, o := range options(sc) {
-		headers = append(headers, o.written)
+		// Every CONNECT has a host.
+		if o.name != "host" || slices.Contains(needs, o.written) {
+			headers = append(headers, o.written)
+		}
 	}
 	return headers
+}
+
+// isPlainConnect reports whether a step opens a session with only what every client says.
+func isPlainConnect(st scenario.Step) bool {
+	return st.Sends("CONNECT", "STOMP") && !slices.ContainsFunc(st.Frame.Headers, func(h scenario.Header) bool {
+		return !slices.Contains([]string{"accept-version", "heart-beat", "host"}, h.Name.String())
+	})
 }
 
 // stepsUpTo writes the steps up to a line, without those that every scenario has.
@@ -227,7 +245,7 @@ func stepsUpTo(sc *scenario.Scenario, line int) (steps []string) {
 	matters := map[string]bool{} // how a connection ends
 	for _, st := range sc.WithRealNames().Steps {
 		matters[st.Of] = matters[st.Of] || st.Sends("SUBSCRIBE", "BEGIN")
-		isRoutine := st.Sends("CONNECT", "STOMP") && st.Frame.Get("client-id") == "" || (st.Ends() || st.Sends("DISCONNECT")) && !matters[st.Of] ||
+		isRoutine := isPlainConnect(st) || (st.Ends() || st.Sends("DISCONNECT")) && !matters[st.Of] ||
 			st.Do == scenario.Expect && (st.Outcomes[0].Event == scenario.Accepted || st.Outcomes[0].Frame.Command == "RECEIPT")
 		if st.Line == line || st.Line < line && !isRoutine {
 			steps = append(steps, st.String())

@@ -129,7 +129,8 @@ func (c *Conn) Wrote(side conformance.Side, data []byte, at time.Time) error {
 func (c *Conn) judge(f frame) {
 	s := &c.sides[f.side]
 	c.trimPadding(f)
-	if c.judgeGrammar(f) {
+	wellFormed := c.judgeGrammar(f)
+	if wellFormed {
 		c.m.frames++
 		if f.side == client {
 			c.fromClient(f)
@@ -138,9 +139,13 @@ func (c *Conn) judge(f frame) {
 		}
 		c.noteUsage(f)
 		c.noteError(f)
-		if c.tap != nil && f.parsed() {
-			c.tap.Frame(f.side, f.Frame)
-		}
+	}
+	switch {
+	case c.tap == nil:
+	case wellFormed && f.parsed():
+		c.tap.Frame(f.side, f.Frame)
+	default:
+		c.tap.Malformed()
 	}
 	s.last = f
 }

@@ -41,6 +41,10 @@ func (m *Monitor) Interprets(name string) { m.cfg.Extensions = append(m.cfg.Exte
 // A Tap takes the well-formed frames of one connection, and must not keep them.
 type Tap interface {
 	Frame(side conformance.Side, f *codec.Frame)
+	// Malformed takes the place of Frame for one that cannot be read.
+	Malformed()
+	// OverWebSocket is called before the first frame of such a connection.
+	OverWebSocket()
 	// Ended may be called more than once. whole is false if the connection goes on unread.
 	Ended(by conformance.Side, how conformance.Ending, at time.Time, whole bool)
 }

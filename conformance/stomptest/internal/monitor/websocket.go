@@ -61,6 +61,9 @@ type half struct {
 func (c *carried) Wrote(side conformance.Side, data []byte, at time.Time) error {
 	if !c.begun && len(data) > 0 {
 		c.begun, c.webSocket = true, side == client && data[0] == 'G'
+		if c.webSocket && c.tap != nil {
+			c.tap.OverWebSocket()
+		}
 	}
 	if !c.webSocket {
 		return c.Conn.Wrote(side, data, at)

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/internal/scenario"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 )
 
 // A conversation is the clients that have to do with each other, and their messages. It becomes one scenario.
@@ -18,15 +19,16 @@ type conversation struct {
 	messages      []*message
 }
 
-// Finish returns a scenario for each distinct conversation, named after its destinations, and says what they lack of the traffic. mask
-// turns each byte of a secret into *.
-func (r *Recorder) Finish(mask func(string) string) (all []*scenario.Scenario, leftOut []string) {
+// Finish returns a scenario for each distinct conversation, named after its destinations, and the omissions that belong to none of them
+// in particular. mask turns each byte of a secret into *.
+func (r *Recorder) Finish(mask func(string) string) (all []*scenario.Scenario, leftOut []scenario.Omission) {
 	r.endOpenConnections()
 	r.reshape()
 	r.dropRepeats(len(r.messages), true)
 	whole := &conversation{r.connections, r.subscriptions, r.messages}
+	r.dropForServerCode(whole)
 	r.dropDoubtful(whole)
-	d := &disguise{mask: mask, words: map[string]string{}}
+	d := &disguise{mask: mask, settings: r.settings, words: map[string]string{}}
 	for _, m := range whole.messages {
 		r.learnCredentials(&m.send, &m.first.event)
 	}
@@ -34,21 +36,23 @@ func (r *Recorder) Finish(mask func(string) string) (all []*scenario.Scenario, l
 		r.learnCredentials(&s.event)
 	}
 	d.secrets = r.secrets
-	seen := map[string]bool{}
+	seen, kept := map[string]bool{}, map[any]bool{}
 	for _, c := range whole.split() {
-		for _, sc := range r.write(c, d) {
-			if key := Shape(sc); seen[key] {
+		for _, one := range r.write(c, d) {
+			if key := fmt.Sprint(Shape(one.Scenario), isWhole(one.Scenario)); seen[key] {
 				r.leftOut[repeatedConversation]++
 			} else {
-				all, seen[key] = append(all, sc), true
+				all, seen[key] = append(all, one.Scenario), true
+				one.by.subtractFrom(&r.seen, kept)
 			}
 		}
 	}
-	leftOut = r.leftOut.lines()
-	if len(all) > 0 {
-		all[0].Recording.LeftOut = leftOut
-	}
-	return all, leftOut
+	return all, append(r.leftOut.lines(), r.seen.line()...)
+}
+
+// isWhole reports whether a recording lacks nothing that its application could notice.
+func isWhole(sc *scenario.Scenario) bool {
+	return sc.Recording != nil && !slices.ContainsFunc(sc.Recording.LeftOut, func(o scenario.Omission) bool { return !o.Harmless })
 }
 
 // endOpenConnections ends those that outlast the watch, and drops those that never had a session.
@@ -56,6 +60,9 @@ func (r *Recorder) endOpenConnections() {
 	for _, c := range r.connections {
 		if !c.ended.happened() {
 			c.ended = r.next(time.Now())
+			if c.disconnect == nil {
+				c.heard(c.ended.at)
+			}
 		}
 	}
 	r.connections = slices.DeleteFunc(r.connections, func(c *connection) bool { return c.version == "" })
@@ -84,7 +91,7 @@ func (r *Recorder) reshape() {
 func (r *Recorder) learnCredentials(events ...*event) {
 	for _, e := range events {
 		for _, h := range e.frame().Headers {
-			if namesCredential(h.Name) {
+			if monitor.NamesCredential(h.Name) {
 				r.secrets.add(h.Value)
 			}
 		}
@@ -134,10 +141,10 @@ func (c *conversation) split() (parts []*conversation) {
 	idle := func(part *conversation) bool { return part.subscriptions == nil && part.messages == nil }
 	for _, part := range parts {
 		for _, conn := range part.connections {
-			busy[conn.shape] = busy[conn.shape] || !idle(part)
+			busy[conn.kind()] = busy[conn.kind()] || !idle(part)
 		}
 	}
-	return slices.DeleteFunc(parts, func(part *conversation) bool { return idle(part) && busy[part.connections[0].shape] })
+	return slices.DeleteFunc(parts, func(part *conversation) bool { return idle(part) && busy[part.connections[0].kind()] })
 }
 
 func matching[T any](all []T, keep func(T) bool) (some []T) {
@@ -152,23 +159,34 @@ func matching[T any](all []T, keep func(T) bool) (some []T) {
 // readableSteps is the length from which a conversation is written as several scenarios, which are also played side by side.
 const readableSteps = 400
 
+// A draft is a scenario, and the writer that knows which frames it has.
+type draft struct {
+	*scenario.Scenario
+	by *writer
+}
+
 // write returns the scenario of a conversation, or several if it is long.
-func (r *Recorder) write(c *conversation, d *disguise) (all []*scenario.Scenario) {
-	sc := newWriter(c, d).scenario()
-	sc.Recording = &scenario.Recording{Software: d.text(r.software)}
+func (r *Recorder) write(c *conversation, d *disguise) (all []draft) {
+	d.recurred = map[string]bool{}
+	w := newWriter(c, d)
+	sc := w.scenario()
+	for _, m := range c.messages {
+		if r.bodies && m.body.size > maxKeptBody {
+			w.leftOut[largeBody]++
+		}
+	}
+	if n := len(d.recurred); n > 0 {
+		w.leftOut[disguised] = n
+	}
+	sc.Recording = w.recording(d.text(r.software), c.connections)
 	text := sc.Format()
 	parsed, err := scenario.Parse("", []byte(text), scenario.Vocabulary{})
 	fits := err == nil && len(text) <= scenario.MaxFileSize/2
 	halves := c.halves()
 	switch {
 	case fits && (len(sc.Steps) <= readableSteps || halves == nil):
-		for _, m := range c.messages {
-			if r.bodies && m.body.size > maxKeptBody {
-				r.leftOut[largeBody]++
-			}
-		}
 		parsed[0].Name = sc.Name
-		return parsed
+		return []draft{{parsed[0], w}}
 	case halves == nil:
 		r.leftOut[tooLarge] += max(1, len(c.messages))
 	}
@@ -242,13 +260,16 @@ func title(steps []scenario.Step) (title, name string) {
 // Shape is the same for scenarios that differ only in ids, sizes and times.
 func Shape(sc *scenario.Scenario) string {
 	var b strings.Builder
+	if sc.Recording != nil && sc.Recording.WebSocket {
+		b.WriteString("over websocket\n")
+	}
 	for _, st := range sc.Edited(func(st *scenario.Step) {
 		st.Time = scenario.Duration{}
 		for _, f := range st.Frames() {
 			f.Body = scenario.Literal(fmt.Sprint(sizeClass(len(f.Body.String()))))
 			for i, h := range f.Headers {
 				shortest := shortestID
-				if name := h.Name.String(); slices.Contains(idHeaders, name) || namesSomething(name) || name == "reply-to" || name == "receipt-id" {
+				if name := h.Name.String(); slices.Contains(idHeaders, name) || monitor.NamesSomething(name) || name == "reply-to" || name == "receipt-id" {
 					shortest = 1
 				}
 				if f.Headers[i].Value = scenario.Literal(withoutIDs(h.Value.String(), shortest)); strings.HasPrefix(h.Value.String(), "{now") {

@@ -1,6 +1,7 @@
 package recording
 
 import (
+	"maps"
 	"regexp"
 	"slices"
 	"strconv"
@@ -8,6 +9,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/stomptest/internal/codec"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 )
 
 // A scenario expects what the application got, and nothing else. That is right only where the frames decide the outcome. This file
@@ -52,7 +54,7 @@ func (s *subscription) browses() bool { return s.frame().Get("browser") == "true
 // identity is what a SUBSCRIBE names besides its destination, such as a durable subscription or a group.
 func (s *subscription) identity() (identity string) {
 	for _, h := range s.frame().Headers {
-		if namesSomething(h.Name) {
+		if monitor.NamesSomething(h.Name) {
 			identity += h.Name + ":" + h.Value + "\n"
 		}
 	}
@@ -88,10 +90,16 @@ type view struct {
 	frames map[*subscription]*codec.Frame
 	routes map[[2]*destination]bool
 	shared map[[2]*subscription]bool // both have got a copy of one message
+
+	preferred map[[2]*subscription]bool // the answers of isPreferred so far
+	sticky    map[*destination]bool     // and those of groupsStick
 }
 
 func newView(c *conversation) *view {
-	v := &view{c, map[*subscription][]*delivery{}, map[*subscription]*codec.Frame{}, map[[2]*destination]bool{}, map[[2]*subscription]bool{}}
+	v := &view{
+		conversation: c, got: map[*subscription][]*delivery{}, frames: map[*subscription]*codec.Frame{}, routes: map[[2]*destination]bool{},
+		shared: map[[2]*subscription]bool{}, preferred: map[[2]*subscription]bool{}, sticky: map[*destination]bool{},
+	}
 	for _, m := range c.messages {
 		for i, d := range m.deliveries {
 			s := d.subscription
@@ -161,8 +169,13 @@ func (v *view) lifetimes(m *message) (all []time.Duration) {
 // dropDoubtful drops the messages whose fate a replay could not repeat.
 func (r *Recorder) dropDoubtful(c *conversation) {
 	v := newView(c)
+	alike := v.givenBack()
 	for _, m := range c.messages {
-		if why, doubtful := v.doubt(m); doubtful {
+		why, doubtful := v.doubt(m)
+		if !doubtful && m.common && alike[sameText{m.destination, m.body.hash}] {
+			why, doubtful = indistinct, true
+		}
+		if doubtful {
 			m.dropped = true
 			r.leftOut[why]++
 		}
@@ -171,7 +184,7 @@ func (r *Recorder) dropDoubtful(c *conversation) {
 		// Only its request tells a replay the name that the broker has made up.
 		if !m.dropped && brokerNamed.MatchString(m.destination.name) && !m.fromOutside() && (m.request == nil || m.request.message.dropped) {
 			m.dropped = true
-			r.leftOut[repeatedMessage]++
+			r.leftOut[whyUnanswerable(m)]++
 		}
 	}
 	c.messages = slices.DeleteFunc(c.messages, func(m *message) bool { return m.dropped })
@@ -182,11 +195,78 @@ func (r *Recorder) dropDoubtful(c *conversation) {
 	}
 }
 
+// whyUnanswerable returns the omission of a reply whose request is not kept.
+func whyUnanswerable(reply *message) omission {
+	if reply.request == nil {
+		return unexplained
+	}
+	return repeatedMessage // the request has its own reason
+}
+
+// sameText is what equal messages share.
+type sameText struct {
+	destination *destination
+	body        uint64
+}
+
+// givenBack returns the equal messages of which a consumer has left some to another. Nothing tells in a play which those are.
+func (v *view) givenBack() map[sameText]bool {
+	given, deliveries := map[sameText]bool{}, map[sameText]map[*subscription]bool{}
+	counts := map[sameText]int{}
+	for _, m := range v.messages {
+		key := sameText{m.destination, m.body.hash}
+		if counts[key]++; deliveries[key] == nil {
+			deliveries[key] = map[*subscription]bool{}
+		}
+		for _, d := range m.deliveries {
+			deliveries[key][d.subscription] = true
+			given[key] = given[key] || d.subscription.mode != "" && d.settlement == nil
+		}
+	}
+	maps.DeleteFunc(given, func(key sameText, _ bool) bool { return counts[key] < 2 || len(deliveries[key]) < 2 })
+	return given
+}
+
+// readsBodies matches the selectors that look at the body of a message.
+var readsBodies = regexp.MustCompile(`(?i)\b(xpath|xquery)\s*'`)
+
+// isReadByBroker reports whether a filler in place of the body would change what becomes of a message.
+func (v *view) isReadByBroker(m *message) bool {
+	reads := func(f *codec.Frame) bool {
+		return f.Get("transformation") != "" || readsBodies.MatchString(f.Get("selector"))
+	}
+	return m.body.text == "" && m.body.size > 0 &&
+		(reads(m.frame()) || slices.ContainsFunc(v.subscriptions, func(s *subscription) bool { return v.reaches(m, s) && reads(v.frames[s]) }))
+}
+
+// ofServerCode matches the destinations that Spring hands to the application's controllers, or resolves by the user of a session.
+var ofServerCode = regexp.MustCompile(`^/(app|user)/`)
+
+// dropForServerCode drops the traffic on such destinations, unless a message has shown one to be an ordinary queue or topic.
+func (r *Recorder) dropForServerCode(c *conversation) {
+	ordinary := map[*destination]bool{}
+	for _, m := range c.messages {
+		ordinary[m.destination] = ordinary[m.destination] || !m.fromOutside() && len(m.deliveries) > 0 && m.first.subscription.destination == m.destination
+	}
+	drops := func(d *destination) bool { return ofServerCode.MatchString(d.name) && !ordinary[d] }
+	before := len(c.messages) + len(c.subscriptions)
+	c.messages = slices.DeleteFunc(c.messages, func(m *message) bool {
+		m.dropped = drops(m.destination) || slices.ContainsFunc(m.deliveries, func(d *delivery) bool { return drops(d.subscription.destination) })
+		return m.dropped
+	})
+	c.subscriptions = slices.DeleteFunc(c.subscriptions, func(s *subscription) bool { return drops(s.destination) })
+	if n := before - len(c.messages) - len(c.subscriptions); n > 0 {
+		r.leftOut[forServerCode] += n
+	}
+}
+
 func (v *view) doubt(m *message) (why omission, doubtful bool) {
 	lostWithBacklog := len(m.deliveries) == 0 && m.backlog != nil && (m.backlog.incomplete || m.destination.overlooked)
 	switch {
 	case m.partial, lostWithBacklog && !v.isFiltered(m):
-		return repeatedMessage, true
+		return m.whyPartial(), true
+	case v.isReadByBroker(m):
+		return bodyIsRead, true
 	case v.takesTooLong(m):
 		return tooSlow, true
 	case v.isUnfinished(m):

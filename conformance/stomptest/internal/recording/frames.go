@@ -3,6 +3,7 @@ package recording
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,18 +11,26 @@ import (
 
 	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/stomptest/internal/codec"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 )
 
 // verbatim are the headers whose values are words of the protocol, even if a login is spelt like one.
 var verbatim = []string{"ack", "accept-version", "heart-beat", "content-type", "content-length"}
 
+// deduplicating matches the headers by which a broker drops a message that it has had. A value has to be new in each play, also with
+// real names.
+var deduplicating = regexp.MustCompile(`(?i)dupl_id|dedup.*(id|header)$`)
+
 // frame writes a client's frame, which has passed at that time.
 func (w *writer) frame(f *codec.Frame, at time.Time) scenario.Frame {
 	written := scenario.Frame{Command: f.Command}
 	for _, h := range f.Headers {
-		// The player counts a body. RabbitMQ holds user-id against the login, which a replay may not share.
-		if h.Name != "content-length" && (h.Name != "user-id" || !slices.Contains(w.disguise.secrets, h.Value)) {
-			written.Headers = append(written.Headers, scenario.Header{Name: scenario.Literal(w.disguise.text(h.Name)), Value: w.value(h, at)})
+		switch {
+		case h.Name == "content-length": // the player counts a body
+		case h.Name == "user-id":
+			w.drop(f.Command, h.Name, true) // RabbitMQ holds it against the login, which a play may not share
+		default:
+			written.Headers = append(written.Headers, scenario.Header{Name: scenario.Literal(h.Name), Value: w.value(h, at)})
 		}
 	}
 	return written
@@ -34,10 +43,12 @@ func (w *writer) value(h codec.Header, at time.Time) scenario.Text {
 		return scenario.Literal(h.Value)
 	case h.Name == "destination" || h.Name == "reply-to" || h.Name == "JMSReplyTo":
 		return w.names.destination(h.Value, w.disguise.text)
-	case namesSomething(h.Name) && h.Value != "":
+	case monitor.NamesSomething(h.Name) && h.Value != "":
 		return w.names.name(h.Value, w.disguise.text)
-	case namesCredential(h.Name) && h.Value != "":
+	case monitor.NamesCredential(h.Name) && h.Value != "":
 		return scenario.Literal(w.disguise.word(h.Value))
+	case deduplicating.MatchString(h.Name) && h.Value != "":
+		return scenario.Text{{Literal: w.disguise.text(h.Value)}, {Name: "unique"}}
 	case isTime && (isOption(h.Name) || aboutTime.MatchString(h.Name)):
 		return scenario.FromNow(offset.Round(10 * time.Millisecond))
 	}
@@ -50,8 +61,23 @@ func absent(name string) scenario.Header {
 
 func (w *writer) connect(c *connection) scenario.Frame {
 	f := w.frame(c.connect, c.opened.at)
-	if _, offers := c.connect.Lookup("accept-version"); !offers {
-		f.Headers = append(f.Headers, absent("accept-version"))
+	for _, name := range []string{"accept-version", "host"} {
+		if _, given := c.connect.Lookup(name); !given {
+			f.Headers = append(f.Headers, absent(name))
+		}
+	}
+	// Some hosted brokers name the virtual host after the login.
+	if f.Get("host") != c.connect.Get("host") {
+		f.Remove("host")
+		w.drop("CONNECT", "host", true)
+	}
+	for _, name := range c.withheld {
+		w.drop("CONNECT", name, name == "login" || name == "passcode" || name == "receipt")
+	}
+	for _, name := range c.connected {
+		if !slices.Contains([]string{"version", "heart-beat", "server"}, name) {
+			w.noteAdded(name)
+		}
 	}
 	return f
 }
@@ -93,23 +119,44 @@ func (w *writer) body(m *message) scenario.Text {
 	return w.fillers[key]
 }
 
-// pattern returns what the application may have read of a delivery: the body, and the headers that its producer meant for it.
+// pattern returns what the application may have read of a delivery: the body, and each header that has come from its producer.
 func (w *writer) pattern(d *delivery, on []*subscription) scenario.Frame {
-	f, got := scenario.Frame{Command: "MESSAGE", Body: w.body(d.message)}, d.frame()
+	f, sent := scenario.Frame{Command: "MESSAGE", Body: w.body(d.message)}, w.sent(d.message)
 	if w.needsID(d.subscription) && !slices.ContainsFunc(on, func(s *subscription) bool { return s.id != d.subscription.id }) {
 		f.Set("subscription", w.id(d.subscription))
 	}
-	for _, h := range w.sent(d.message).Headers {
-		switch value, present := got.Lookup(h.Name); {
-		case h.Name == "reply-to" && present:
-			f.Headers = append(f.Headers, scenario.Header{Name: scenario.Literal(h.Name), Any: true})
-		case value == h.Value && present && !isOption(h.Name) && f.Value(h.Name) == nil:
-			if written := w.value(h, d.message.send.at); !slices.ContainsFunc(written, func(p scenario.Part) bool { return p.Name != "" }) {
-				f.Set(w.disguise.text(h.Name), written)
+	for _, h := range d.frame().Headers {
+		value, wasSent := sent.Lookup(h.Name)
+		switch {
+		case slices.Contains([]string{"subscription", "message-id", "ack"}, h.Name):
+		case slices.ContainsFunc(f.Headers, func(o scenario.Header) bool { return o.Name.String() == h.Name }):
+		case !wasSent || slices.Contains(notPassedOn, h.Name) || d.message.fromOutside() && isOption(h.Name) && h.Name != "reply-to":
+			if h.Name != "destination" && h.Name != "content-length" {
+				w.noteAdded(h.Name)
 			}
+		default:
+			f.Headers = append(f.Headers, w.expectedHeader(d, h, value))
 		}
 	}
 	return f
+}
+
+// notPassedOn are the headers of a SEND that are only for the broker, even if one repeats them.
+var notPassedOn = []string{"receipt", "transaction", "user-id"}
+
+// expectedHeader returns the pattern of a header that was sent with some value, and has come as got. A value that the broker or the clock
+// makes may be any.
+func (w *writer) expectedHeader(d *delivery, got codec.Header, sent string) scenario.Header {
+	h := scenario.Header{Name: scenario.Literal(got.Name), Any: true}
+	isMadeUp := got.Name == "reply-to" && strings.HasPrefix(sent, "/temp-") || got.Name == "destination" && d.message.request != nil
+	if got.Value != sent || isMadeUp || got.Name == "content-length" {
+		return h
+	}
+	value := w.value(got, d.message.send.at)
+	if _, isTime := scenario.Offset(value[0].Name); !isTime {
+		h.Value, h.Any = value, false
+	}
+	return h
 }
 
 // needsID reports whether the connection of a subscription has another.

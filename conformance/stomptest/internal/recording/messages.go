@@ -120,6 +120,9 @@ func (t *tap) deliver(f *codec.Frame) {
 		t.passBy(s, hash)
 		return
 	}
+	if !s.served.happened() {
+		s.served = moment{r.frames + 1, f.At}
+	}
 	m := r.match(s, f, hash)
 	if m == nil {
 		from := r.destination(f.Get("destination"))
@@ -156,12 +159,25 @@ func (t *tap) deliver(f *codec.Frame) {
 
 // passBy takes a MESSAGE that no step is written for, as one that has crossed a DISCONNECT. If that consumes it, it is left out.
 func (t *tap) passBy(s *subscription, hash uint64) {
-	if s != nil && !s.surplus && s.mode != "" {
+	isLate := s == nil || !s.surplus
+	if isLate {
+		t.r.leftOut[late]++
+		t.forgets = true
+	}
+	if s != nil && isLate && s.mode != "" {
 		return // it is not acknowledged any more, and so stays on the broker
 	}
 	if m := t.r.byBody[hash].nextUndelivered(); m != nil && !m.destination.isTopic() {
-		m.partial = true
+		m.partial, m.crossed = true, isLate
 	}
+}
+
+// whyPartial returns the omission of a message that lacks some of its deliveries.
+func (m *message) whyPartial() omission {
+	if m.crossed {
+		return raced
+	}
+	return repeatedMessage
 }
 
 func (t *tap) awaitSettlement(d *delivery, f *codec.Frame) {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance/internal/scenario"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 )
 
 var (
@@ -16,11 +17,7 @@ var (
 	// A broker makes these up for the temporary queue of a client.
 	brokerNamed = regexp.MustCompile(`^/(reply-queue|remote-temp-queue|remote-temp-topic)/`)
 	wildcard    = regexp.MustCompile(`[*#>]`)
-	naming      = regexp.MustCompile(`(?i)^(client-?id|x-dead-letter-routing-key)$|(queue|subscription|subscriber)[-_.]?name$`)
 )
-
-// namesSomething reports whether the value of a header names a queue, a subscription or a client on the broker.
-func namesSomething(header string) bool { return naming.MatchString(header) }
 
 // isTopic and isQueue go by the name and by what was seen. A name may be neither.
 func (d *destination) isTopic() bool {
@@ -87,7 +84,7 @@ func (n *names) declare(destination string, e *event) {
 		n.declared[name] = true
 	}
 	for _, h := range e.frame().Headers {
-		if namesSomething(h.Name) {
+		if monitor.NamesSomething(h.Name) {
 			n.declared[h.Value], n.within[h.Value] = true, ""
 		}
 	}
@@ -96,14 +93,18 @@ func (n *names) declare(destination string, e *event) {
 // keepRoute sees to it that what is sent to one destination still reaches a subscription to another.
 func (n *names) keepRoute(from, to string) {
 	_, received, _ := ownPart(to)
-	_, namedByHeader := n.within[received]
+	_, receivedIsBelow := n.rootOf(received)
+	inner, isKnown := n.within[received]
+	namedByHeader := isKnown && inner == ""
 	for part := range strings.SplitSeq(from, ",") {
 		_, sent, _ := ownPart(part)
 		root, isBelow := n.rootOf(sent)
 		switch {
-		case namedByHeader, isBelow && strings.Contains(to, root) && wildcard.MatchString(to) && strings.HasPrefix(received, root):
+		case sent == received, namedByHeader, isBelow && strings.Contains(to, root) && wildcard.MatchString(to) && strings.HasPrefix(received, root):
 			return
-		case strings.HasSuffix(received, sent), strings.HasSuffix(sent, received), strings.Contains(to, sent+"::"), strings.Contains(to, sent+","):
+		case receivedIsBelow:
+			// Its level of {fresh} would part it from the name that was sent to, as in a pattern over virtual topics.
+		case strings.Contains(to, sent+"::"), strings.Contains(to, sent+","), !isBelow && strings.HasSuffix(sent, received):
 			return
 		case strings.Contains(received, sent):
 			n.within[received] = sent
@@ -157,8 +158,8 @@ func (n *names) name(name string, hide func(string) string) scenario.Text {
 	case isBelow:
 		before, after = root, name[len(root)-1:]
 	case inner != "":
-		at := strings.Index(name, inner) + len(inner)
-		before, after = name[:at], name[at:]
+		before, after, _ = strings.Cut(name, inner)
+		return slices.Concat(scenario.Literal(hide(before)), n.name(inner, hide), scenario.Literal(hide(after)))
 	}
 	return scenario.Text{{Literal: hide(before)}, {Name: scenario.Fresh}, {Literal: hide(after)}}
 }

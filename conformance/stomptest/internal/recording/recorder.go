@@ -20,6 +20,8 @@ type Recorder struct {
 	shapes   shapes
 	secrets  secrets
 	leftOut  leftOut
+	seen     census
+	settings map[string]bool // the values of the headers that are kept of CONNECT
 
 	connections   []*connection
 	subscriptions []*subscription
@@ -35,7 +37,7 @@ type Recorder struct {
 func New(bodies bool) *Recorder {
 	return &Recorder{
 		bodies: bodies, shapes: newShapes(), leftOut: leftOut{}, destinations: map[string]*destination{}, byBody: map[uint64]chain{},
-		requests: map[string][]*delivery{},
+		settings: map[string]bool{}, requests: map[string][]*delivery{},
 	}
 }
 
@@ -46,7 +48,14 @@ func (r *Recorder) Open() monitor.Tap { return &tap{r: r} }
 type tap struct {
 	r *Recorder
 	*connection
+	overWebSocket bool
 }
+
+// OverWebSocket takes the transport of the connection.
+func (t *tap) OverWebSocket() { t.overWebSocket = true }
+
+// Malformed takes a frame that cannot be read.
+func (t *tap) Malformed() { t.r.leftOut[unknownCommand]++ }
 
 func (r *Recorder) next(at time.Time) moment {
 	r.frames++
@@ -56,15 +65,20 @@ func (r *Recorder) next(at time.Time) moment {
 
 // Frame takes a frame, and keeps no reference to it.
 func (t *tap) Frame(side conformance.Side, f *codec.Frame) {
+	t.r.seen.add(f.Command, 1)
 	switch {
 	case t.connection == nil && (f.Command == "CONNECT" || f.Command == "STOMP"):
 		t.open(f)
-	case t.connection == nil || t.ended.happened():
+	case t.connection == nil:
+		t.r.leftOut[stray]++
+	case t.ended.happened():
 		return
 	case side == conformance.ServerSide:
 		t.fromBroker(f)
 	case t.disconnect == nil:
 		t.fromClient(f)
+	default:
+		t.r.leftOut[stray]++
 	}
 	if t.r.load >= t.r.kept+2*window {
 		t.r.thin()
@@ -85,26 +99,36 @@ func (t *tap) Ended(by conformance.Side, how conformance.Ending, at time.Time, w
 
 func (t *tap) end(at time.Time) {
 	t.ended = t.r.next(at)
+	if t.disconnect == nil {
+		t.heard(at)
+	}
 	for id := range t.subscriptions {
 		t.remove(id)
 	}
 	t.subscriptions, t.transactions, t.receipts, t.unsettled = nil, nil, nil, nil
 }
 
-// keptInConnect are the headers of a CONNECT that are no credentials. The profile supplies host.
-var keptInConnect = []string{"accept-version", "heart-beat", "client-id"}
-
 func (t *tap) open(f *codec.Frame) {
 	connect := codec.NewFrame(strings.Clone(f.Command))
+	var withheld []string
 	for _, h := range f.Headers {
-		if slices.Contains(keptInConnect, h.Name) {
-			connect.With(strings.Clone(h.Name), strings.Clone(h.Value))
-		} else if h.Name != "host" && h.Name != "content-length" && h.Name != "receipt" {
-			t.r.secrets.add(h.Value)
+		name, value := strings.Clone(h.Name), strings.Clone(h.Value)
+		switch {
+		case name == "receipt":
+			withheld = append(withheld, name)
+		case !monitor.IsSetting(name, value):
+			withheld = append(withheld, name)
+			t.r.secrets.add(value)
+		default:
+			// The watch masks whatever a CONNECT has under a name that STOMP does not define.
+			if connect.With(name, value); name != "host" && name != "client-id" && len(t.r.settings) < mostSecrets {
+				t.r.settings[value] = true
+			}
 		}
 	}
 	t.connection = &connection{
-		opened: t.r.next(f.At), connect: connect, shape: t.r.shapes.of(connect), subscriptions: map[string]*subscription{},
+		opened: t.r.next(f.At), connect: connect, withheld: withheld, webSocket: t.overWebSocket, spoke: f.At,
+		shape: t.r.shapes.of(connect), subscriptions: map[string]*subscription{},
 		transactions: map[string]*transaction{}, receipts: map[string]*event{}, unsettled: map[string]*delivery{},
 	}
 	t.r.connections = append(t.r.connections, t.connection)
@@ -125,6 +149,9 @@ func (t *tap) fill(e *event, f *codec.Frame) *event {
 }
 
 func (t *tap) fromClient(f *codec.Frame) {
+	if t.heard(f.At); len(t.transactions) > 0 {
+		t.pipelines = t.pipelines || t.awaitsStagedReceipt()
+	}
 	t.latest = nil
 	switch f.Command {
 	case "SEND":
@@ -143,18 +170,35 @@ func (t *tap) fromClient(f *codec.Frame) {
 		if tx := t.transactions[f.Get("transaction")]; tx != nil {
 			tx.end, tx.commits = t.fill(new(event), f), f.Command == "COMMIT"
 			delete(t.transactions, f.Get("transaction"))
+		} else {
+			t.r.leftOut[stray]++
 		}
 	case "DISCONNECT":
 		t.disconnect = t.fill(new(event), f)
 	default:
-		t.r.leftOut[unknownCommand]++
+		t.r.leftOut[stray]++
 	}
+}
+
+// awaitsStagedReceipt reports whether the latest frame is in a transaction, and has asked for a RECEIPT that has not come yet.
+func (t *tap) awaitsStagedReceipt() bool {
+	e := t.latest
+	return e != nil && !e.receipted.happened() && len(t.receipts) > 0 && isStaged(e.frame()) && t.receipts[e.frame().Get("receipt")] == e
+}
+
+// isStaged reports whether a frame takes effect only with its transaction.
+func isStaged(f *codec.Frame) bool {
+	return f.Get("transaction") != "" && (f.Command == "SEND" || f.Command == "ACK" || f.Command == "NACK")
 }
 
 func (t *tap) fromBroker(f *codec.Frame) {
 	switch f.Command {
 	case "CONNECTED":
 		t.version = strings.Clone(cmp.Or(f.Get("version"), "1.0"))
+		t.beats = sendsBeats(t.connect, f)
+		for _, h := range f.Headers {
+			t.connected = append(t.connected, strings.Clone(h.Name))
+		}
 		t.r.software = cmp.Or(t.r.software, strings.Clone(f.Get("server")))
 	case "MESSAGE":
 		t.deliver(f)
@@ -205,6 +249,7 @@ func (t *tap) subscribe(f *codec.Frame) {
 	t.remove(cmp.Or(s.id, s.destination.name))
 	t.subscriptions[cmp.Or(s.id, s.destination.name)] = s
 	if s.surplus {
+		t.forgets = true
 		t.r.leftOut[repeatedSubscription]++
 		return
 	}
@@ -244,6 +289,9 @@ func (t *tap) settle(f *codec.Frame) {
 	s := &settlement{rejects: f.Command == "NACK", transaction: t.transactionOf(f), shape: t.r.shapes.of(f)}
 	t.fill(&s.event, f)
 	if named == nil {
+		if !t.forgets {
+			t.r.leftOut[stray]++
+		}
 		return
 	}
 	sub, covered := named.subscription, []*delivery{named}

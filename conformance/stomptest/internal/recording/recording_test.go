@@ -74,7 +74,10 @@ func (x *traffic) text() (text string) {
 		}
 		text += sc.Format()
 	}
-	return text + strings.Join(leftOut, "\n")
+	for _, o := range leftOut {
+		text += o.Text + "\n"
+	}
+	return text
 }
 
 func TestCredentialsNeverEnterARecordingAndBodiesOnlyOnRequest(t *testing.T) {
@@ -161,5 +164,80 @@ func TestSavingChangesNoFileAndRepeatsNoConversation(t *testing.T) {
 	same, other := save(""), save("priority:9\n")
 	if data, _ = os.ReadFile(first); len(same) != 1 || len(other) != 2 || string(data) != edited {
 		t.Errorf("%v, then %v; the first has\n%s", same, other, data)
+	}
+}
+
+func TestOnlyASecretThatIsNoOrdinaryWordIsReplacedElsewhere(t *testing.T) {
+	x := newTraffic(t, false)
+	x.connect("login:billing\npasscode:activemq\nexclusive:False\nx-dead-letter-routing-key:q7x2k9.dead\ncsrf:T0x9Qk2ab\n")
+	to := x.connect("")
+	x.write(to, conformance.ClientSide, "SUBSCRIBE\nid:1\ndestination:/exchange/billing/eur\nactivemq.prefetchSize:1\nexclusive:False\n\n")
+	x.relay(x.connect(""), to, "/exchange/billing/eur", "queue:q7x2k9.dead\nT0x9Qk2ab-seen:yes\nnote:T0x9Qk2ab\n", "hello")
+	// The watch takes every value of a CONNECT for a secret.
+	all, _ := x.Finish(strings.NewReplacer("billing", "*******", "False", "*****", "q7x2k9.dead", "***********").Replace)
+	var text string
+	for _, sc := range all {
+		text += sc.Format()
+	}
+	for _, want := range []string{
+		"/exchange/billing/eur", "activemq.prefetchSize:1 exclusive:False", "queue:q7x2k9.dead", "T0x9Qk2ab-seen:yes note:xxxxxxxx1",
+		"1 secret that recurs", "the header csrf of CONNECT, which may hold a secret\"\n",
+	} {
+		if !strings.Contains(text, want) {
+			t.Errorf("no %s in\n%s", want, text)
+		}
+	}
+}
+
+func TestALongPauseIsLeftOutAloudEvenIfTheFolderHasTheSameSteps(t *testing.T) {
+	dir := t.TempDir()
+	for _, pause := range []time.Duration{0, 70 * time.Second, 80 * time.Second} {
+		x := newTraffic(t, false)
+		x.now = x.now.Add(-pause - 2*time.Second)
+		to := x.subscriber("/queue/a")
+		x.now = x.now.Add(pause)
+		x.relay(x.connect(""), to, "/queue/a", "", "hello")
+		if _, err := x.Save(dir, asItIs); err != nil {
+			t.Fatal(err)
+		}
+	}
+	files, _ := filepath.Glob(filepath.Join(dir, "*"))
+	paused, _ := os.ReadFile(filepath.Join(dir, "a-2.stomp"))
+	if len(files) != 2 || !strings.Contains(string(paused), "left-out \"a pause of 71 s, in which a connection sent no frame and no heart-beat\"\n") {
+		t.Errorf("%v; the second has\n%s", files, paused)
+	}
+}
+
+func TestANameOrABodyKeepsItsMeaningOrIsLeftOut(t *testing.T) {
+	for name, c := range map[string]struct{ subscribe, sent, headers, want, unwanted string }{
+		"a controller":      {"/topic/chat", "/app/chat", "", "1 message or subscription under /app/", "/app/chat"},
+		"a user's queue":    {"/user/queue/x", "/user/bob/queue/x", "", "2 messages or subscriptions under /app/", "/queue/x"},
+		"a queue under app": {"/app/jobs", "/app/jobs", "", "SEND destination:/app/jobs{fresh}", "under /app/"},
+		"a virtual topic":   {"/queue/Consumer.A.VirtualTopic.x", "/topic/VirtualTopic.x", "", "Consumer.A.VirtualTopic.x{fresh}", "{fresh}{fresh}"},
+		"a pattern of them": {"/queue/Consumer.*.VirtualTopic.x", "/topic/VirtualTopic.x", "", "SUBSCRIBE id:1 destination:/queue/Consumer.*.VirtualTopic.x\n", "{fresh}.*"},
+		"a duplicate id":    {"/queue/a", "/queue/a", "_AMQ_DUPL_ID:7\n", "_AMQ_DUPL_ID:7{unique}", "_AMQ_DUPL_ID:7 "},
+		"an XPATH selector": {"/queue/a\nselector:XPATH '//urgent'", "/queue/a", "", "1 message whose body a selector", "> SEND"},
+	} {
+		x := newTraffic(t, false)
+		to, from := x.subscriber(c.subscribe), x.connect("")
+		x.relay(from, to, c.sent, c.headers, "hello")
+		if text := x.text(); !strings.Contains(text, c.want) || strings.Contains(text, c.unwanted) {
+			t.Errorf("%s: want %s, and no %s, in\n%s", name, c.want, c.unwanted, text)
+		}
+	}
+}
+
+func TestAFrameThatNoStepCanStandForIsCounted(t *testing.T) {
+	x := newTraffic(t, false)
+	to := x.subscriber("/queue/a")
+	x.relay(x.connect(""), to, "/queue/a", "", "hello")
+	for _, frame := range []string{"ACK\nid:1\n\n", "COMMIT\ntransaction:none\n\n", "BOGUS\n\n"} {
+		x.write(to, conformance.ClientSide, frame)
+	}
+	text := x.text()
+	for _, want := range []string{"1 frame with a malformed head", "2 frames outside a session, or about", "these frames in all: 1 ACK, 1 COMMIT\n"} {
+		if !strings.Contains(text, want) {
+			t.Errorf("no %s in\n%s", want, text)
+		}
 	}
 }

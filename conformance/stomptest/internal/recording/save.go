@@ -6,10 +6,10 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/dustin/go-humanize/english"
-
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/input"
 	"github.com/assay/assay/conformance/internal/scenario"
@@ -19,10 +19,17 @@ import (
 func (r *Recorder) Save(dir string, mask func(string) string) (notes []conformance.Note, err error) {
 	all, leftOut := r.Finish(mask)
 	known := shapesIn(dir)
-	var added []string
+	var added, lines []string
 	for _, sc := range all {
-		if known[Shape(sc)] {
+		for _, o := range sc.Recording.LeftOut {
+			lines = append(lines, o.Text)
+		}
+		// A file that says that it is whole does not stand for the same traffic with a long pause.
+		if onlyWhole, has := known[Shape(sc)]; has && (isWhole(sc) || !onlyWhole) {
 			continue
+		}
+		if added == nil {
+			sc.Recording.LeftOut = append(sc.Recording.LeftOut, leftOut...)
 		}
 		name, err := create(dir, sc)
 		if err != nil {
@@ -39,13 +46,19 @@ func (r *Recorder) Save(dir string, mask func(string) string) (notes []conforman
 		text += fmt.Sprintf("; the folder had %d already", n)
 	}
 	notes = append(notes, conformance.Note{Key: "recorded", Value: text})
-	for _, line := range leftOut {
-		notes = append(notes, conformance.Note{Key: "left out", Value: line})
+	for _, o := range leftOut {
+		lines = append(lines, o.Text)
+	}
+	for i, line := range lines {
+		if !slices.Contains(lines[:i], line) {
+			notes = append(notes, conformance.Note{Key: "left out", Value: line})
+		}
 	}
 	return notes, nil
 }
 
-// shapesIn passes over a file that it cannot read, which then only keeps its name. Playing the folder reports it.
+// shapesIn returns for each shape whether all its recordings are whole. It passes over a file that it cannot read, which then only keeps
+// its name. Playing the folder reports that.
 func shapesIn(dir string) map[string]bool {
 	known := map[string]bool{}
 	entries, _ := os.ReadDir(dir)
@@ -56,7 +69,8 @@ func shapesIn(dir string) map[string]bool {
 		data, _ := input.ReadFile(filepath.Join(dir, entry.Name()), scenario.MaxFileSize)
 		scenarios, _ := scenario.Parse(entry.Name(), data, scenario.Vocabulary{})
 		for _, sc := range scenarios {
-			known[Shape(sc)] = true
+			whole, has := known[Shape(sc)]
+			known[Shape(sc)] = isWhole(sc) && (whole || !has)
 		}
 	}
 	return known

@@ -1,9 +1,11 @@
 package recording
 
 import (
+	"iter"
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"github.com/assay/assay/conformance/internal/mask"
 )
@@ -21,7 +23,7 @@ const (
 func (s *secrets) add(value string) {
 	_, credential, _ := strings.Cut(value, " ") // as in "Bearer TOKEN"
 	for _, secret := range []string{value, credential} {
-		if len(secret) >= shortestSecret && !slices.Contains(*s, secret) && secret != "true" && secret != "false" {
+		if len(secret) >= shortestSecret && !slices.Contains(*s, secret) && !isOrdinary(secret) {
 			// The first ones stay: the traffic that is kept is mostly the earliest.
 			if len(*s) == mostSecrets {
 				*s = slices.Delete(*s, mostSecrets/2, mostSecrets/2+1)
@@ -31,15 +33,21 @@ func (s *secrets) add(value string) {
 	}
 }
 
-func namesCredential(header string) bool {
-	return !namesSomething(header) && mask.Find(header+"=x") != nil
-}
-
 // A disguise replaces each secret by a word of its own, of the same length. Destinations and selectors then still match each other.
 type disguise struct {
 	secrets
-	mask  func(string) string // turns each byte of the other secrets into *
-	words map[string]string
+	mask     func(string) string // turns each byte of the other secrets into *
+	settings map[string]bool     // texts that mask takes for secrets, and that are none
+	words    map[string]string
+	recurred map[string]bool // the secrets that were met outside their own place
+}
+
+// isOrdinary reports whether a secret is one ordinary word or number, as the login billing is. Elsewhere that word has its own meaning,
+// and tells nothing of the secret.
+func isOrdinary(secret string) bool {
+	const longest = 15
+	oneWord := !strings.ContainsFunc(secret, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+	return oneWord && len(secret) <= longest && mask.Ordinary(secret)
 }
 
 func (d *disguise) word(secret string) string {
@@ -52,9 +60,14 @@ func (d *disguise) word(secret string) string {
 
 func (d *disguise) text(text string) string {
 	hidden := make([]bool, len(text))
-	for _, masked := range []string{d.mask(text), mask.Found(text)} {
-		for i := range min(len(text), len(masked)) {
-			hidden[i] = hidden[i] || masked[i] != text[i]
+	for from, to := range stretches(text, d.mask(text)) {
+		for i := from; i < to && !isOrdinary(text[from:to]) && !d.settings[text[from:to]]; i++ {
+			hidden[i] = true
+		}
+	}
+	for from, to := range stretches(text, mask.Found(text)) {
+		for i := from; i < to; i++ {
+			hidden[i] = true
 		}
 	}
 	for _, secret := range d.secrets {
@@ -77,10 +90,27 @@ func (d *disguise) text(text string) string {
 		}
 		if hidden[at] {
 			b.WriteString(d.word(text[at:end]))
+			d.recurred[text[at:end]] = true
 		} else {
 			b.WriteString(text[at:end])
 		}
 		at = end
 	}
 	return b.String()
+}
+
+// stretches yields the bounds of each run of bytes in which a masked text differs from the text.
+func stretches(text, masked string) iter.Seq2[int, int] {
+	return func(yield func(from, to int) bool) {
+		for from, n := 0, min(len(text), len(masked)); from < n; from++ {
+			to := from
+			for to < n && masked[to] != text[to] {
+				to++
+			}
+			if to > from && !yield(from, to) {
+				return
+			}
+			from = to
+		}
+	}
 }

@@ -13,13 +13,18 @@ import (
 // A writer makes the steps of one conversation.
 type writer struct {
 	*view
+	remarks
 	names    *names
 	disguise *disguise
 	fillers  map[string]scenario.Text
 	labels   map[*connection]string
 	captures map[any]string // of deliveries, and of the requests that an unwatched client has got
 	written  map[*event]bool
-	lines    []line
+	groups   map[group]string // the capture of the first message of each group that keeps to one consumer
+
+	transactions   map[*transaction]bool // that are written
+	withoutReceipt map[*event]bool       // written too
+	lines          []line
 }
 
 // A line is a step at its place in the traffic. Lines at one place keep the order in which they were added.
@@ -34,8 +39,10 @@ type line struct {
 
 func newWriter(c *conversation, d *disguise) *writer {
 	w := &writer{
-		view: newView(c), names: newNames(c), disguise: d, fillers: map[string]scenario.Text{}, labels: map[*connection]string{},
-		captures: map[any]string{}, written: map[*event]bool{},
+		view: newView(c), remarks: newRemarks(), groups: map[group]string{},
+		names: newNames(c), disguise: d, fillers: map[string]scenario.Text{}, labels: map[*connection]string{},
+		captures: map[any]string{}, written: map[*event]bool{}, transactions: map[*transaction]bool{},
+		withoutReceipt: map[*event]bool{},
 	}
 	for i, conn := range c.connections {
 		if w.labels[conn] = string(rune('a' + i%26)); i >= 26 {
@@ -72,7 +79,7 @@ func renumbered(steps []scenario.Step) []scenario.Step {
 			names[st.Capture] = fmt.Sprint("m", len(names)+1)
 			st.Capture = names[st.Capture]
 		}
-		st.Frame.Settles = names[st.Frame.Settles]
+		st.Frame.Settles, st.With = names[st.Frame.Settles], names[st.With]
 		for i, h := range st.Frame.Headers {
 			for _, capture := range st.Uses() {
 				if name := h.Value.String(); len(h.Value) == 1 && h.Value[0].Name != "" && len(name) > len(capture)+2 && name[1:len(capture)+2] == capture+"." {
@@ -111,9 +118,25 @@ func (w *writer) event(e *event, f scenario.Frame) *line {
 		if f.Command == "DISCONNECT" {
 			outcomes = append(outcomes, scenario.Outcome{Event: scenario.Closes})
 		}
-		w.add(placeOf(e.receipted), e.receipted.at, expecting(conn, scenario.Some, outcomes...))
+		w.add(w.placeOfReceipt(e), e.receipted.at, expecting(conn, scenario.Some, outcomes...))
 	}
 	return w.add(placeOf(e.moment), e.at, sending(conn, f))
+}
+
+// placeOfReceipt returns where the application needs a RECEIPT. Some brokers send those of a transaction only at its end, which makes
+// no difference to a client that does not wait for them.
+func (w *writer) placeOfReceipt(e *event) float64 {
+	place := placeOf(e.receipted)
+	if !e.conn.pipelines || !isStaged(e.frame()) {
+		return place
+	}
+	id := e.frame().Get("transaction")
+	for tx := range w.transactions {
+		if tx.begin.conn == e.conn && tx.end != nil && tx.begin.number < e.number && e.number < tx.end.number && tx.end.frame().Get("transaction") == id {
+			place = max(place, placeOf(tx.end.moment)+0.25)
+		}
+	}
+	return place
 }
 
 func (w *writer) plainEvent(e *event) *line { return w.event(e, w.frame(e.frame(), e.at)) }
@@ -121,6 +144,9 @@ func (w *writer) plainEvent(e *event) *line { return w.event(e, w.frame(e.frame(
 func (w *writer) connection(c *connection) {
 	conn := w.labels[c]
 	w.add(placeOf(c.opened), c.opened.at, sending(conn, w.connect(c)))
+	if c.cutOff && !w.written[c.refused] {
+		w.leftOut[cutOff]++
+	}
 	lingers := slices.ContainsFunc(w.subscriptions, func(s *subscription) bool { return s.conn == c && (c.disconnect == nil || mayWithhold(w.frames[s])) })
 	switch {
 	case w.written[c.refused]:
@@ -144,7 +170,8 @@ func (w *writer) connection(c *connection) {
 }
 
 func (w *writer) transaction(tx *transaction) {
-	if tx != nil && !w.written[&tx.begin] {
+	if tx != nil && !w.transactions[tx] {
+		w.transactions[tx] = true
 		if w.plainEvent(&tx.begin); tx.end != nil {
 			w.plainEvent(tx.end)
 		}
@@ -267,9 +294,17 @@ func (w *writer) deliveries(s *subscription) {
 			st.Quantity = scenario.Some
 		}
 		w.time(&st, d)
-		if d.settlement != nil || slices.ContainsFunc(w.messages, func(m *message) bool { return m.request == d }) {
+		g, sticks := w.groupOf(d)
+		if sticks = sticks && st.Or != nil; sticks {
+			st.With = w.groups[g]
+		}
+		if d.settlement != nil || sticks && st.With == "" || slices.ContainsFunc(w.messages, func(m *message) bool { return m.request == d }) {
 			st.Capture = w.capture(d)
 		}
+		if sticks && st.With == "" {
+			w.groups[g] = st.Capture
+		}
+		w.written[&d.event] = true
 		w.add(places[i], d.at, st)
 		coveredLater := slices.ContainsFunc(got[i+1:], func(later *delivery) bool { return later.settlement == d.settlement })
 		if d.settlement != nil && (mayReorder || !coveredLater) {
@@ -287,11 +322,15 @@ func (w *writer) settle(d *delivery, expectation scenario.Step, coveredLater boo
 		return
 	}
 	// Its RECEIPT would come on whichever connection has got the message.
-	f.Remove("receipt")
+	if f.Value("receipt") != nil {
+		f.Remove("receipt")
+		w.drop(f.Command, "receipt", true)
+	}
+	w.withoutReceipt[&s.event] = true
 	w.add(placeOf(s.moment), s.at, sending(expectation.Of, f)).step.Or = expectation.Or
 }
 
-// expected leaves out the deliveries that the application may never have looked at, since it left without settling them.
+// expected leaves out the deliveries that a broker need not make, since the consumer has not settled an earlier one or has a rival.
 func (w *writer) expected(s *subscription, competes bool) (got []*delivery) {
 	isFirst := true
 	for _, d := range w.got[s] {
@@ -300,8 +339,12 @@ func (w *writer) expected(s *subscription, competes bool) (got []*delivery) {
 			continue
 		}
 		returns := d != d.message.deliveries[len(d.message.deliveries)-1]
-		if w.tellsAddress(d) || !s.settles && !returns || isFirst && !competes && d.number < s.end().number && (returns || s.end().at.Sub(d.at) > raceWindow) {
+		if w.tellsAddress(d) || !s.settles && !returns || isFirst && !competes && d.number < s.end().number {
 			got = append(got, d)
+		} else if returns {
+			w.leftOut[unused]++
+		} else {
+			w.leftOut[abandoned]++
 		}
 		isFirst = false
 	}
@@ -335,7 +378,7 @@ func (w *writer) candidates(d *delivery, place float64) []*subscription {
 		}
 		own := w.frames[s].Get("selector")
 		return s.destination == d.subscription.destination && placeOf(s.moment) < place && s.end().number > until && w.compete(d.subscription, s) &&
-			(own == "" || own == selector || w.gotOneLike(s, d.message))
+			!w.isPreferred(d.subscription, s) && (own == "" || own == selector || w.gotOneLike(s, d.message))
 	})
 }
 

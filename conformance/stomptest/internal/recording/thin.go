@@ -25,7 +25,7 @@ func (m *message) weight() int { return 1 + (len(m.send.head)+len(m.first.head)+
 func (m *message) kind() uint64 {
 	kind := combine(m.shape, m.destination.shape, sizeClass(m.body.size), flag(m.body.size == 0), uint64(len(m.body.mark)), m.transaction.kind())
 	if c := m.send.conn; c != nil {
-		kind = combine(kind, c.shape, flag(c.refused == &m.send))
+		kind = combine(kind, c.kind(), flag(c.refused == &m.send))
 	}
 	var deliveries uint64
 	for _, d := range m.deliveries {
@@ -227,7 +227,7 @@ func (r *Recorder) dropRepeats(old int, last bool) {
 		taken, why := false, repeatedMessage
 		switch m := group[0]; {
 		case len(whole) == 1 && m.partial:
-			why = repeatedMessage
+			why = m.whyPartial()
 		case !last && m.backlog != nil && len(m.deliveries) == 0 && m.backlog == m.destination.backlog && len(waiting) < mostIdle/repeats:
 			// Nothing tells yet what becomes of this backlog.
 			waiting[m.backlog]++
@@ -291,7 +291,7 @@ func (r *Recorder) dropIdle(last bool) {
 	})
 	clear(counts)
 	r.connections = slices.DeleteFunc(r.connections, func(c *connection) bool {
-		return repeated(c.shape) && !needed[c] && (last || c.ended.happened())
+		return repeated(c.kind()) && !needed[c] && (last || c.ended.happened())
 	})
 }
 
@@ -317,6 +317,7 @@ func (r *Recorder) reindex() {
 	for _, c := range r.connections {
 		// The ACK of a dropped message still covers kept ones, so the latest are remembered.
 		full := len(c.unsettled) > 4*window
+		c.forgets = c.forgets || full
 		maps.DeleteFunc(c.unsettled, func(_ string, d *delivery) bool { return d.settlement != nil || full && d.message.dropped })
 	}
 	maps.DeleteFunc(r.requests, func(_ string, open []*delivery) bool {

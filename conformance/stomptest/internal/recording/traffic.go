@@ -38,7 +38,10 @@ func (e *event) frame() *codec.Frame {
 type connection struct {
 	opened     moment
 	connect    *codec.Frame // without its credentials
+	withheld   []string     // the names of those
+	connected  []string     // the names of the headers of CONNECTED
 	version    string       // empty until CONNECTED
+	webSocket  bool
 	shape      uint64
 	disconnect *event
 	ended      moment
@@ -46,6 +49,13 @@ type connection struct {
 	cutOff     bool   // by the broker, or by a fault that kept it from being read
 	refused    *event // by an ERROR
 	latest     *event // of the client's frames; nil if the recording has no step for it
+
+	beats bool          // the client sends heart-beats
+	spoke time.Time     // when the client sent its latest frame
+	pause time.Duration // the longest time in which it sent none
+
+	pipelines bool // it has gone on in a transaction without waiting for a RECEIPT
+	forgets   bool // some of its deliveries are not followed, so that an ACK may name one that is unknown
 
 	subscriptions map[string]*subscription
 	transactions  map[string]*transaction
@@ -84,6 +94,7 @@ type subscription struct {
 	outstanding int
 	uncovered   []*delivery // in client mode, where an ACK covers the earlier ones
 	latest      *message
+	served      moment // of its first MESSAGE
 }
 
 // end returns when the subscription has ended.
@@ -116,6 +127,7 @@ type message struct {
 	deliveries  []*delivery
 	sameBody    *message // the next
 	common      bool     // another message has its body
+	crossed     bool     // it was delivered as its consumer left
 	partial     bool     // some of its deliveries are not kept
 	dropped     bool
 
@@ -147,4 +159,14 @@ type settlement struct {
 // takesEffect reports whether the settlement removes its messages from the broker.
 func (s *settlement) takesEffect() bool {
 	return s != nil && !s.rejects && (s.transaction == nil || s.transaction.commits)
+}
+
+// heard notes that the client has sent a frame, or that its connection has ended.
+func (c *connection) heard(at time.Time) {
+	c.pause, c.spoke = max(c.pause, at.Sub(c.spoke)), at
+}
+
+// kind is the same for connections that a broker would treat alike.
+func (c *connection) kind() uint64 {
+	return combine(c.shape, flag(c.webSocket), flag(c.pause > longPause))
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/internal/suitedef"
 	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/spec"
 )
@@ -139,7 +140,9 @@ func Secrets(sc *scenario.Scenario) (secrets []string) {
 		}
 		connects := rawConnect.MatchString(text)
 		for _, line := range headerLine.FindAllStringSubmatch(text, -1) {
-			if name := line[1]; connects && !slices.Contains(notSecret, name) || mask.Find(name+"=x") != nil && name != "x-dead-letter-routing-key" {
+			name := line[1]
+			isSetting := slices.Contains(notSecret, name) || sc.Recording != nil && monitor.IsSetting(name, line[2])
+			if connects && !isSetting || mask.Find(name+"=x") != nil && name != "x-dead-letter-routing-key" {
 				secrets = append(secrets, mask.Configured(map[string]string{name: line[2]})...)
 			}
 		}

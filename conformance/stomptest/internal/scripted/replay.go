@@ -32,6 +32,7 @@ type replay struct {
 	lastWrite time.Time // of a frame that can make the broker deliver
 	sink      string    // of the round trips
 	left      leftovers
+	headers   map[string]bool // the names of those that the broker has sent
 }
 
 // A session is what a replay knows of one connection.
@@ -71,6 +72,8 @@ type Replayed struct {
 	Difference *Difference // nil: it has held, unless there is a doubt
 	Doubt      string
 	Transcript []conformance.Record
+	// Headers has the names of all in CONNECTED and in the expected messages.
+	Headers map[string]bool
 }
 
 // Held reports whether every step has.
@@ -83,7 +86,7 @@ func Replay(t *conformance.T, sc *scenario.Scenario, patience time.Duration) (r 
 		check.RunShared(func(s *check.T) {
 			x := &player{T: s, scenario: sc, title: sc.Title, ofUser: true, names: map[string]string{}, captures: map[string]*capture{}}
 			x.replay, finished = &replay{patience: patience}, false
-			defer func() { r.Difference = x.replay.difference }()
+			defer func() { r.Difference, r.Headers = x.replay.difference, x.replay.headers }()
 			x.play()
 			finished = !s.StoodStill()
 		})(ctx, t)
@@ -126,7 +129,7 @@ func (x *player) playRecording() {
 	r := cmp.Or(x.replay, &replay{})
 	*r = replay{
 		player: x, patience: r.patience, sessions: map[*conn]*session{}, done: map[int]bool{}, claimed: map[int]*capture{}, patterns: map[int]*pattern{},
-		left: leftovers{balance: map[string]int{}},
+		left: leftovers{balance: map[string]int{}}, headers: map[string]bool{},
 	}
 	x.replay = r
 	x.AsWritten()
@@ -297,5 +300,29 @@ func (r *replay) awaitReceipt(p *conn, st *scenario.Step) {
 			asked = &r.scenario.Steps[i]
 		}
 	}
-	r.differ(p, st, Difference{Kind: result.DifferenceUnanswered, Headline: "Sends no RECEIPT for " + r.describe(asked), Seen: r.nothing(), Keys: r.keysOf(asked)})
+	d := Difference{Kind: result.DifferenceUnanswered, Headline: "Sends no RECEIPT for " + r.describe(asked), Seen: r.nothing(), Keys: r.keysOf(asked)}
+	if asked != nil && r.isInOpenTransaction(asked) {
+		r.write(p, asked, wire.NewFrame("COMMIT", "transaction", r.text(asked.Frame.Value("transaction"))))
+		if r.await(r.longest(), come) {
+			d.Headline = "Holds back the RECEIPT for " + r.describe(asked) + " until its transaction is committed"
+			d.Seen += ", and the RECEIPT after a COMMIT"
+		}
+	}
+	r.differ(p, st, d)
+}
+
+// isInOpenTransaction reports whether an earlier step has sent a frame in a transaction that no step has ended since.
+func (r *replay) isInOpenTransaction(sent *scenario.Step) bool {
+	id := sent.Frame.Get("transaction")
+	return id != "" && sent.Sends("SEND", "ACK", "NACK") && !slices.ContainsFunc(r.scenario.Steps[:r.at], func(st scenario.Step) bool {
+		return st.Line > sent.Line && st.Of == sent.Of && st.Sends("COMMIT", "ABORT") && st.Frame.Get("transaction") == id
+	})
+}
+
+// took notes a frame that a step has expected.
+func (r *replay) took(p *conn, f *wire.Frame) {
+	p.take(f)
+	for _, h := range f.Headers {
+		r.headers[h.Name] = true
+	}
 }

@@ -23,6 +23,8 @@ type Difference struct {
 	Keys []string
 	// Body is that of the message that is missing, extra or changed.
 	Body *string
+	// Headers are those that a message lacks, or has with other values.
+	Headers []string
 }
 
 func (r *replay) headline() string {
@@ -112,6 +114,10 @@ func (r *replay) whyMissing(st *scenario.Step, on []*conn) Difference {
 			sent = m.step
 		}
 	}
+	if p := r.otherConsumer(st); p != nil {
+		d.Headline, d.Seen = "Delivers a message to "+destinationOf(sent)+" to another of its consumers", "it came on "+p.Name
+		return d
+	}
 	for _, p := range on {
 		for _, f := range p.Inbox {
 			if f.Command != "MESSAGE" || r.isExpectedLater(p, f) || r.isTakenBack(p, f) {
@@ -119,10 +125,8 @@ func (r *replay) whyMissing(st *scenario.Step, on []*conn) Difference {
 			}
 			switch wrong := r.mismatches(expected.headers, f); {
 			case expected.hasBodyOf(f) && wrong != nil && wrong[0].header != "subscription":
-				d.Kind, d.Seen, d.Headline = result.DifferenceChanged, seenAs(f, wrong[0]), "Changes the header "+wrong[0].header
-				if _, present := f.Lookup(wrong[0].header); !present {
-					d.Headline = "Drops the header " + wrong[0].header
-				}
+				d.Kind, d.Seen = result.DifferenceChanged, seenAs(f, wrong[0])
+				d.Headline, d.Headers = changedHeaders(f, wrong)
 			case wrong == nil && r.sendOf(f) == nil:
 				d.Kind, d.Seen, d.Headline = result.DifferenceChanged, r.shown(f), "Changes the body"
 			case r.subscriptionOf(p, f).mode() != "" && r.subscriptionOf(p, f).got == 0 && r.sendOf(f) != nil:
@@ -136,6 +140,49 @@ func (r *replay) whyMissing(st *scenario.Step, on []*conn) Difference {
 	}
 	d.Headline = r.missingHeadline(st, sent, on)
 	return d
+}
+
+// changedHeaders words what the first of some mismatches is, with the others of its kind, and returns their headers.
+func changedHeaders(f *wire.Frame, wrong []mismatch) (headline string, headers []string) {
+	isDropped := func(m mismatch) bool { _, present := f.Lookup(m.header); return !present }
+	for _, m := range wrong {
+		if isDropped(m) == isDropped(wrong[0]) && m.header != "" && m.header != "subscription" {
+			headers = append(headers, m.header)
+		}
+	}
+	does := map[bool]string{false: "Changes the ", true: "Drops the "}[isDropped(wrong[0])]
+	return does + english.PluralWord(len(headers), "header", "") + " " + english.OxfordWordSeries(headers, "and"), headers
+}
+
+// otherConsumer returns the connection that has got the message of a step, although the recording has it go to another subscriber of
+// the same destination and not to this one; nil if there is none.
+func (r *replay) otherConsumer(st *scenario.Step) *conn {
+	destinations := map[string]bool{}
+	for _, p := range r.named(st) {
+		for _, s := range r.session(p).subscriptions {
+			destinations[destinationOf(s.step)] = true
+		}
+	}
+	for _, p := range r.conns {
+		isStray := func(f *wire.Frame) bool {
+			s := r.subscriptionOf(p, f)
+			return r.expects(r.at, f) && s != nil && destinations[destinationOf(s.step)] && !r.isExpectedOn(p, f)
+		}
+		if (!slices.Contains(st.Conns(), p.Name) || !r.keepsGroup(r.at, p)) && slices.ContainsFunc(p.Inbox, isStray) {
+			return p
+		}
+	}
+	return nil
+}
+
+// isExpectedOn reports whether a later step expects a frame on the connection on which it has come.
+func (r *replay) isExpectedOn(p *conn, f *wire.Frame) bool {
+	for i := r.at + 1; i < len(r.scenario.Steps); i++ {
+		if st := r.scenario.Steps[i]; st.AwaitsMessage() && slices.Contains(st.Conns(), p.Name) && r.pattern(i).hasBodyOf(f) {
+			return true
+		}
+	}
+	return false
 }
 
 func (r *replay) missingHeadline(st, sent *scenario.Step, on []*conn) string {

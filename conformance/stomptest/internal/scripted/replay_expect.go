@@ -70,7 +70,7 @@ func (r *replay) claim(at int, on []*conn, eligible func(*wire.Frame) bool) bool
 
 // claimOn gives the step at an index a frame that has come on p, unless the step has one.
 func (r *replay) claimOn(at int, p *conn, eligible func(*wire.Frame) bool) {
-	if r.claimed[at] != nil {
+	if r.claimed[at] != nil || !r.keepsGroup(at, p) {
 		return
 	}
 	i := slices.IndexFunc(p.Inbox, func(f *wire.Frame) bool { return r.expects(at, f) && eligible(f) && !r.isTakenBack(p, f) })
@@ -78,8 +78,20 @@ func (r *replay) claimOn(at int, p *conn, eligible func(*wire.Frame) bool) {
 		st := &r.scenario.Steps[at]
 		c := &capture{Frame: p.Inbox[i], on: p, unordered: st.Quantity == scenario.Some}
 		p.Inbox, r.claimed[at], r.captures[st.Capture] = slices.Delete(p.Inbox, i, i+1), c, c
-		p.take(c.Frame)
+		r.took(p, c.Frame)
 	}
+}
+
+// keepsGroup reports whether the message of the step at an index may come on p: it goes with no other, or with one that came there, or the
+// consumer of that one has left.
+func (r *replay) keepsGroup(at int, p *conn) bool {
+	with := r.scenario.Steps[at].With
+	first := r.captures[with]
+	if with == "" || first == nil || first.on == p || first.on.left || first.on.closed {
+		return true
+	}
+	s := r.subscriptionOf(first.on, first.Frame)
+	return s != nil && s.ended
 }
 
 // isTakenBack reports whether a consumer has left without settling a message, so that the broker delivers it again.
@@ -155,7 +167,7 @@ func (r *replay) isExpectedLater(p *conn, f *wire.Frame) bool {
 	for i := r.at + 1; i < len(r.scenario.Steps); i++ {
 		st := r.scenario.Steps[i]
 		// What a consumer does not settle goes to another.
-		if st.AwaitsMessage() && r.claimed[i] == nil && (slices.Contains(st.Conns(), p.Name) && r.expects(i, f) ||
+		if st.AwaitsMessage() && r.claimed[i] == nil && (slices.Contains(st.Conns(), p.Name) && r.keepsGroup(i, p) && r.expects(i, f) ||
 			r.subscriptionOf(p, f).mode() != "" && r.pattern(i).hasBodyOf(f) && st.Quantity == scenario.Some) {
 			return true
 		}

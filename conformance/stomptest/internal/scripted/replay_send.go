@@ -58,7 +58,7 @@ func (r *replay) connect(p *conn, st *scenario.Step, written scenario.Frame) {
 		r.OutOfTime("%s gets no answer", f.Command)
 	}
 	for _, connected := range p.Drain(wire.Is("CONNECTED")) {
-		p.take(connected)
+		r.took(p, connected)
 		promised, _, _ := strings.Cut(f.Get("heart-beat"), ",")
 		_, wanted, _ := strings.Cut(connected.Get("heart-beat"), ",")
 		if milliseconds(promised) > 0 && milliseconds(wanted) > 0 {
