@@ -36,6 +36,8 @@ type Fit struct {
 	Origin bool `json:"origin,omitempty"`
 	// NotAdded are the headers that only the original broker adds. They break nothing, unless the application reads them.
 	NotAdded []string `json:"not_added,omitempty"`
+	// OtherDestination shows a MESSAGE whose destination is spelled otherwise. The same holds for it.
+	OtherDestination string `json:"other_destination,omitempty"`
 
 	undecided, estimated bool
 	partial              bool // a recording or its play lacks something that the application could notice
@@ -192,6 +194,7 @@ func (c *Compatibility) playedOn(at int) Fit {
 		}
 		played := one.Support.Played
 		f.messages, f.NotAdded = f.messages+played.Messages, distinct(append(f.NotAdded, played.NotAdded...))
+		f.OtherDestination = cmp.Or(f.OtherDestination, played.OtherDestination)
 		if f.partial = f.partial || played.Noticeable != nil || played.OtherTransport; played.Origin {
 			f.recordedHere++
 		}
@@ -352,13 +355,18 @@ func (a *Application) summary() string {
 
 const leftOutLead = "Not tested, since the recording left it out:"
 
-// notAddedText is empty if the broker adds all headers that the original one did.
-func (f Fit) notAddedText() string {
-	if len(f.NotAdded) == 0 {
-		return ""
+// unreadText names the differences that break nothing unless the application reads a header; it is empty if there are none.
+func (f Fit) unreadText() string {
+	var sentences []string
+	if n := len(f.NotAdded); n > 0 {
+		sentences = append(sentences, fmt.Sprintf("Only the original broker adds the %s %s. That matters only if the application reads %s.",
+			english.PluralWord(n, "header", ""), english.OxfordWordSeries(f.NotAdded, "and"), english.PluralWord(n, "it", "them")))
 	}
-	return fmt.Sprintf("Only the original broker adds the %s %s. That matters only if the application reads %s.",
-		english.PluralWord(len(f.NotAdded), "header", ""), english.OxfordWordSeries(f.NotAdded, "and"), english.PluralWord(len(f.NotAdded), "it", "them"))
+	if f.OtherDestination != "" {
+		sentences = append(sentences, fmt.Sprintf("A destination comes in another spelling, as in %s. No connection has two to tell apart, so that "+
+			"matters only if the application checks the header.", f.OtherDestination))
+	}
+	return strings.Join(sentences, " ")
 }
 
 func (a *Application) unknownText() string {

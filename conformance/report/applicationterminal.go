@@ -47,7 +47,7 @@ func (p *terminal) application(a *Application) {
 				p.wrapped(belowLead, dim, insteadHolds)
 			}
 		}
-		p.wrapped("  ", dim, fit.notAddedText())
+		p.wrapped("  ", dim, fit.unreadText())
 	}
 	if a.LeftOut != nil {
 		p.line(p.paint(yellow, leftOutLead))

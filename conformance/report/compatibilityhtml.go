@@ -22,9 +22,9 @@ type compatibilityView struct {
 }
 
 type fitView struct {
-	Headline, NotAdded string
-	Colour             conformance.Verdict
-	Items              []relianceView
+	Headline, Unread string
+	Colour           conformance.Verdict
+	Items            []relianceView
 }
 
 type relianceView struct {
@@ -88,7 +88,7 @@ func newCompatibilityView(c *Compatibility) compatibilityView {
 }
 
 func newFitView(fit Fit) fitView {
-	v := fitView{Headline: fit.headline(), NotAdded: fit.notAddedText(), Colour: fit.colour()}
+	v := fitView{Headline: fit.headline(), Unread: fit.unreadText(), Colour: fit.colour()}
 	for i, r := range slices.Concat(fit.Breaks, fit.Open) {
 		item := relianceView{
 			Label: "Open question", What: r.What, Evidence: strings.Join(r.evidence(), "\n"), Remarks: r.remarks(), Instead: r.instead(), Colour: conformance.Lax,

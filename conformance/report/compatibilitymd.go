@@ -69,7 +69,7 @@ func (md *markdown) application(a *Application) {
 			}
 		}
 		md.printf("\n")
-		if text := fit.notAddedText(); text != "" {
+		if text := fit.unreadText(); text != "" {
 			md.printf("%s\n\n", mdEscape(text))
 		}
 	}

@@ -17,6 +17,8 @@ type Played struct {
 	OtherTransport bool `json:"other_transport,omitempty"`
 	// NotAdded are the headers that the original broker has added to its frames, and this one does not.
 	NotAdded []string `json:"not_added,omitempty"`
+	// OtherDestination shows a MESSAGE with another destination than the recorded one, where no connection has two to tell apart.
+	OtherDestination string `json:"other_destination,omitempty"`
 	// Uses are the entries of a [Usage] for the recording's frames.
 	Uses []string `json:"uses,omitempty"`
 }
@@ -69,7 +71,7 @@ func (p *Played) WithTexts(change func(string) string) *Played {
 	}
 	out := &Played{
 		Origin: p.Origin, Messages: p.Messages, Unplayed: all(p.Unplayed), LeftOut: all(p.LeftOut), Noticeable: all(p.Noticeable),
-		OtherTransport: p.OtherTransport, NotAdded: all(p.NotAdded), Uses: all(p.Uses),
+		OtherTransport: p.OtherTransport, NotAdded: all(p.NotAdded), OtherDestination: change(p.OtherDestination), Uses: all(p.Uses),
 	}
 	for _, d := range p.Differences {
 		out.Differences = append(out.Differences, Difference{

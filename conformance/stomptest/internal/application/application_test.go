@@ -244,8 +244,14 @@ var moves = map[string]struct {
 		headline: `^Drops the headers persistent and priority of a message`, steps: 3,
 	},
 	"changed destination": {
-		app:      listens("/queue/jobs", nil, nil),
-		target:   on("MESSAGE", always, func(_ *link, f *wire.Frame) bool { f.Without("destination").With("destination", "jobs"); return true }),
+		app: func(w *world) string {
+			a := w.connect()
+			a.subscribe(w.name("/queue/jobs"))
+			a.subscribe(w.name("/queue/orders"))
+			w.connect().send(w.name("/queue/jobs"), "job")
+			return a.bodies()
+		},
+		target:   on("MESSAGE", always, renames),
 		headline: `^Changes the header destination of a message`, steps: 3,
 	},
 	"the address as host": {

@@ -98,7 +98,7 @@ func play(ctx context.Context, t *testing.T, dir string, brokers ...conformance.
 			}
 			p := c.Support.Played
 			sum.Differences, sum.Unplayed = append(sum.Differences, p.Differences...), append(sum.Unplayed, p.Unplayed...)
-			sum.Messages += p.Messages
+			sum.Messages, sum.OtherDestination = sum.Messages+p.Messages, cmp.Or(sum.OtherDestination, p.OtherDestination)
 		}
 		if strings.Contains(res.Footer.Remains, "removal failed") {
 			t.Error(res.Footer.Remains)

@@ -188,6 +188,11 @@ func (e *examiner) findControl(sc *scenario.Scenario) (trusted *scenario.Scenari
 // destinations.
 func (e *examiner) differences(sc *scenario.Scenario, seen scripted.Replayed, doubt string) (held *scenario.Scenario) {
 	for !seen.Held() {
+		if d := seen.Difference; d != nil && doubt == "" && onlyRenames(sc, d) {
+			e.played.OtherDestination, sc = d.Seen, withoutExpecting(sc, d.Headers)
+			seen = e.firstPlay(sc)
+			continue
+		}
 		if len(e.played.Differences) == mostDifferences {
 			e.unplayed("the search has ended after %d differences", mostDifferences)
 			return nil

@@ -168,3 +168,19 @@ func TestTheAnswerSaysWhatItDoesNotCover(t *testing.T) {
 		}
 	})
 }
+
+func renames(_ *link, f *wire.Frame) bool {
+	f.Without("destination").With("destination", "jobs")
+	return true
+}
+
+func TestAnotherSpellingOfTheOnlyDestinationIsNamedAndBreaksNothing(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		ctx, origin := virtual.Context(t), brokerWith(t, "Old/1", unchanged)
+		_, dir := record(ctx, t, origin, listens("/queue/jobs", nil, nil, nil))
+		p := play(ctx, t, dir, origin, brokerWith(t, "New/1", on("MESSAGE", always, renames)))[1]
+		if !holds(p) || p.Messages != 2 || !strings.Contains(p.OtherDestination, `destination:"jobs"`) {
+			t.Errorf("%+v\n%s", p, filesIn(dir))
+		}
+	})
+}

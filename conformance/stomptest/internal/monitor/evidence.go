@@ -75,7 +75,9 @@ func (m *Monitor) shows(f frame, name string) bool {
 // learnSecrets passes on the credentials of a CONNECT, which a server may repeat.
 func (m *Monitor) learnSecrets(f frame) {
 	for _, h := range f.Headers {
-		if m.cfg.Secret == nil || !m.secret(f, h.Name) {
+		// Some clients repeat the headers of their SUBSCRIBE here, whose values are then all over the traffic.
+		isOption := (IsServerHeader(h.Name) || NamesSomething(h.Name)) && IsSetting(h.Name, h.Value)
+		if m.cfg.Secret == nil || !m.secret(f, h.Name) || isOption {
 			continue
 		}
 		for _, secret := range mask.InHeaders(map[string]string{h.Name: h.Value}) {

@@ -135,7 +135,10 @@ func (w *writer) pattern(d *delivery, on []*subscription) scenario.Frame {
 				w.noteAdded(h.Name)
 			}
 		default:
-			f.Headers = append(f.Headers, w.expectedHeader(d, h, value))
+			// Every MESSAGE has some destination.
+			if expected := w.expectedHeader(d, h, value); h.Name != "destination" || !expected.Any {
+				f.Headers = append(f.Headers, expected)
+			}
 		}
 	}
 	return f

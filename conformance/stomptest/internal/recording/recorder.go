@@ -120,7 +120,7 @@ func (t *tap) open(f *codec.Frame) {
 			withheld = append(withheld, name)
 			t.r.secrets.add(value)
 		default:
-			// The watch masks whatever a CONNECT has under a name that STOMP does not define.
+			// The watch masks whatever a CONNECT has under a name that no broker knows.
 			if connect.With(name, value); name != "host" && name != "client-id" && len(t.r.settings) < mostSecrets {
 				t.r.settings[value] = true
 			}

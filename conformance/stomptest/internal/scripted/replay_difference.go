@@ -216,6 +216,8 @@ func (r *replay) missingHeadline(st, sent *scenario.Step, on []*conn) string {
 		return "Does not deliver a message that was sent to " + to + " before the SUBSCRIBE"
 	case r.wentElsewhere(on):
 		return "Delivers a message to " + to + " to fewer of its subscribers"
+	case sent != nil && sent.Uses() == nil && len(r.session(on[0]).subscriptions) == 1 && destinationOf(subscription.step) != to:
+		return "Does not pass a message from " + to + " on to " + destinationOf(subscription.step)
 	case got > 0:
 		return "Does not deliver the next message to " + to + ", after " + english.Plural(got, "message", "")
 	}
