@@ -37,6 +37,7 @@ func startLab(t *testing.T) (all []conformance.Config) {
 		if cfg.Profile, err = b.Profile(); err != nil {
 			t.Fatal(err)
 		}
+		cfg.Profile.Host = "/" // an application sends the same to each broker
 		all = append(all, cfg)
 	}
 	return all
