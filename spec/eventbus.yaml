@@ -2412,6 +2412,16 @@
   statement: "Within a bounded time, a server releases what it has held for a client, however that client has left."
   source: "decision; background: the event bus's rule that a subscriber which is evicted or aborts is disposed of"
   check: "Let clients come and leave in rounds of growing size, and read the server's gauges. It is a fail if the user has named the gauge or stated the time."
+- id: EVENTBUS-DELIVERY-012
+  role: stream-server
+  level: SHOULD
+  basis: assay
+  versions: [seed, later, bounded]
+  since: seed
+  title: The queue of a stalled reader has a bound
+  statement: "A server bounds what it keeps for a reader that has stopped reading, or ends that reader's stream within a bounded time."
+  source: "decision; background: the event bus's rule that a subscriber whose queue is full is evicted"
+  check: "Stall a reader, publish in rounds of growing size, and read the server's gauges. It is a fail if the user has named the gauge or stated the time."
 - id: EVENTBUS-PROXY-001
   role: stream-proxy
   level: MUST

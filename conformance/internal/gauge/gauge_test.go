@@ -28,7 +28,10 @@ func TestNamesTellCountersFromGauges(t *testing.T) {
 			}
 		}
 	}
-	for name, want := range map[string]Meaning{"connections": Held, "total_connection_count": Growing, `connections{state="accepted"}`: Growing} {
+	for name, want := range map[string]Meaning{
+		"connections": Held, "total_connection_count": Growing, `connections{state="accepted"}`: Unknown,
+		`subscribers{topic="created"}`: Held, `subscribers{event="order.created"}`: Held, `subscribers{created_by="x"}`: Held,
+	} {
 		if got := byName(name, true).Meaning; got != want {
 			t.Errorf("%s, declared as a gauge: meaning %d, want %d", name, got, want)
 		}
@@ -76,13 +79,28 @@ func TestPagesAreRead(t *testing.T) {
 	}
 }
 
+func TestARedirectWithinTheOriginAndRepeatedCommentsAreTaken(t *testing.T) {
+	const series = "# HELP streams open ones\n# TYPE streams gauge\nstreams{a=\"%d\"} 7\n"
+	got, err := readPage(t, func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/metrics" {
+			http.Redirect(w, r, "/metrics/", http.StatusTemporaryRedirect)
+			return
+		}
+		text(fmt.Sprintf(series+series, 1, 2))(w, r)
+	})
+	if want := (Gauge{Value: 7, Meaning: Held}); err != nil || got[`streams{a="1"}`] != want || got[`streams{a="2"}`] != want {
+		t.Errorf("got %v, %v", got, err)
+	}
+}
+
 func TestABadPageNamesItsCauseAndQuotesNothing(t *testing.T) {
 	for want, serve := range map[string]http.HandlerFunc{
 		"line 1 is not in the text format": text("<html>hunter2</html>"),
 		"begins like JSON":                 text(`{"hunter2": `),
 		"no number":                        text(`{"status": "hunter2"}`),
 		"larger than 8 MiB":                text(strings.Repeat("# hunter2\n", maxPage/9)),
-		"302 Found":                        http.RedirectHandler("/hunter2", http.StatusFound).ServeHTTP,
+		"redirects more than 3 times":      http.RedirectHandler("/hunter2", http.StatusFound).ServeHTTP,
+		"redirects to another origin":      http.RedirectHandler("http://127.0.0.1:1/hunter2", http.StatusFound).ServeHTTP,
 	} {
 		if _, err := readPage(t, serve); err == nil || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "hunter2") {
 			t.Errorf("got %v, want an error with %q", err, want)

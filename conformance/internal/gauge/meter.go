@@ -58,7 +58,7 @@ func (m *Meter) Missing(readings ...Reading) error {
 			continue
 		}
 		for i, name := range names {
-			names[i], _, _ = strings.Cut(name, "{")
+			names[i] = Metric(name)
 		}
 		names = slices.Compact(names)
 		slices.SortStableFunc(names, func(a, b string) int {

@@ -20,6 +20,8 @@ var (
 		connects opens closes resets aborts evictions subscribes subscribed unsubscribes unsubscribed commits committed`)
 	heldWords = strings.Fields(`listener listeners subscriber subscribers subscriptions subs clients consumers watchers observers handlers callbacks
 		goroutine goroutines threads tasks timers intervals handles descriptors fds sockets queues queued channels size length len kept held leaked`)
+	// Those of a number that has to change while clients are connected.
+	clientWords = strings.Fields(`listeners subscribers subscriptions subs clients consumers watchers observers connections sessions streams`)
 	memoryWords = strings.Fields(`rss resident heap memory mem external buffers`)
 	// Prefixes of the metrics of runtimes whose young generation alone may take gigabytes.
 	lazyRuntimes = []string{"jvm_", "java_", "dotnet_"}
@@ -33,14 +35,36 @@ func byName(name string, declared bool) Gauge {
 	has := func(some []string) bool { return hasWord(metric, some) }
 	g := Gauge{Bytes: has(memoryWords) && (!declared || has([]string{"bytes"}))}
 	switch {
-	// Some exporters put counters and gauges into one metric, as in connections{state="accepted"}.
-	case has(keptWords), (has(counterWords) || hasWord(labels, counterWords)) && !has(presentWords):
+	case has(keptWords), has(counterWords) && !has(presentWords):
 		g.Meaning = Growing
+	// Some exporters put counters and gauges into one metric, as in connections{state="accepted"}.
+	case namesCountedState(labels) && !has(presentWords):
+		g.Meaning = Unknown
 	case declared, has(presentWords), has(heldWords), g.Bytes:
 		g.Meaning = Held
 	}
 	return g
 }
+
+var label = regexp.MustCompile(`(\w+)="((?:[^"\\]|\\.)*)"`)
+
+// namesCountedState reports whether a label picks a counter out of its metric. A label that names a topic or a route says nothing of
+// that, whatever words the name has.
+func namesCountedState(labels string) bool {
+	placeWords := strings.Fields(`topic channel queue destination stream subject room route path url endpoint handler name job instance tenant`)
+	return slices.ContainsFunc(label.FindAllStringSubmatch(labels, -1), func(l []string) bool {
+		return !hasWord(l[1], placeWords) && !strings.ContainsAny(l[2], "./:") && hasWord(l[2], counterWords)
+	})
+}
+
+// Metric returns the name of a gauge without its labels.
+func Metric(name string) string {
+	metric, _, _ := strings.Cut(name, "{")
+	return metric
+}
+
+// CountsClients reports whether a gauge is named like a number of clients.
+func CountsClients(name string) bool { return hasWord(Metric(name), clientWords) }
 
 func hasWord(text string, words []string) bool {
 	return slices.ContainsFunc(wordOfName.FindAllString(text, -1), func(word string) bool { return slices.Contains(words, strings.ToLower(word)) })

@@ -18,7 +18,7 @@ import (
 const Series = "series of the metrics page"
 
 func parsePrometheus(body []byte) (Reading, error) {
-	text := append(bytes.ReplaceAll(body, []byte("\r\n"), []byte("\n")), '\n')
+	text := withoutRepeatedComments(append(bytes.ReplaceAll(body, []byte("\r\n"), []byte("\n")), '\n'))
 	parser := expfmt.NewTextParser(model.UTF8Validation)
 	families, err := parser.TextToMetricFamilies(bytes.NewReader(text))
 	if invalid, ok := errors.AsType[expfmt.ParseError](err); ok {
@@ -51,6 +51,22 @@ func parsePrometheus(body []byte) (Reading, error) {
 		r[Series] = Gauge{Value: float64(len(r)), Meaning: Held}
 	}
 	return r, nil
+}
+
+// withoutRepeatedComments empties each further TYPE or HELP line of a metric. Prometheus itself takes such a page, and this parser does not.
+func withoutRepeatedComments(page []byte) (text []byte) {
+	seen := map[string]bool{}
+	for line := range bytes.Lines(page) {
+		if words := strings.Fields(string(line)); len(words) > 2 && words[0] == "#" {
+			key := words[1] + " " + words[2]
+			if seen[key] {
+				line = []byte("\n")
+			}
+			seen[key] = true
+		}
+		text = append(text, line...)
+	}
+	return text
 }
 
 func labelsOf(series *dto.Metric) string {

@@ -23,20 +23,19 @@ const (
 // A run is one attempt of the case.
 type run struct {
 	Server
-	t       *conformance.T
-	server  casecontext.Server
-	limits  casecontext.Limits
-	law     string
-	open    func(*conformance.T) Server
-	meter   gauge.Meter
-	cycles  []*cycle
-	release time.Duration
+	t      *conformance.T
+	server casecontext.Server
+	limits casecontext.Limits
+	law    string
+	open   func(*conformance.T) Server
+	meter  gauge.Meter
+	cycles []*cycle
 	// time is that of each first round, and scale multiplies its size.
 	time  time.Duration
 	scale int
 
 	waited     bool // for a release
-	blind      bool // no gauge has shown the clients of the first cycle
+	sight      sight
 	latest     gauge.Reading
 	resident   *series         // the first growth of resident memory that was too small to pursue
 	seenToFall map[string]bool // gauges of unknown meaning that have risen with clients, and fallen when those left
@@ -51,24 +50,36 @@ var inProcess sync.Mutex
 const howToGauge = "there is no gauge to read. Pass --start, so that Assay reads the descriptors, threads and memory of the server (on Linux); " +
 	"--metrics URL, for a Prometheus or JSON page; or --gauge-command 'COMMAND', which prints a number"
 
-func judge(t *conformance.T, law string, open func(*conformance.T) Server) {
-	r := &run{
-		t: t, server: casecontext.ServerOf(t.Context()), limits: casecontext.LimitsOf(t.Context()), law: law, open: open, scale: 1,
+// newRun ends the case unless it has gauges, and may use up the server. The case has to call done when it ends.
+func newRun(t *conformance.T, law string) (r *run, done func()) {
+	r = &run{
+		t: t, server: casecontext.ServerOf(t.Context()), limits: casecontext.LimitsOf(t.Context()), law: law, scale: 1,
 		seenToFall: map[string]bool{}, explained: map[string]bool{}, doubted: map[string]bool{}, mayCount: map[string]bool{},
 	}
 	r.meter = *r.server.Meter()
 	r.requireSetUp()
-	if r.meter.InProcess {
-		inProcess.Lock()
-		defer inProcess.Unlock()
-		r.meter.Sources = append(slices.Clip(r.meter.Sources), gauge.OfRuntime)
+	if !r.meter.InProcess {
+		return r, func() {}
 	}
+	inProcess.Lock()
+	r.meter.Sources = append(slices.Clip(r.meter.Sources), gauge.OfRuntime)
+	return r, inProcess.Unlock
+}
+
+// release is how long the server may keep what it no longer needs.
+func (r *run) release() time.Duration {
+	return cmp.Or(time.Duration(r.t.Profile().Leak.Release), r.Release, defaultRelease)
+}
+
+func judge(t *conformance.T, law string, open func(*conformance.T) Server) {
+	r, done := newRun(t, law)
+	defer done()
+	r.open = open
 	if now := r.read(); r.isWorn(now) {
 		r.restart()
 	} else {
 		r.connect()
 	}
-	r.release = cmp.Or(time.Duration(t.Profile().Leak.Release), r.Release, defaultRelease)
 	r.time = firstRounds / time.Duration(len(r.cycles))
 	r.calibrate()
 	r.search()
@@ -76,6 +87,9 @@ func judge(t *conformance.T, law string, open func(*conformance.T) Server) {
 	if spare := r.limits.Spare; spare > firstRounds && !r.waited {
 		r.time, r.scale = spare/time.Duration(len(r.cycles)), mostScale
 		r.search()
+	}
+	if len(r.explained) == 0 {
+		r.searchLagging()
 	}
 	r.conclude()
 }
@@ -134,43 +148,6 @@ func (r *run) restart() {
 	r.read()
 }
 
-// calibrate warms the server up. It also finds out whether a gauge shows the clients, since a page of another server would pass any test.
-func (r *run) calibrate() {
-	first, before := r.cycles[0], r.latest
-	var during gauge.Reading
-	present := func() { during, _ = r.tryRead() } // the next reading reports an error
-	if !r.warmUp(first, present) {
-		r.t.Unsupported("the server takes no further client for now: %v", first.failed)
-	}
-	after := r.settle()
-	if err := r.meter.Missing(before, during, after); err != nil {
-		r.t.Inconclusive("%v", err)
-	}
-	half := max(1, float64(first.AtOnce)/2)
-	rose := func(name string) bool { return during[name].Value-before[name].Value >= half }
-	if r.meter.InProcess && !rose(gauge.Goroutines) {
-		if r.meter.Sources = r.server.Meter().Sources; len(r.meter.Sources) == 0 {
-			r.t.Unsupported("clients add no goroutine to this process, so the server seems to run in another. Give its metrics page as Profile.Leak.Metrics")
-		}
-		delete(during, gauge.Goroutines)
-		delete(during, gauge.LiveHeap)
-	}
-	shows := false
-	for name, g := range during {
-		if g.Meaning == gauge.Unknown && rose(name) && g.Value-after[name].Value >= half {
-			r.seenToFall[name], g.Meaning = true, gauge.Held
-		}
-		// Resident memory changes in any process, such as the client of a container's engine.
-		changed := name != gauge.Memory && (g.Value != before[name].Value || g.Value != after[name].Value)
-		shows = shows || g.Meaning == gauge.Held && (g.Named || changed)
-	}
-	r.blind = !shows && during != nil
-	for _, c := range r.cycles[1:] {
-		r.warmUp(c, func() {})
-	}
-	r.settle()
-}
-
 // conclude says what has been played, and keeps a run that has tested nothing from passing.
 func (r *run) conclude() {
 	judged := 0
@@ -200,10 +177,13 @@ func (r *run) conclude() {
 	if names := r.shown(r.mayCount); names != nil {
 		r.t.Note(NoteKey, "%s grew with each client, as a counter does too. If that is a gauge, name it with --gauge", strings.Join(names, ", "))
 	}
+	if names := r.shown(r.sight.unmoved); names != nil && r.sight.followed {
+		r.t.Note(NoteKey, "%s did not change while clients were connected for %v, and so showed nothing", strings.Join(names, ", "), longestRefresh)
+	}
 	switch {
 	case !slices.ContainsFunc(r.cycles, func(c *cycle) bool { return c.screened }):
 		r.t.Unsupported("the server has not taken a whole round of clients: %v", r.cycles[0].failed)
-	case r.blind && r.t.Verdict() == conformance.Pass:
-		r.t.Unsupported("no gauge has changed while clients were connected, so none seems to be about this server. Name one that is with --gauge")
+	case !r.sight.followed && r.t.Verdict() == conformance.Pass:
+		r.t.Unsupported("no gauge has changed while clients were connected, so none seems to be about this server")
 	}
 }

@@ -1,6 +1,7 @@
 package leak_test
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -102,18 +103,34 @@ type trial struct {
 	value   func(*server) float64
 	server  server
 	release time.Duration
+	name    string        // of the gauge; empty: g
+	refresh time.Duration // of the gauge, by a timer
+	alone   bool          // no gauge of the open connections is beside it
+	stir    func(*server)
 }
 
 func (x trial) play(t *testing.T, seed uint64) (res conformance.CaseResult, took time.Duration) {
 	s := &x.server
 	s.began, s.random = time.Now(), rand.New(rand.NewPCG(seed, 1))
+	value := func() float64 { return x.value(s) }
+	if x.refresh > 0 {
+		value = refreshed(s, x.refresh, seed, x.value)
+	}
 	meter := &gauge.Meter{Sources: []gauge.Source{func(context.Context) (gauge.Reading, error) {
 		g := x.gauge
-		g.Value = x.value(s)
-		return gauge.Reading{"g": g, "open": {Value: float64(s.present), Meaning: gauge.Held}}, nil
+		g.Value = value()
+		reading := gauge.Reading{cmp.Or(x.name, "g"): g}
+		if !x.alone {
+			reading["open"] = gauge.Gauge{Value: float64(s.present), Meaning: gauge.Held}
+		}
+		return reading, nil
 	}}}
 	c := leak.Case("eventbus/sse/leak/departures", law, conformance.Needs{}, func(*conformance.T) leak.Server {
-		return leak.Server{Cycles: []leak.Cycle{s.cycle("closes"), s.cycle("resets"), s.cycle("lags")}}
+		played := leak.Server{Cycles: []leak.Cycle{s.cycle("closes"), s.cycle("resets"), s.cycle("lags")}}
+		if x.stir != nil {
+			played.Stir = func() error { x.stir(s); return nil }
+		}
+		return played
 	})
 	run := c.Run
 	c.Run = func(ctx context.Context, t *conformance.T) {
@@ -126,6 +143,19 @@ func (x trial) play(t *testing.T, seed uint64) (res conformance.CaseResult, took
 	cfg.Profile.Leak.Release = conformance.Duration(x.release)
 	res = suitetest.One(t, suite, cfg, c.ID)
 	return res, time.Since(s.began)
+}
+
+// refreshed returns a gauge that keeps its value between the ticks of a timer. The seed sets the time of the first tick.
+func refreshed(s *server, every time.Duration, seed uint64, value func(*server) float64) func() float64 {
+	sample, next := 0.0, s.began.Add(time.Duration(seed)*20*time.Millisecond%every)
+	return func() float64 {
+		for ; !next.After(time.Now()); next = next.Add(every) {
+			then := *s
+			then.left = slices.DeleteFunc(slices.Clone(s.left), func(d departure) bool { return d.at.After(next) })
+			sample = value(&then)
+		}
+		return sample
+	}
 }
 
 var (
@@ -266,6 +296,63 @@ func TestAServerThatRefusesTheRoundsDoesNotPass(t *testing.T) {
 			x := trial{gauge: held, value: ofCycle(""), server: server{refuses: func(s *server) bool { return s.all() > taken }}}
 			if res, _ := x.play(t, 1); res.Verdict != conformance.Unsupported {
 				t.Error(suitetest.Told(res))
+			}
+		})
+	}
+}
+
+func TestAGaugeThatATimerRefreshesIsAwaited(t *testing.T) {
+	values := map[string]func(*server) float64{
+		"closes": ofCycle(""), "lags": ofCycle("lags"), "": ofCycle("none"),
+	}
+	for cycle, value := range values {
+		for _, every := range []time.Duration{time.Second, 5 * time.Second, 10 * time.Second} {
+			for _, seed := range []uint64{0, 1, 2, 3, 20, 199} {
+				virtual.Run(t, fmt.Sprint(cycle, "-", every, "-", seed), func(t *testing.T) {
+					res, _ := trial{gauge: held, name: "subscribers", refresh: every, alone: seed%2 == 0, value: value}.play(t, seed)
+					if cycle == "" && res.Verdict != conformance.Pass || cycle != "" && (res.Verdict != conformance.Lax || res.Findings[0].Check != cycle) {
+						t.Error(suitetest.Told(res))
+					}
+				})
+			}
+		}
+	}
+}
+
+func TestACacheBehindATimerIsNoLeak(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		x := trial{gauge: named, refresh: 10 * time.Second, value: func(s *server) float64 { return min(s.all(), 10_000) }}
+		if res, _ := x.play(t, 30); res.Verdict != conformance.Pass {
+			t.Error(suitetest.Told(res))
+		}
+	})
+}
+
+func TestAGaugeThatNeverMovesEarnsNoPass(t *testing.T) {
+	for name, g := range map[string]gauge.Gauge{"held": held, "named": named} {
+		virtual.Run(t, name, func(t *testing.T) {
+			x := trial{gauge: g, alone: true, value: func(*server) float64 { return 7 }}
+			if res, _ := x.play(t, 1); res.Verdict != conformance.Unsupported {
+				t.Error(suitetest.Told(res))
+			}
+		})
+	}
+}
+
+func TestClientsThatGoOnlyWithTrafficAreNoted(t *testing.T) {
+	for _, waitsForTraffic := range []bool{false, true} {
+		virtual.Run(t, fmt.Sprint(waitsForTraffic), func(t *testing.T) {
+			noticed := 0.0
+			x := trial{gauge: held, stir: func(s *server) { noticed = s.all() }, value: func(s *server) float64 {
+				if !waitsForTraffic {
+					noticed = s.all()
+				}
+				return float64(s.present) + s.all() - noticed
+			}}
+			res, _ := x.play(t, 1)
+			noted := slices.ContainsFunc(res.Notes, func(n conformance.Note) bool { return n.Key == leak.NoteKey })
+			if res.Verdict != conformance.Pass || noted != waitsForTraffic {
+				t.Error(suitetest.Told(res), res.Notes)
 			}
 		})
 	}

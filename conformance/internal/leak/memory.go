@@ -72,7 +72,7 @@ func (r *run) bursts(suspect *series) (concluded bool) {
 		}
 	}
 	count := fewestBursts
-	if r.release < idleEnough {
+	if r.release() < idleEnough {
 		count = mostBursts
 	}
 	s := &series{name: name, cycle: c, values: []float64{r.settle()[name].Value}}

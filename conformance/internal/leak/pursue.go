@@ -181,12 +181,13 @@ func (r *run) unbounded(suspects []*series) []*series {
 	if len(suspects) == 0 {
 		return nil
 	}
-	start, initial, size := time.Now(), r.latest, suspects[0].rounds[len(suspects[0].rounds)-1]
+	// A wait for a gauge is no time in which a cache could fill.
+	start, initial, size := time.Now().Add(-r.sight.waited), r.latest, suspects[0].rounds[len(suspects[0].rounds)-1]
 	for last := false; len(suspects) > 0 && !last; {
 		played := suspects[0].played()
 		size = min(2*size, distance-played)
 		// A cache that has filled in the latest round shows only in one more.
-		if last = size < played/4 || time.Since(start) > longestRounds || r.hasGrownMuch(initial) || !r.hasRoom(suspects, size); last {
+		if last = size < played/4 || time.Since(start)-r.sight.waited > longestRounds || r.hasGrownMuch(initial) || !r.hasRoom(suspects, size); last {
 			size = max(played/8, suspects[0].rounds[0]/2)
 		}
 		if !r.hasRoom(suspects, size) {

@@ -43,20 +43,25 @@ func (r *run) report(leaks []*series) {
 	}
 	b := conformance.Break{
 		Law: r.law, ID: c.ID, Reason: "a server lets go of what it has held for a client that has left",
-		Expected: fmt.Sprintf("every gauge falls back within %v", r.release), Seen: seen,
+		Expected: fmt.Sprintf("every gauge falls back within %v", r.release()), Seen: seen,
 		Symptom: conformance.Symptom{
 			Kind: conformance.SymptomUnexpected, Subject: "leak " + c.ID, Consequence: conformance.Misbehaves,
 			Headline: "Keeps something of each " + c.Each, Effect: lines[0],
 		},
 	}
-	r.t.Watched(r.release)
+	r.t.Watched(r.release())
+	r.deviates(named, b)
+	_, _ = c.Play(1, func() {}) // only so that the transcript shows the cycle
+}
+
+// deviates gives a fail only if the user has named the gauge or stated the time, since a server may keep things on purpose.
+func (r *run) deviates(named bool, b conformance.Break) {
 	if named || r.Stated || r.t.Profile().Leak.Release > 0 {
 		r.t.Promised(b)
-	} else {
-		b.Expected += ". If the server lets go later, pass that time as --release"
-		r.t.Loose(b)
+		return
 	}
-	_, _ = c.Play(1, func() {}) // only so that the transcript shows the cycle
+	b.Expected += ". If the server lets go later, pass that time as --release"
+	r.t.Loose(b)
 }
 
 func one(yes bool) int {

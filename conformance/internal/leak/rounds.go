@@ -127,6 +127,7 @@ func (r *run) settle() gauge.Reading {
 	before, pause := r.latest, r.t.Timing().Quiet/20
 	_ = r.stir() // a lost connection shows in the next round, or in the wait for the release
 	r.sleep(pause)
+	r.awaitRefresh(r.sight.lagging)
 	began := time.Now()
 	now := r.read()
 	// A slow reading has given the server its time.
@@ -170,7 +171,10 @@ func (r *run) sleep(d time.Duration) {
 // awaitRelease stirs the server and reads its gauges, until they have fallen or its time for that is over.
 func (r *run) awaitRelease(fallen func(gauge.Reading) bool) gauge.Reading {
 	const longestPause = 2 * time.Second
-	end := time.Now().Add(r.release)
+	end := time.Now().Add(r.release())
+	if r.sight.lagging != nil {
+		end = end.Add(longestRefresh)
+	}
 	r.waited = true
 	for pause := r.t.Timing().Quiet / 3; ; pause = min(pause*3/2, longestPause) {
 		if err := r.stir(); err != nil && !r.t.Verdict().Deviation() {

@@ -102,7 +102,7 @@ func TestCasesAboutPublishingAreNotListedForAnLLM(t *testing.T) {
 	t.Parallel()
 	virtual.Run(t, "", func(t *testing.T) {
 		cfg := model{text: longAnswer}.config(t, "/v1/chat/completions")
-		cfg.Selection.Skip = []string{"eventbus/sse/leak/departures"} // which has no gauge here
+		cfg.Selection.Skip = []string{"eventbus/sse/leak/*"} // which have no gauge here
 		res := suitetest.Whole(t, Suite(), cfg, time.Hour)
 		if n := res.Footer.Counts; res.Footer.Exit != conformance.ExitHeld || n[conformance.NotRun] < 40 || n[conformance.Unsupported] > 3 {
 			t.Errorf("exit %d with %v", res.Footer.Exit, n)

@@ -36,5 +36,5 @@ func All() (cases, generators []conformance.Case) {
 		session.Generators(),
 		witness.Generators(),
 	)
-	return append(session.ReplayingAge(cases), leakCase()), session.ReplayingAge(generators)
+	return append(session.ReplayingAge(cases), backlogCase(), leakCase()), session.ReplayingAge(generators)
 }

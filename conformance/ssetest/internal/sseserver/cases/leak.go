@@ -56,10 +56,7 @@ func leakServer(t *conformance.T) leak.Server {
 	for !f.HasRoom(atOnce) && atOnce > 1 {
 		atOnce--
 	}
-	server := leak.Server{
-		Release: time.Duration(f.HTTP().LimitsOrDefaults().Release), Stated: f.HTTP().Limits.Release > 0,
-		AssayGrows: f.HTTP().Subscribe.Given(), // the masker learns a token of each stream
-	}
+	server := leakSettings(f)
 	for _, v := range visits {
 		server.Cycles = append(server.Cycles, leak.Cycle{
 			ID: v.id, Each: v.each, Plural: "clients", AtOnce: atOnce, Round: v.round,
@@ -80,6 +77,15 @@ func leakServer(t *conformance.T) leak.Server {
 			},
 		})
 	}
+	return server
+}
+
+// leakSettings returns a server without cycles.
+func leakSettings(f *feed.Feed) leak.Server {
+	server := leak.Server{
+		Release: time.Duration(f.HTTP().LimitsOrDefaults().Release), Stated: f.HTTP().Limits.Release > 0,
+		AssayGrows: f.HTTP().Subscribe.Given() || hasOwnSessions(f), // the masker learns a token of each stream
+	}
 	if f.Has(feed.HasPublish) {
 		server.Stir = func() error {
 			// A write to a client that has left succeeds once. A server that refuses events is stirred no more, and loses nothing by it.
@@ -89,6 +95,9 @@ func leakServer(t *conformance.T) leak.Server {
 	}
 	return server
 }
+
+// hasOwnSessions reports whether each client opens a session. Without a publisher the session may be a job, which is read once or ends.
+func hasOwnSessions(f *feed.Feed) bool { return f.HTTP().Open.Given() && !f.Has(feed.HasPublish) }
 
 // inBatch runs play in the session of f, with a feed that is thrown away afterwards.
 func inBatch(f *feed.Feed, n int, play func(*feed.Feed) int) (int, error) {
@@ -108,7 +117,11 @@ func (v visit) play(f *feed.Feed, n int, present func()) (came, played int) {
 	var clients []*feed.Reader
 	open := func() {
 		for range n {
-			s := f.Request("client", lastID, "identity")
+			own := f
+			if hasOwnSessions(f) {
+				own = f.Another()
+			}
+			s := own.Request("client", lastID, "identity")
 			if lastID != "" {
 				s.Conn.HoldAfter(longestHead)
 			} else if f.Known.HeadAtOnce {
@@ -152,12 +165,21 @@ func served(f *feed.Feed, clients []*feed.Reader) []*feed.Reader {
 		if within = f.Timing().Quiet + f.Known.Delay; !answered {
 			within = 0
 		}
-		return !answered || s.Resp.Status != http.StatusOK
+		return !answered || s.Resp.Status != http.StatusOK || isTurnedAway(s)
 	})
+}
+
+// isTurnedAway reports whether a stream has begun with an error, as some servers send one under status 200.
+func isTurnedAway(s *feed.Reader) bool {
+	s.Pull(time.Now())
+	return s.HasEvent() && judge.IsError(s.Events[0]) && !feed.IsPublished(s.Events[0])
 }
 
 // control has one reader that keeps up, since a server may store an event only if somebody listens.
 func (v visit) control(f *feed.Feed, calls, n int) {
+	for i := 0; i < calls*n && hasOwnSessions(f); i++ {
+		f.Another()
+	}
 	if !f.Has(feed.HasPublish) {
 		return
 	}

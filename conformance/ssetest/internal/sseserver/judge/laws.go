@@ -39,4 +39,5 @@ const (
 	LawDeparture  = "EVENTBUS-DELIVERY-009"
 	LawPrivate    = "EVENTBUS-DELIVERY-010"
 	LawLeak       = "EVENTBUS-DELIVERY-011"
+	LawBacklog    = "EVENTBUS-DELIVERY-012"
 )
