@@ -9,6 +9,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/lab"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/spec/testtier"
 )
 
@@ -37,7 +38,9 @@ func startLab(t *testing.T) (all []conformance.Config) {
 		if cfg.Profile, err = b.Profile(); err != nil {
 			t.Fatal(err)
 		}
-		cfg.Profile.Host = "/" // an application sends the same to each broker
+		section := conformance.SectionOf[traits.Section](cfg.Profile)
+		section.Host = "/" // an application sends the same to each broker
+		cfg.Profile.Sections = []conformance.Section{section}
 		all = append(all, cfg)
 	}
 	return all
