@@ -17,6 +17,8 @@ type Capabilities struct {
 	Missing map[string]string
 	// Absent maps options that the target lacks, as the specification allows, to the reason. A case that needs one is unsupported.
 	Absent map[string]string
+	// Untried lists the options of Absent that the target may have, and that Assay could not try. See [T.CannotTest].
+	Untried []string
 	// Pointless maps options that mean nothing for this kind of target to the reason. A case that needs one is not run, or is
 	// unsupported if the baseline says that it has held.
 	Pointless map[string]string
@@ -59,7 +61,7 @@ func (e *environment) unmet(in Instance) (res CaseResult, unmet bool) {
 		}
 		if reason, ok := e.caps.Absent[option]; ok {
 			res = blank(in, Unsupported, "probe: "+option+": "+reason)
-			res.Absent = option
+			res.Absent, res.Applies = option, slices.Contains(e.caps.Untried, option)
 			return res, true
 		}
 	}

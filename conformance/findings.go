@@ -18,6 +18,7 @@ type findings struct {
 	reason    string
 	blockedBy string
 	outOfTime bool
+	applies   bool
 	list      []Finding
 	notes     []Note
 	untested  []string // laws

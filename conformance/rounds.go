@@ -16,7 +16,8 @@ import (
 // rounds plays the rounds of a campaign; it is a [campaign.Runner].
 type rounds struct {
 	*runner
-	generators []Instance
+	generators  []Instance
+	unexplained *unexplainedRounds
 }
 
 func (r *runner) campaign(ctx context.Context, generators []plan.Generator) {
@@ -27,7 +28,7 @@ func (r *runner) campaign(ctx context.Context, generators []plan.Generator) {
 	if r.cfg.Out != "" {
 		cfg.Replays = r.cfg.Out + "/replays"
 	}
-	played := rounds{runner: r}
+	played := rounds{runner: r, unexplained: &unexplainedRounds{notes: map[int][]Note{}}}
 	for _, g := range generators {
 		in := r.cases.all[g.Case]
 		played.generators = append(played.generators, in)
@@ -49,6 +50,7 @@ func (r rounds) instance(round campaign.Round) Instance {
 
 func (r rounds) Attempt(ctx context.Context, round campaign.Round, n int) (CaseResult, bool) {
 	res, fault := r.player.attempt(ctx, attempt{in: r.instance(round), number: n})
+	r.unexplained.add(round.Generator, res.Notes)
 	return res, fault == nil
 }
 
@@ -166,6 +168,7 @@ func (r rounds) RecordSuspect(res CaseResult, reason string) {
 }
 
 func (r rounds) RecordRounds(generator int, last CaseResult, note string) {
+	last.Notes = withUnexplained(last.Notes, r.unexplained.add(generator, nil))
 	last.ID, last.Notes = r.generators[generator].ID(), append(last.Notes, Note{Key: "rounds", Value: note})
 	r.recorder.record(last)
 }

@@ -38,6 +38,7 @@ func (t *T) try(ctx context.Context, in Instance) CaseResult {
 	if fault != nil {
 		t.trials.fault.Store(fault)
 	}
+	t.found.update(func(f *findings) { f.notes = withUnexplained(f.notes, res.Notes) })
 	if res.OutOfTime {
 		t.trials.timedOut.Store(true)
 	}

@@ -143,6 +143,13 @@ func (t *T) OutOfTime(format string, args ...any) {
 // Unsupported ends the case as unsupported: the target lacks the feature that it tests.
 func (t *T) Unsupported(format string, args ...any) { t.end(Unsupported, format, args...) }
 
+// CannotTest ends the case as unsupported, although the target may have the feature: Assay would need too long for it, for example.
+// Reports count the case among those that apply and were not decided.
+func (t *T) CannotTest(format string, args ...any) {
+	t.found.update(func(f *findings) { f.applies = true })
+	t.end(Unsupported, format, args...)
+}
+
 // Blocked ends the case as blocked: the named prerequisite did not hold.
 func (t *T) Blocked(prerequisite, format string, args ...any) {
 	t.found.update(func(f *findings) { f.blockedBy = cmp.Or(f.blockedBy, prerequisite) })

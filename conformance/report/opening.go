@@ -72,8 +72,13 @@ func defectCount(t *Target, defects []Defect) string {
 // decided counts the cases that have a verdict, and those that could have had one.
 func (t *Target) decided() (decided, applicable int) {
 	unfinished := min(t.Unfinished, t.Counts[conformance.NotRun]) // another run may have judged them
-	applicable = t.Counts.Total() - t.Counts[conformance.NotRun] - t.Counts[conformance.Unsupported] + unfinished
-	return applicable - t.Counts[conformance.Blocked] - t.Counts[conformance.Inconclusive] - unfinished, applicable
+	judged := t.Counts.Total() - t.Counts[conformance.NotRun] - t.Counts[conformance.Unsupported]
+	return judged - t.Counts[conformance.Blocked] - t.Counts[conformance.Inconclusive], judged + unfinished + len(t.untried())
+}
+
+// untried returns the cases that apply, and that Assay could not test.
+func (t *Target) untried() []Case {
+	return slices.DeleteFunc(slices.Clone(t.Cases), func(c Case) bool { return c.Verdict != conformance.Unsupported || !c.Applies })
 }
 
 func coverage(t *Target) string {
@@ -84,7 +89,11 @@ func coverage(t *Target) string {
 	if played := sweepCoverage(t); played != "" {
 		return fmt.Sprintf("Played %s, in %d of %d applicable cases", played, decided, applicable)
 	}
-	return fmt.Sprintf("Decided %d of %d applicable cases (%d%%)", decided, applicable, 100*decided/max(1, applicable))
+	share := fmt.Sprintf("Decided %d of %d applicable cases (%d%%)", decided, applicable, 100*decided/max(1, applicable))
+	if untried := t.untried(); len(untried) > 0 {
+		share += fmt.Sprintf("; %d could not be tested (%s)", len(untried), firstReason(untried))
+	}
+	return share
 }
 
 func whyInconclusive(t *Target) string {

@@ -47,6 +47,7 @@ func (p *terminal) brief(t *Target) {
 			}
 		}
 	}
+	p.unexplained(t)
 	defects = slices.DeleteFunc(defects, func(d Defect) bool { return d.Known })
 	spaced := true
 	for i, d := range defects[:min(len(defects), briefInAll)] {

@@ -65,7 +65,10 @@ type CaseResult struct {
 	// BlockedBy is what a blocked case lacks: the id of the case that tests it, without a version, or a word. See [CaseResult.Blocker].
 	BlockedBy string `json:"blocked_by,omitempty"`
 	// Absent is the option that an unsupported case needs, if the probe has found the target without it.
-	Absent   string    `json:"absent,omitempty"`
+	Absent string `json:"absent,omitempty"`
+	// Applies says that an unsupported case would apply to the target, and that Assay could not test it. It counts as undecided in the
+	// share of a report.
+	Applies  bool      `json:"applies,omitempty"`
 	Findings []Finding `json:"findings,omitempty"`
 	Notes    []Note    `json:"notes,omitempty"`
 	// Timing is set if a verdict depended on a deadline and the case was repeated: "steady" if the verdict held, "sensitive" if it
@@ -142,6 +145,10 @@ type Note struct {
 
 // NoteNotSetUp is the key of the note on a case that ran, and is unsupported because of the run's settings and not of its target.
 const NoteNotSetUp = "not set up"
+
+// NoteUnexplained is the key of a note on something that the target has sent, and that no check could call right or wrong. Every report
+// shows it.
+const NoteUnexplained = "unexplained"
 
 // A Record is one entry of a wire transcript.
 type Record struct {

@@ -38,6 +38,8 @@ type Stream struct {
 	AnyType bool
 	// Interpret, if set, may change each event as it arrives.
 	Interpret func(*Event)
+	// positionFollows is set by [Stream.FoldPositions].
+	positionFollows bool
 	// Heard is when the last octet of the body arrived.
 	Heard    time.Time
 	inflater *inflater // nil until a compressed body begins
@@ -55,7 +57,9 @@ type StreamRequest struct {
 	Query string // without question mark
 	// Resume is a query with {id}, which carries After in place of the header.
 	Resume string
-	Fields []Field
+	// Location is the path and query that a redirect has named, in place of the session's own.
+	Location string
+	Fields   []Field
 }
 
 // Stream asks for the session's event stream and waits for the head of the answer.
@@ -101,6 +105,7 @@ func (x *Session) asking(a StreamRequest) (Request, []Field) {
 	} else if a.After != "" {
 		fields = append(fields, Field{"Last-Event-ID", a.After})
 	}
+	r.Path = cmp.Or(a.Location, r.Path)
 	return r, append(fields, a.Fields...)
 }
 
@@ -182,6 +187,15 @@ func (st *Stream) Read(within time.Duration) {
 
 // Pull takes in what arrives until deadline; false when nothing did, or the response or connection has ended.
 func (st *Stream) Pull(deadline time.Time) bool {
+	before := len(st.Events)
+	more := st.pull(deadline)
+	if st.positionFollows && len(st.Events) > before {
+		st.awaitPosition()
+	}
+	return more
+}
+
+func (st *Stream) pull(deadline time.Time) bool {
 	if st.Resp.End != BodyOpen {
 		return false
 	}
@@ -219,7 +233,7 @@ func (st *Stream) Pull(deadline time.Time) bool {
 				st.Interpret(e)
 			}
 			st.blockAtMerge(e)
-			st.Events = append(st.Events, e)
+			st.add(e)
 		}
 	}
 	switch {

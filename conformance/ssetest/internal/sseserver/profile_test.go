@@ -48,7 +48,7 @@ func TestResumeByQuery(t *testing.T) {
 		"honoured": {byQuery(&variant{}), since, verdicts{"resume/missed-events": conformance.Pass, "resume/from-a-replayed-event": conformance.Pass}, ""},
 		"only the header is honoured": {
 			&variant{}, since,
-			verdicts{"resume/ids-are-honoured": conformance.Lax, "resume/missed-events": conformance.Unsupported},
+			verdicts{"resume/ids-are-honoured": conformance.Lax, "resume/missed-events": conformance.Blocked},
 			"Does not replay the events after ?since=",
 		},
 		"off by one": {

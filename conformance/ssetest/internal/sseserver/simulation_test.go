@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/decided"
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/ssetest/internal/simulation"
 	"github.com/assay/assay/conformance/suitetest"
@@ -42,6 +43,7 @@ func TestSimulation(t *testing.T) {
 	light := slices.DeleteFunc(Suite().Cases, func(c conformance.Case) bool {
 		return strings.Contains(c.ID, "/stall/") || slices.Contains([]string{"buffer-size", "churn"}, path.Base(c.ID))
 	})
+	tally := decided.Require(t)
 	virtual.Simulate(t, testtier.Seeds(20, 2000), func(t *testing.T, r *rand.Rand) {
 		p, cfg := byForm, conformance.Config{}
 		p.Ring = 100
@@ -61,7 +63,13 @@ func TestSimulation(t *testing.T) {
 			cfg.Selection.Only = simulation.Some(r, 2, light)
 			server = func() http.Handler { return &variant{lateHead: lateHead, wrap: wrap, history: history} }
 		}
-		simulation.Check(t, r, isFaulty, func() *conformance.Result { return serveAndJudge(t, Suite(), server(), p, cfg) })
+		simulation.Check(t, r, isFaulty, func() *conformance.Result {
+			res := serveAndJudge(t, Suite(), server(), p, cfg)
+			if !isFaulty {
+				tally.Add(res.Cases)
+			}
+			return res
+		})
 	})
 }
 
@@ -73,6 +81,7 @@ func TestNoPauseHasAWitnessAccuseALegalFeed(t *testing.T) {
 		"greets", "a snapshot", "no replay", "no ids, sends the time", "the latest value", "a history for all", "a history for newcomers, gap by status",
 		"a late head, irregular", "its own count", "samples", "keeps the latest of each key", "pings with the newest id, a ring of 20",
 	}
+	tally := decided.Require(t)
 	virtual.Simulate(t, testtier.Seeds(4, 400), func(t *testing.T, r *rand.Rand) {
 		traits, cfg := legal[r.IntN(len(legal))], conformance.Config{Selection: only("witness/*")}
 		pauses := virtual.Draw(r, 1+r.IntN(200))
@@ -83,6 +92,7 @@ func TestNoPauseHasAWitnessAccuseALegalFeed(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+		tally.Add(res.Cases)
 		for _, c := range res.Cases {
 			if c.Verdict == conformance.Fail || c.Verdict == conformance.Lax {
 				t.Errorf("%s is %.700s", c.ID, suitetest.Told(c))

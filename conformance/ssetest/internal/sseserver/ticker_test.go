@@ -107,7 +107,15 @@ func (f *ticker) add() {
 		if f.is("skips an event for later readers") && i > 0 && c.offered%40 == 0 || f.is("skips an event for the oldest reader") && i == 0 && len(f.clients) > 1 && e.n%30 == 0 {
 			continue
 		}
-		f.send(c, f.block(e, false))
+		if f.is("skips an ending now and then") && i > 0 && e.n%30 == 0 {
+			continue
+		}
+		if f.is("empty keep-alives with the newest id") && c.offered%7 == 0 {
+			f.send(c, fmt.Sprintf("id: %d-%d\ndata:\n\n", f.epoch, f.count-1))
+		}
+		if !f.is("replays what it never sent") || e.n%3 != 0 {
+			f.send(c, f.block(e, false))
+		}
 		if f.is("sends an event twice") && e.n%20 == 0 {
 			f.send(c, f.block(e, false))
 		}
@@ -152,6 +160,10 @@ func (f *ticker) block(e tick, replayed bool) string {
 		data = fmt.Sprintf(`{"price":%d,"copy":%d}`, e.price, f.random.Int())
 	case f.is("replays without types") && !replayed:
 		head += "event: price\n"
+	case f.is("endings with ids") && e.n%5 == 0:
+		head += "event: done\n"
+	case f.is("empty events with ids") && e.n%5 == 0:
+		data = ""
 	}
 	return head + "data: " + data + "\n\n"
 }
@@ -191,6 +203,8 @@ func (f *ticker) opening(id string) (blocks []string, status int) {
 		return []string{fmt.Sprintf("id: %s\ndata: {\"all\":[%d]}\n\n", newest.id, newest.price)}, http.StatusOK
 	case at < 0 && f.is("gap by status"):
 		return nil, http.StatusGone
+	case at < 0 && (f.is("gap by a redirect") || f.is("gap by a redirect elsewhere")):
+		return nil, http.StatusTemporaryRedirect
 	case at < 0 && f.is("gap by snapshot"):
 		return []string{fmt.Sprintf("id: %s\ndata: {\"all\":[%d]}\n\n", newest.id, newest.price)}, http.StatusOK
 	case at < 0 && f.is("no notice and no replay"):
@@ -210,6 +224,8 @@ func (f *ticker) opening(id string) (blocks []string, status int) {
 		missed = slices.Delete(slices.Clone(missed), 2, 3)
 	case f.is("everything for the newest id") && len(missed) == 0, f.is("everything for any id"):
 		missed = f.ring
+	case f.is("replays no endings"):
+		missed = slices.DeleteFunc(slices.Clone(missed), func(e tick) bool { return e.n%5 == 0 })
 	case f.is("replays one page"):
 		missed = missed[:min(len(missed), 30)]
 	case f.is("wraps around wrongly"):
@@ -268,6 +284,13 @@ func (f *ticker) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	id := r.Header.Get("Last-Event-ID")
+	if r.URL.RawQuery == "fresh" {
+		id = ""
+	}
+	w.Header().Set("Location", "?fresh")
+	if f.is("gap by a redirect elsewhere") {
+		w.Header().Set("Location", "http://127.0.0.1:1/")
+	}
 	unlocked := func(millis int) {
 		if id != "" && millis > 0 {
 			f.mu.Unlock()

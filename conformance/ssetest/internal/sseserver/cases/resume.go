@@ -5,6 +5,7 @@ import (
 	"maps"
 	"path"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance"
@@ -96,6 +97,7 @@ func resumeCases() []conformance.Case {
 			t.When = "when the id is that of a replayed event"
 			basic.MissAndResume(t, s.Cursor(n), 1)
 		}),
+		replay("same-as-live", "a replay has only the events that an open stream got", sameAsLive, feed.HasLossless),
 		replay("after-a-cut", "an event that was cut off comes again", func(t *check.T) {
 			t.When = "after a connection was cut inside an event"
 			s := t.Subscribe("first").Follow()
@@ -153,6 +155,9 @@ func honoursIDs(first *feed.Reader) (bool, *feed.Reader) {
 func requireReplay(t *check.T) {
 	if why := t.Capabilities().Absent[feed.HasReplay]; why != "" {
 		t.Unsupported("new events arrive, but the stream is not resumed: %s", why)
+	}
+	if why := t.Capabilities().Missing[feed.HasReplay]; why != "" {
+		t.Blocked("profile", "%s", strings.TrimPrefix(why, "profile: "))
 	}
 	if t.HTTP().Ring == 0 {
 		return // the probe has seen replay; a promise it takes on trust

@@ -38,6 +38,9 @@ func (t *T) program(explaining *conformance.T, f conformance.Finding) (*repro.Re
 	if slices.ContainsFunc(t.Streams, func(s *feed.Reader) bool { return s.Compressed() && !s.Gzipped() }) {
 		return nil, repro.Outcome{}, errFormat
 	}
+	if err := t.unscriptedResume(); err != nil {
+		return nil, repro.Outcome{}, err
+	}
 	if t.Trace != nil && (t.Unmonitored || t.Witness != nil && t.Trace.exchange != nil || f.Law == judge.LawGap || f.Law == judge.LawDelivery) {
 		return t.script(f)
 	}
@@ -61,6 +64,17 @@ func (t *T) program(explaining *conformance.T, f conformance.Finding) (*repro.Re
 		}
 	}
 	return r, outcome, err
+}
+
+// unscriptedResume says why a script could not resume as the case has.
+func (t *T) unscriptedResume() error {
+	switch {
+	case t.Resumes && t.Known.PositionFollows:
+		return errors.New("the position of the feed comes in an event of its own, which a script does not read")
+	case slices.ContainsFunc(t.Streams, func(s *feed.Reader) bool { return s.Query.Location != "" }):
+		return errors.New("the server redirects the stream, and a script follows no redirect")
+	}
+	return nil
 }
 
 var accepted = repro.Matching("HTTP/1.1 2")

@@ -24,6 +24,9 @@ func (t *T) Report(b conformance.Break) {
 	if b.Symptom.Kind == conformance.SymptomDuplicate {
 		t.exhibitCopies(b.Symptom.Headline)
 	}
+	if b.Law == judge.LawResume && b.Symptom.Kind != conformance.SymptomDuplicate && t.unscriptedResume() != nil {
+		t.exhibitResume(b.Symptom.Headline)
+	}
 	if t.Attaches {
 		t.AttachScript(b.Symptom)
 	}
@@ -41,6 +44,22 @@ func (t *T) exhibitCopies(headline string) {
 			t.Exhibit(headline, records)
 			return
 		}
+	}
+}
+
+// exhibitResume shows the beginning of the latest resumed stream, for a finding that gets no script to show it.
+func (t *T) exhibitResume(headline string) {
+	const shown = 3
+	for _, s := range slices.Backward(t.Streams) {
+		if s.Query.After == "" {
+			continue
+		}
+		records := []conformance.Record{{Conn: s.Name, Dir: ">", Text: conformance.Escape([]byte(s.Request))}}
+		for _, e := range s.Events[:min(len(s.Events), shown)] {
+			records = append(records, conformance.Record{Conn: s.Name, Dir: "<", Text: conformance.Escape(e.Raw)})
+		}
+		t.Exhibit(headline, records)
+		return
 	}
 }
 

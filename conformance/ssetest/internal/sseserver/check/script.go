@@ -78,6 +78,9 @@ func (t *T) scriptSteps() []repro.FeedStep {
 
 // script returns the program of the steps so far. Its exchange has them in words, since the bytes may be those of thousands of requests.
 func (t *T) script(finding conformance.Finding) (*repro.Repro, repro.Outcome, error) {
+	if err := t.unscriptedResume(); err != nil {
+		return nil, repro.Outcome{}, err
+	}
 	if t.Witness != nil {
 		return t.witnessScript()
 	}

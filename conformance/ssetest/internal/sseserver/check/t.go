@@ -34,6 +34,7 @@ type T struct {
 
 	changed int      // the event whose text the monitor has found changed; 0: none
 	choices []string // reasons that ChoseOnce has recorded
+	noted   []string // what noteOnce has noted
 }
 
 // Circumstances are what a failure of the current check may be due to.
@@ -71,7 +72,10 @@ func play(run func(*T), isControl bool) func(context.Context, *conformance.T) {
 				}
 			})
 		}
-		monitor.Finally(runner, func() { monitor.Finally(runner, func() { run(t) }, t.reportHalt) }, t.reportMonitored)
+		monitor.Finally(runner, func() { monitor.Finally(runner, func() { run(t) }, t.reportHalt) }, func() {
+			t.reportMonitored()
+			t.noteUnexplained()
+		})
 	}
 }
 

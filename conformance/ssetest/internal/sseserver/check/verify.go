@@ -21,7 +21,7 @@ func (t *T) VerifyOpen(s *feed.Reader, when string) {
 	defer t.Circumstance(when)()
 	s.Reaches(t.Last, t.Timing().Quiet)
 	live := s.Sync()
-	if want, got := s.Compare(); !(live && slices.Equal(want, got)) && t.AwaitNotice(s) == nil && !s.Ended() {
+	if want, got := s.Compare(); !(live && slices.Equal(want, got)) && t.AwaitNotice(s) == nil && !s.EndsBeforeGap() {
 		t.Verify(s, judge.LawDelivery, judge.InOrder)
 	}
 }

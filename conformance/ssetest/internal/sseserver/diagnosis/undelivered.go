@@ -60,14 +60,14 @@ func (d *diagnosis) simplerExchanges(b conformance.Break) (controls []func(*chec
 	// A server that loses some events would still replay others.
 	if b.Symptom.Headline != judge.InItsWords(d.CursorName(), eventdiff.NotReplayed()).Headline || d.Behind <= 1 {
 		controls = append(controls, func(t *check.T) { basic.OneSubscriber(t, max(120, d.Last)) })
-		if len(d.Streams) > 1 && d.Capabilities().Absent[feed.HasFanOut] == "" {
+		if len(d.Streams) > 1 && d.Has(feed.HasFanOut) {
 			controls = append(controls, basic.TwoSubscribers)
 		}
 	}
 	if d.Largest > feed.Large && b.Law != judge.LawData {
 		controls = append(controls, func(t *check.T) { basic.Survives(t, "its size", "", t.Padding("x", d.Largest)) })
 	}
-	if d.Resumes && d.Capabilities().Absent[feed.HasReplay] == "" {
+	if d.Resumes && d.Has(feed.HasReplay) {
 		controls = append(controls, basic.PlainResume)
 		if d.Behind > d.Few() {
 			controls = append(controls, func(t *check.T) {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/dustin/go-humanize"
+
 	"github.com/assay/assay/conformance/internal/casecontext"
 )
 
@@ -33,7 +34,7 @@ func (b *Budget) CanAfford(c Cost) bool { return b.TimeOf(c) <= b.Allowance() ||
 // TooSlow ends a case that has no time, with a note that even the shortest report shows.
 func (b *Budget) TooSlow(format string, args ...any) {
 	b.Note("too slow", "some cases were skipped at %s; the HTML report says which, and what deadlines.case they need", Rate(b.Known.PerEvent))
-	b.Unsupported(format, args...)
+	b.CannotTest(format, args...)
 }
 
 // TimeOf estimates how long a cost takes.
@@ -122,6 +123,9 @@ func (b *Budget) TimeLeft() time.Duration {
 func (b *Budget) Unreached(steps, all int, format string, args ...any) {
 	if b.TimeLeft() < 0 && steps < all && 3*steps > all && b.Timing().Case < 2*b.Profile().Timing().Case {
 		b.OutOfTime(format, args...)
+	}
+	if steps < all && (b.IsSlow() || b.TimeLeft() < 0) {
+		b.CannotTest(format, args...)
 	}
 	b.Unsupported(format, args...)
 }

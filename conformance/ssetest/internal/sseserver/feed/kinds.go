@@ -8,17 +8,21 @@ import (
 	"github.com/assay/assay/conformance/internal/sse/wire"
 )
 
-// controlTypes open a stream, keep it alive or end it, whether or not the subscription works.
-var controlTypes = []string{
-	"open", "connect", "connected", "connection_ack", "hello", "welcome", "ready",
-	"ping", "heartbeat", "keepalive", "keep-alive", "ka",
-	"complete", "done", "[done]", "end", "close",
+// Types or data by which a server opens a stream or keeps it alive, and by which it ends one, whether or not the subscription works.
+var (
+	greetings = []string{
+		"open", "connect", "connected", "connection_ack", "hello", "welcome", "ready", "ping", "heartbeat", "keepalive", "keep-alive", "ka",
+	}
+	endings = []string{"complete", "done", "[done]", "end", "close"}
+)
+
+func isOneOf(words []string, e *wire.Event) bool {
+	return slices.Contains(words, strings.ToLower(strings.TrimSpace(e.Data()))) || slices.Contains(words, strings.ToLower(e.Kind()))
 }
 
 // IsControl reports whether an event looks like one of those, or is empty.
 func IsControl(e *wire.Event) bool {
-	data := strings.ToLower(strings.TrimSpace(e.Data()))
-	return data == "" || slices.Contains(controlTypes, data) || slices.Contains(controlTypes, strings.ToLower(e.Kind()))
+	return strings.TrimSpace(e.Data()) == "" || isOneOf(greetings, e) || isOneOf(endings, e)
 }
 
 // IsKeepAlive reports whether the type or the data of an event is that of a keep-alive.

@@ -38,7 +38,7 @@ var keepAliveWord = regexp.MustCompile(`(?i)\b(ping|heart.?beat|keep.?alive)\b`)
 func (i Identity) IsOfFeed(e *wire.Event) bool {
 	const short = 80
 	if i.ByID {
-		return i.OwnID(e) != "" && !IsControl(e)
+		return i.OwnID(e) != "" && !isOneOf(greetings, e)
 	}
 	return !IsControl(e) && (len(e.Data()) > short || !keepAliveWord.MatchString(e.Data()))
 }
@@ -73,6 +73,14 @@ type eventType struct {
 	Private        bool // a reader has got one that the witness has not
 }
 
+// typeOf keeps empty events and endings apart from the others of their type, since they may be meant for one stream alone.
+func typeOf(e *wire.Event) string {
+	if IsControl(e) {
+		return e.Kind() + "\ncontrol"
+	}
+	return e.Kind()
+}
+
 // NewLog returns an empty log for a target that has been restarted so many times.
 func NewLog(i Identity, restarts int) *Log {
 	return &Log{
@@ -88,7 +96,7 @@ func (r *Log) Entry(n int) *Entry { return r.Entries[n-1] }
 func (r *Log) Add(e *wire.Event, first int) {
 	known := r.Keys[r.Key(e)]
 	switch {
-	case !r.IsOfFeed(e):
+	case !r.IsOfFeed(e), IsControl(e) && known == 0 && r.knowsID(e): // such as an empty keep-alive that repeats the newest id
 		r.addRoutine(e)
 		return
 	case known > 0 && !r.ByID:
@@ -103,11 +111,11 @@ func (r *Log) Add(e *wire.Event, first int) {
 		}
 		return
 	}
-	if r.types[e.Kind()] == nil {
-		r.types[e.Kind()] = &eventType{}
+	if r.types[typeOf(e)] == nil {
+		r.types[typeOf(e)] = &eventType{}
 	}
 	n := len(r.Entries) + 1
-	r.Entries = append(r.Entries, &Entry{Event: e, OfType: r.types[e.Kind()], Begins: n == first, SharesID: r.ByID && n > 1 && r.Entry(n-1).LastID == e.LastID})
+	r.Entries = append(r.Entries, &Entry{Event: e, OfType: r.types[typeOf(e)], Begins: n == first, SharesID: r.ByID && n > 1 && r.Entry(n-1).LastID == e.LastID})
 	r.Keys[r.Key(e)] = n
 	addUnique(r.IDs, r.OwnID(e), n)
 	addUnique(r.data, e.Data(), n)
@@ -155,8 +163,12 @@ func (r *Log) IsForeign(e *wire.Event) bool {
 	if r.Keys[r.Key(e)] > 0 {
 		return false
 	}
-	_, knownID := r.IDs[r.OwnID(e)]
-	return !r.IsOfFeed(e) || r.types[e.Kind()] == nil || r.ByID && knownID
+	return !r.IsOfFeed(e) || r.types[typeOf(e)] == nil || r.ByID && r.knowsID(e)
+}
+
+func (r *Log) knowsID(e *wire.Event) bool {
+	_, known := r.IDs[r.OwnID(e)]
+	return known
 }
 
 // Witnessed is a log, and the part of it that one witness has got.

@@ -30,7 +30,7 @@ func (w *Witness) Match(s *Reader) {
 			continue
 		}
 		for _, other := range unknown {
-			w.types[other.Kind()].Private = true
+			w.types[typeOf(other)].Private = true
 		}
 		unknown = nil
 		entry := w.Entry(n)
@@ -45,8 +45,8 @@ func (w *Witness) Match(s *Reader) {
 	}
 }
 
-// excuses reports whether event n says nothing about a stream, whether it has come or not.
-func (w *Witness) excuses(s *Reader, n int) bool {
+// Excuses reports whether event n says nothing about a stream, whether it has come or not.
+func (w *Witness) Excuses(s *Reader, n int) bool {
 	e, resumed := w.Entry(n), s.Query.After != ""
 	switch {
 	case e.Ambiguous, e.SharesID && resumed:

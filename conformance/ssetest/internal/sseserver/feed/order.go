@@ -94,7 +94,7 @@ func (s *Reader) ResumePoints() map[int]*wire.Event {
 			delete(points, order[len(order)-1])
 			order = order[:len(order)-1]
 		}
-		if n := slices.Max(numbers); n > newest {
+		if n := slices.Max(numbers); n > newest && (e.LastID != "" || !s.Feed.Known.PositionFollows) {
 			points[n], newest, order = e, n, append(order, n)
 		}
 	}

@@ -55,7 +55,7 @@ func (s *Reader) Complete() bool {
 
 // isExcused reports whether event n may or may not come on the stream.
 func (s *Reader) isExcused(n int) bool {
-	return s.Feed.Refused[n] || s.mayFollow(n) || s.Feed.Witness != nil && s.Feed.Witness.excuses(s, n)
+	return s.Feed.Refused[n] || s.mayFollow(n) || s.Feed.Witness != nil && s.Feed.Witness.Excuses(s, n)
 }
 
 // Compare returns what the stream should have brought up to its newest event, and what it did.

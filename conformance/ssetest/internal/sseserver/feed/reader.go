@@ -94,6 +94,7 @@ type Reader struct {
 
 	replaying  bool // it has resumed, and has not been judged yet
 	paused     bool // it has been silent, and was given time to go on
+	redirects  int  // that it has followed
 	subscribed bool // http.subscribe has been sent for its current connection
 	counted    int  // how many events the witness had when this stream's were last matched with them
 }
@@ -117,6 +118,9 @@ func (s *Reader) dial(name string) {
 	}
 	_ = st.Conn.SetReadBuffer(readBuffer) // a connection that has failed shows that when it is read
 	st.AnyType, st.Interpret = true, s.Feed.Interpret
+	if s.Feed.Known.PositionFollows {
+		st.FoldPositions()
+	}
 	s.Stream, s.Asked, s.subscribed = st, time.Now(), false
 	if s.Feed.Unmonitored || s.Feed.Sink == nil {
 		return
@@ -142,6 +146,10 @@ func (s *Reader) Until(within time.Duration, done func() bool) bool {
 	}
 	for more := true; more && !done(); {
 		more = s.Pull(deadline)
+		if s.followRedirect() {
+			more = true
+			continue
+		}
 		if s.Next < len(s.Events) && s.insideEvent() {
 			s.CutAfter[s.Events[len(s.Events)-1]] = true
 		}
@@ -185,7 +193,7 @@ func (s *Reader) nextPage() bool {
 	}
 	earlier := s.Events
 	s.Close()
-	s.Query.After = id
+	s.Query.After, s.Query.Location, s.redirects = id, "", 0
 	s.Pages++
 	s.dial(s.Name)
 	s.Events, s.Next = earlier, len(earlier)

@@ -1,6 +1,7 @@
 package feed
 
 import (
+	"net/http"
 	"strconv"
 	"strings"
 
@@ -58,3 +59,33 @@ func (s *Reader) Leave() Cursor {
 	s.Follow().Close()
 	return s.Cursor(s.Newest)
 }
+
+// followRedirect asks again where the server has sent a resumed stream, as an EventSource would.
+func (s *Reader) followRedirect() bool {
+	const most = 3
+	if s.Query.After == "" || s.Resp.Status == s.Feed.HTTP().Gap.Status || s.redirects == most {
+		return false
+	}
+	path := s.RedirectedPath()
+	if path == "" {
+		return false
+	}
+	s.Close()
+	s.Query.Location = path
+	s.redirects++
+	s.dial(s.Name)
+	return true
+}
+
+// Refused reports whether the answer is one that a client notices as no stream. It ends the case at a redirect that was not followed.
+func (s *Reader) Refused() bool {
+	if s.Redirects() && s.Resp.Status != s.Feed.HTTP().Gap.Status {
+		s.Feed.CannotTest("a resume is answered with status %d, a redirect that Assay does not follow; if clients take that for a notice, "+
+			"state it as http.gap", s.Resp.Status)
+	}
+	return s.Answered() && s.Resp.Status != http.StatusOK
+}
+
+// EndsBeforeGap reports whether the stream has ended, and has skipped no event up to then. After an event beyond a gap the end tells
+// nothing: a client resumes from that event.
+func (s *Reader) EndsBeforeGap() bool { return s.Ended() && Lacking(s.Compare()) == nil }

@@ -81,6 +81,19 @@ func (s *Server) CanRestart() bool { return casecontext.ServerOf(s.Context()).Ta
 // PromisesNotice reports whether the profile says how a gap is announced.
 func (s *Server) PromisesNotice() bool { return s.HTTP().Gap != wire.Gap{} }
 
+// ReplayPromise returns a key of the profile that makes sense only for a server with a replay; empty if there is none.
+func (s *Server) ReplayPromise() string {
+	switch p := s.HTTP(); {
+	case p.Resume != "":
+		return "http.resume"
+	case p.ID != "":
+		return "http.id"
+	case p.Ring > 0:
+		return "http.ring"
+	}
+	return ""
+}
+
 // Few is a number of missed events that the buffer holds with room to spare.
 func (s *Server) Few() int { return max(1, min(5, s.Known.Depth-3)) }
 

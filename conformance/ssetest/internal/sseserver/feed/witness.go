@@ -42,11 +42,16 @@ func (f *Feed) OpenWitness() *Witness {
 	return w
 }
 
+// Identity is that of the events of a server to which Assay publishes.
+func (f *Feed) Identity() Identity {
+	return Identity{ByID: true, ByData: true, IDInData: f.HTTP().ID != ""}
+}
+
 // LogOfFeed returns the record that the cases of a run share, so that the later ones know old ids. A session has events of its own.
 func (f *Feed) LogOfFeed() *Log {
 	restarts, shared := casecontext.ServerOf(f.Context()).Restarts(), &f.Memory().Log
 	if f.CanPublish() {
-		return NewLog(Identity{ByID: true, ByData: true, IDInData: f.HTTP().ID != ""}, restarts)
+		return NewLog(f.Identity(), restarts)
 	}
 	// A campaign would otherwise keep all that the feed sends in hours.
 	const mostOctets = 128 << 20
@@ -93,7 +98,7 @@ func (w *Witness) CatchUp() { w.read(len(w.Entries)+MaxWitnessed, time.Now()) }
 
 func (s *Reader) requireFewEvents() {
 	if len(s.Events) > MaxWitnessed {
-		s.Feed.Unsupported("stream %s has brought over %d events, which is more than Assay compares", s.Name, MaxWitnessed)
+		s.Feed.CannotTest("stream %s has brought over %d events, which is more than Assay compares", s.Name, MaxWitnessed)
 	}
 }
 
@@ -107,7 +112,7 @@ func (w *Witness) Await(count int) {
 	}
 	for f.Last < target {
 		if time.Since(f.Began) > f.Allowance()*2 {
-			f.Unsupported("the feed has slowed down; %s", RaiseCase(2*f.Allowance()))
+			f.CannotTest("the feed has slowed down; %s", RaiseCase(2*f.Allowance()))
 		}
 		if !w.getsEvent(f.Timing().Reply + 3*f.Known.Own.Interval) {
 			w.explainSilence()

@@ -90,6 +90,11 @@ func probeOver(w *wire.T) conformance.Capabilities {
 	if member := clientMember(s); member != "" && s.Newest == 0 {
 		caps.Settings = map[string]string{SettingClient: member}
 	}
+	if live && positionFollows(s) {
+		s.Close()
+		f.Known.PositionFollows = true
+		s = reopen(f)
+	}
 	caps.Software, _ = s.Resp.Field("Server")
 	switch {
 	case !live && s.Newest > 0 && probeWorkers(f, s, &caps):
@@ -105,6 +110,7 @@ func probeOver(w *wire.T) conformance.Capabilities {
 		caps.Caveat = s.DeliveryUntested()
 		probeWitness(f, s, &caps)
 	}
+	holdToPromises(f, &caps)
 	f.Known.Shown = watch.Headlines()
 	caps.State = f.Known
 	return caps

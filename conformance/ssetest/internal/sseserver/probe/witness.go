@@ -26,6 +26,10 @@ func probeWitness(f *feed.Feed, first *feed.Reader, caps *conformance.Capabiliti
 		caps.Absent[feed.HasWitness] = fmt.Sprintf(format, args...)
 		caps.Behaviour = append(caps.Behaviour, conformance.Note{Key: FeedNote, Value: caps.Absent[feed.HasWitness]})
 	}
+	cannotTry := func(format string, args ...any) {
+		lacks(format, args...)
+		caps.Untried = append(caps.Untried, feed.HasWitness)
+	}
 	began, quiet := time.Now(), f.Profile().Timing().Quiet
 	first.SkipOpening()
 	opening, watchedSince := len(first.Events), time.Now()
@@ -57,7 +61,7 @@ func probeWitness(f *feed.Feed, first *feed.Reader, caps *conformance.Capabiliti
 		lacks("a second stream is not served beside the first: %s", second.Answer())
 		return
 	case len(events) == 0:
-		lacks("no further event came for %v; if the feed is slow, set deadlines.case to twenty times its interval", time.Since(watchedSince).Round(time.Second))
+		cannotTry("no further event came for %v; if the feed is slow, set deadlines.case to twenty times its interval", time.Since(watchedSince).Round(time.Second))
 		return
 	}
 	f.Known.PerEvent = time.Since(watchedSince) / time.Duration(len(events))
@@ -67,9 +71,9 @@ func probeWitness(f *feed.Feed, first *feed.Reader, caps *conformance.Capabiliti
 		f.Known.Own.Divided, f.Known.Own.Interval = true, judge.MedianGap(lead)
 	case len(compared) < judge.LeastCompared:
 		needed := max(2*f.Allowance(), 2*(judge.LeadBatches+judge.LeastCompared)*f.Known.PerEvent)
-		lacks("with %s, the feed is too slow or too irregular to compare two streams in time; %s", feed.Rate(f.Known.PerEvent), feed.RaiseCase(needed))
+		cannotTry("with %s, the feed is too slow or too irregular to compare two streams in time; %s", feed.Rate(f.Known.PerEvent), feed.RaiseCase(needed))
 	case perSecond > maxEventRate || perSecond*f.Known.Own.Size > maxOctetRate:
-		lacks("%s, of %d bytes each, is more than Assay compares", feed.Rate(f.Known.PerEvent), f.Known.Own.Size)
+		cannotTry("%s, of %d bytes each, is more than Assay compares", feed.Rate(f.Known.PerEvent), f.Known.Own.Size)
 	case !findIdentity(f, first, second, events):
 		lacks("each stream gets values of its own, or values that repeat, so streams cannot be compared")
 	default:

@@ -78,7 +78,7 @@ func (t *session) crossOver(from, to string, resumes bool) {
 
 func (t *session) resumeElsewhere(at feed.Cursor) {
 	s, _ := t.reconnect("a", at)
-	if !s.Complete() && t.AwaitNotice(s) == nil && !s.Ended() {
+	if !s.Complete() && t.AwaitNotice(s) == nil && !s.Refused() && !s.EndsBeforeGap() {
 		t.RequireComparableIDs()
 		t.Claim(repro.FeedNotice, "a", 0)
 		b := conformance.Break{

@@ -51,9 +51,9 @@ func (t *session) drain(s *feed.Reader) queuemodel.Observed {
 	case violation != nil:
 		t.Claim(repro.FeedExact, s.Name, 0)
 		t.Undelivered(conformance.Break{Law: judge.LawDelivery, Reason: judge.InOrder, Expected: traffic.Spans(want), Seen: traffic.Spans(got), Symptom: judge.Difference(s.Record(), want, got)})
-	case observed.Dropped > 0 && live:
+	case observed.Dropped > 0 && (live || s.Ended() && !s.EndsBeforeGap()):
 		basic.NoteDrops(t.T, s, observed)
-		if notice := t.AwaitNotice(s); notice == nil && !s.Ended() {
+		if notice := t.AwaitNotice(s); notice == nil {
 			t.When = judge.WhenItLags
 			t.Undelivered(conformance.Break{Law: judge.LawGap, Reason: judge.NoSkipping, Expected: traffic.Spans(want), Seen: traffic.Spans(got), Symptom: eventdiff.Lost()})
 		} else if notice != nil && !t.IsNamedNotice(notice) {

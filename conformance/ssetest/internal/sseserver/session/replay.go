@@ -70,7 +70,7 @@ func (t *session) comeBack(name string, missed int) basic.Resumption {
 		announced = t.announcement(s, &r)
 	}
 	promised, earlierProcess := t.promises(at) && !s.Ended(), at.N <= t.restarted
-	if judge.ReplayViolation(s.Record(), promised, announced || earlierProcess) != nil {
+	if judge.ReplayViolation(s.Record(), promised, announced || earlierProcess || s.Ended()) != nil {
 		want, got := s.Compare()
 		t.Undelivered(conformance.Break{Law: judge.LawResume, Reason: judge.Exactly, Expected: traffic.Spans(want), Seen: traffic.Spans(got), Symptom: judge.Difference(s.Record(), want, got)})
 	}
@@ -102,11 +102,11 @@ func (t *session) announcement(s *feed.Reader, r *basic.Resumption) bool {
 		notice = t.AwaitNotice(s)
 	}
 	switch {
-	case s.Answered() && s.Resp.Status != http.StatusOK:
+	case s.Refused():
 		r.Answer = fmt.Sprint("status ", s.Resp.Status)
 	case notice != nil:
-		r.Answer, r.Unsure = fmt.Sprintf("an event of type %.60q", notice.Kind()), slices.Contains(t.Routine, notice.Kind()) && !s.Ended()
-	case s.Ended():
+		r.Answer, r.Unsure = fmt.Sprintf("an event of type %.60q", notice.Kind()), slices.Contains(t.Routine, notice.Kind()) && !s.EndsBeforeGap()
+	case s.EndsBeforeGap():
 		r.Answer = "the end of the stream"
 	default:
 		return false

@@ -43,6 +43,9 @@ func evictedID(t *session) {
 		size = new(t.measureRing())
 	}
 	const beyond = 20
+	if size.Beyond == "" && t.PromisesNotice() {
+		t.CannotTest("http.gap promises a notice, but %d missed events were replayed, and no older id was tried; %s", size.Kept, basic.GoFurther)
+	}
 	if size.Beyond == "" || !t.publishSeen(size.Kept+beyond-len(t.seen)) {
 		t.Unreached(t.Last, size.Kept+beyond, "%d missed events were replayed, and no older id was tried; %s", size.Kept, basic.GoFurther)
 	}

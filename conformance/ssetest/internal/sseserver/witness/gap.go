@@ -156,7 +156,11 @@ func evictedFromFeed(t *check.T) {
 	answer, kept := w.awaitEviction(oldest, limit)
 	if answer == "" {
 		t.Note("replay buffer", "at least %d events", kept)
-		t.Unsupported("%d missed events were replayed, and no older id was tried; for twice as many, %s", kept, feed.RaiseCase(2*time.Duration(kept)*t.Known.PerEvent))
+		end := t.CannotTest
+		if kept > t.HTTP().LimitsOrDefaults().Events && !t.PromisesNotice() {
+			end = t.Unsupported // the feed may keep every event
+		}
+		end("%d missed events were replayed, and no older id was tried; for twice as many, %s", kept, feed.RaiseCase(2*time.Duration(kept)*t.Known.PerEvent))
 	}
 	// A test for a gap is often off by one.
 	marks = w.marks()
@@ -218,15 +222,17 @@ func (w *witness) judgeGap(s *feed.Reader, reason string, symptom conformance.Sy
 	w.Match(s)
 	found, old := w.Notices(s), len(slices.DeleteFunc(slices.Clone(s.Got), func(n int) bool { return n > s.Published }))
 	r := basic.Resumption{Answer: "no notice"}
+	// A client resumes from the last event that it has got, so an end behind events hides the gap for good.
+	endsAtOnce := s.Ended() && !slices.ContainsFunc(s.Events, func(e *wire.Event) bool { return !w.IsForeign(e) })
 	switch trait := remembered(t).replay.Load(); {
 	case s.Ended() && s.Resp.Status == 0:
 		w.RequireAlive()
 		r.Answer = "the end of the connection"
-	case s.Answered() && s.Resp.Status != http.StatusOK:
+	case s.Refused():
 		r.Answer = fmt.Sprint("status ", s.Resp.Status)
-	case found.Sure != nil || found.Unsure != nil && !s.Ended():
+	case found.Sure != nil || found.Unsure != nil && !endsAtOnce:
 		r.Answer, r.Unsure = fmt.Sprintf("an event of type %.60q", cmp.Or(found.Sure, found.Unsure).Kind()), found.Sure == nil
-	case s.Ended():
+	case endsAtOnce:
 		w.RequireAlive()
 		r.Answer = "the end of the stream"
 	case !t.PromisesNotice() && (old == 1 || old > 0 && trait != nil && trait.getsHistory) && reason == judge.AfterEviction:
@@ -235,7 +241,7 @@ func (w *witness) judgeGap(s *feed.Reader, reason string, symptom conformance.Sy
 		note(r.Answer)
 		w.t.ShowAround(s, s.After+1)
 		t.StopAtGap(conformance.Break{
-			Law: judge.LawAnnounce, Reason: reason, Symptom: symptom, Timed: !live,
+			Law: judge.LawAnnounce, Reason: reason, Symptom: symptom, Timed: !live && !s.Ended(),
 			Expected: fmt.Sprintf("the events after the id %.80q, a notice, a refusal or a close", s.Query.After), Seen: s.String(),
 		})
 	}

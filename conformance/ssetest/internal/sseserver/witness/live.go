@@ -243,7 +243,7 @@ func stalledReader(t *check.T) {
 	switch lost := feed.Lacking(want, got); {
 	case violation != nil:
 		w.reportLive(s, lags, want, got)
-	case lost != nil && !w.mayBeTold(s, lost[0]) && !s.Ended():
+	case lost != nil && !w.mayBeTold(s, lost[0]):
 		w.requireLossless()
 		basic.NoteDrops(t, s, observed)
 		w.t.ReportOn(s, lost[0], conformance.Break{Law: judge.LawGap, Reason: judge.NoSkipping, Expected: t.Spans(want), Seen: t.Spans(got), Symptom: placed(eventdiff.Lost(), lags)})

@@ -175,7 +175,7 @@ func missedEvents(t *check.T) {
 		}
 		if trait.lacking != "" {
 			t.Note(feed.HasReplay, "%s", trait.lacking)
-			t.Unsupported("%s", trait.lacking)
+			stopWithoutReplay(t, trait.lacking)
 		}
 		w.LearnRoutine(near)
 		w.judgeReplay(far)
@@ -184,6 +184,14 @@ func missedEvents(t *check.T) {
 		plain.Close()
 		trait.faulty = false
 	}
+}
+
+// stopWithoutReplay ends a case on a feed that sends something else in place of a replay.
+func stopWithoutReplay(t *check.T, sends string) {
+	if key := t.ReplayPromise(); key != "" {
+		t.Blocked("profile", "%s is stated, but the replay is: %s", key, sends)
+	}
+	t.Unsupported("%s", sends)
 }
 
 // inPlaceOfReplay compares two resumed streams and a new one. It says what a resume gets, or nothing if that depends on its id.
@@ -217,6 +225,7 @@ func (w *witness) judgeFields(s *feed.Reader) {
 	_, got := s.MissedPart()
 	for _, n := range got {
 		switch live, again := w.Entry(n), s.ByNumber[n]; {
+		case again.LastID == "" && t.Known.PositionFollows: // a replay may have other batches
 		case again.LastID == "":
 			report(n, "a replayed event keeps its id", "an id", "none", judge.WithoutIDs)
 		case again.LastID != live.LastID:
@@ -261,7 +270,7 @@ func watchReplays(t *check.T, events int) *witness {
 		t.RequireAlive()
 		t.Unsupported("%s", trial.Reason)
 	case trait.lacking != "":
-		t.Unsupported("%s", trait.lacking)
+		stopWithoutReplay(t, trait.lacking)
 	case trait.faulty:
 		t.RequireAlive()
 		t.Unsupported("even the plainest replay is wrong or undecided; see witness/missed-events")
