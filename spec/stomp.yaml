@@ -2320,6 +2320,15 @@
   statement: "Within a bounded time, a server releases what it has held for a connection, a subscription or a transaction that has ended."
   source: "decision; background: STOMP 1.0/1.1/1.2 spec: DISCONNECT, UNSUBSCRIBE"
   check: "Begin and end each in rounds of growing size, and read the server's gauges. It is a fail if the user has named the gauge or stated the time."
+- id: STOMP-DISCONNECT-009
+  role: server
+  versions: ["1.0", "1.1", "1.2"]
+  level: SHOULD
+  basis: assay
+  title: "A feature works however a client leaves"
+  statement: "What a feature of the server keeps beyond a DISCONNECT, it also keeps when the connection is closed, reset or ended by an invalid frame."
+  source: "decision; background: STOMP 1.0/1.1/1.2 spec: DISCONNECT"
+  check: "Play each feature that has a DISCONNECT and works, with each other way of leaving in its place."
 # ---- CLIENT
 - id: STOMP-CLIENT-001
   role: reference-client

@@ -1,3 +1,7 @@
+- mutant: a-lost-connection-forgets-its-deliveries
+  hash: 48d52fe78040
+  law: STOMP-DISCONNECT-009
+  by: case stomp/server/leaving/redelivered-flag
 - mutant: ack-in-1.0-is-read-as-in-1.2
   hash: 5100eb7c6ae5
   law: STOMP-SUBSCRIBE-005

@@ -6,6 +6,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/judge"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -92,6 +93,45 @@ func ackCases() []conformance.Case {
 		},
 	}
 }
+
+// copiesCase is about one message that is unacknowledged twice on one connection.
+func copiesCase() conformance.Case {
+	return conformance.Case{
+		ID:       "stomp/server/ack/each-copy-of-a-topic-message",
+		Title:    "two subscriptions of one connection get a topic message, and each acknowledges its copy",
+		Laws:     []string{judge.RefusalLaw},
+		Versions: traits.Since11,
+		Needs:    conformance.Needs{Options: []string{traits.Delivery, traits.Topics, traits.Acks}},
+		Run: check.Run(func(s *check.T) {
+			s.Control("ACK", ackSettles)
+			topic, a := s.Topic(), s.Connect("a")
+			a.Subscribe("first", topic, "client")
+			if o := a.Ask(wire.NewFrame("SUBSCRIBE", "id", "second", "destination", topic, "ack", "client")); o.Frame == nil {
+				a.TakeRefusal()
+				s.Unsupported("a second subscription to a topic is not accepted on one connection: %s", o)
+			}
+			a.Sync()
+			s.Connect("producer").Deliver(topic, "m")
+			first, second := a.MessageOf("", "the message arrives", "m"), a.Watch(wire.HasBody("m"), s.Timing().Reply/2)
+			if second == nil {
+				s.Unsupported("a connection gets one copy of a message, however many subscriptions it has")
+			}
+			a.Confirmed(a.AckFrame("ACK", first))
+			if s.Version() != "1.2" || first.Get("ack") == "" || first.Get("ack") != second.Get("ack") {
+				a.Accepted(judge.RefusalLaw, "a valid ACK is accepted", a.AckFrame("ACK", second))
+			} else if o := a.Ask(a.AckFrame("ACK", second)); o.Error != nil {
+				s.Step()
+				s.Stopped(conformance.Break{
+					Law: judge.RefusalLaw, Reason: "a valid ACK is accepted", Expected: "ACK is accepted", Seen: o.String(), Symptom: a.Showing(sharesAck),
+				})
+			}
+			a.Sync()
+		}),
+	}
+}
+
+var sharesAck = monitor.At("ack:", monitor.Fault(conformance.SymptomRefused, "ACK", conformance.RefusesValid,
+	"Gives two copies of a message the same ack header, and refuses the second ACK")).After(monitor.SameAck, monitor.SameMessageID)
 
 // unacked has n messages delivered to one connection. Each is sent when the one before has come, so that none can overtake another.
 func unacked(s *check.T, mode string, n int) (q string, p *check.Conn, got []*wire.Frame) {

@@ -50,6 +50,12 @@ func All(features []*scenario.Scenario) (cases, generated []conformance.Case, er
 		Group: "stomp/server/varied", Law: "STOMP-SEND-004", All: written, Dimensions: dimensions(), Versions: traits.AllVersions, Sampled: 30, AtOnce: 20,
 	}
 	ofSettings := append([]conformance.Case{property.SettingGenerator(settings)}, settingGenerators(written, features, settings)...)
-	cases = slices.Concat(written, property.SettingCases(settings), property.Cases(), []conformance.Case{varied.Sample(), LeakCase()})
-	return cases, slices.Concat(generators(), []conformance.Case{varied.Generator()}, ofSettings), nil
+	// Saved fuzz inputs choose among the written cases by place, so these stay out of that list.
+	crossing := slices.Concat([]conformance.Case{copiesCase(), splitCase()}, doubtfulCases(), leavingCases(features))
+	variedDoubts := vary.Cases{
+		Group: varied.Group, Name: "doubtful", Title: "sessions stay sound behind a doubtful frame, with other values for the rest", Law: lawReceipt,
+		All: append(doubtfulCases(), copiesCase()), Dimensions: varied.Dimensions, AtOnce: 6,
+	}
+	cases = slices.Concat(written, crossing, property.SettingCases(settings), property.Cases(), []conformance.Case{varied.Sample(), LeakCase()})
+	return cases, slices.Concat(generators(), []conformance.Case{varied.Generator(), variedDoubts.Generator()}, ofSettings), nil
 }

@@ -119,6 +119,16 @@ func redelivers(mode string) func(*check.T) {
 	}
 }
 
+// ackSettles is the control of a case that sees an ACK accepted: it does something to its message.
+func ackSettles(s *check.T) {
+	redelivers("client")(s)
+	q, p, got := unacked(s, "client", 1)
+	p.Confirmed(p.AckFrame("ACK", got[0]))
+	if p.Abandon(); comeBack(s, q)["m1"] {
+		s.Unsupported("an ACK does not settle its message; see ack/settles-in-client-mode")
+	}
+}
+
 // nackActs returns the control of a case about NACK: it does something to its message.
 func nackActs(mode string) func(*check.T) {
 	return func(s *check.T) {

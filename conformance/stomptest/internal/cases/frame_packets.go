@@ -102,6 +102,68 @@ func framePacketCases() []conformance.Case {
 	}
 }
 
+// splitCase cuts a frame at each octet, and puts into the second packet each thing that may follow a frame.
+func splitCase() conformance.Case {
+	return conformance.Case{
+		ID:       "stomp/server/frame/every-split-with-what-follows",
+		Title:    "a SEND in two packets is read the same, whatever follows it in the second",
+		Laws:     []string{"STOMP-FRAME-012"},
+		Versions: traits.Since11,
+		Needs:    bytewise,
+		Long:     true,
+		Run: check.Run(func(s *check.T) {
+			r := NewRelay(s)
+			p := s.Connect("sender")
+			p.RequireApart()
+			next := sample{octets: r.raw("SEND", "", "next"), body: "next"}
+			followers := r.followers(next)
+			for _, f := range []sample{r.samples()[0], r.controlled(sample{octets: r.raw("SEND", "", "plain"), body: "plain"})} {
+				for cut := 1; cut < len(f.octets); cut++ {
+					for _, follows := range followers {
+						p.Apart([]byte(f.octets[:cut]))
+						p.Apart([]byte(f.octets[cut:] + follows.now))
+						f.name = fmt.Sprintf("cut behind octet %d, with %s behind it", cut, follows.name)
+						r.relayedAs(p, f)
+						if follows.later != "" {
+							p.RawString(follows.later)
+						}
+						next.name = "the frame after one that was " + f.name
+						r.relayedAs(p, next)
+					}
+				}
+			}
+		}),
+	}
+}
+
+// A follower is the beginning and the rest of what comes behind a frame. Together they hold the next frame.
+type follower struct{ name, now, later string }
+
+// followers returns those that the target takes behind a frame in one piece. The others have cases of their own.
+func (r *relay) followers(next sample) (taken []follower) {
+	all := []follower{{"an EOL", "\n", next.octets}, {"the next frame", next.octets, ""}, {"a part of the next frame", next.octets[:8], next.octets[8:]}}
+	if r.s.Version() == "1.2" {
+		all = append(all, follower{"a CR LF", "\r\n", next.octets})
+	}
+	for _, f := range all {
+		trial := r.s.Try(check.Run(func(s *check.T) {
+			control, p := NewRelay(s), s.Connect("control")
+			plain := control.raw("SEND", "", "plain")
+			p.Apart([]byte(plain + strings.ReplaceAll(f.now, r.place, control.place)))
+			p.RawString(strings.ReplaceAll(f.later, r.place, control.place))
+			control.gets("", "the first frame arrives", p, "plain")
+			control.gets("", "the next frame arrives", p, next.body)
+		}))
+		if trial.Verdict == conformance.Pass {
+			taken = append(taken, f)
+		}
+	}
+	if taken == nil {
+		r.s.Unsupported("nothing may follow a frame in its packet, even if that is not cut")
+	}
+	return taken
+}
+
 // A sample is a SEND that holds what a chunk may cut: header lines, an escape, a character of several
 // octets, a counted body with a NUL.
 type sample struct {

@@ -21,6 +21,7 @@ func (s *T) Sightings() int { return len(s.watch.Findings) }
 
 // reportMonitored adds what the case has not said itself.
 func reportMonitored(s *T) {
+	defer noteUnexplained(s)
 	defer reportRefusals(s)
 	s.LeaveUndrawn()
 	now := time.Now()

@@ -17,8 +17,24 @@ var Invariants = append(monitor.Laws(conformance.ServerSide), RefusalLaw)
 // A Watch is the [record.Sink] that has the monitor follow the connections of one attempt.
 type Watch struct {
 	Findings []monitor.Finding // about the broker, the first of each kind
-	monitor  *monitor.Monitor
-	conns    []*monitor.Conn
+	// Unexplained are the first frames that break no rule for certain, and that the traffic does not account for.
+	Unexplained []Unexplained
+	monitor     *monitor.Monitor
+	conns       []*monitor.Conn
+}
+
+// An Unexplained is a frame of the broker, and what is odd about it.
+type Unexplained struct {
+	Conn  record.ConnID
+	Frame *codec.Frame
+	What  string
+}
+
+func (w *Watch) unexplained(on *monitor.Conn, f *codec.Frame, what string) {
+	const most = 16
+	if len(w.Unexplained) < most {
+		w.Unexplained = append(w.Unexplained, Unexplained{record.ConnID(slices.Index(w.conns, on) + 1), f, what})
+	}
 }
 
 // NewWatch returns that of an attempt. shared says that it uses destinations or extensions whose meaning Assay does not know.
@@ -26,6 +42,9 @@ func NewWatch(broker *traits.Broker, timing conformance.Timing, shared bool) *Wa
 	w := &Watch{}
 	// A destination that the profile lists may hold other messages.
 	cfg := monitor.Config{Timing: timing, Complete: broker.Section().Destinations == nil && !shared, Cases: !shared, Found: w.found}
+	if !shared {
+		cfg.Unexplained = w.unexplained
+	}
 	for _, h := range broker.Section().Headers.Of("SEND") {
 		cfg.Extensions = append(cfg.Extensions, h.Name)
 	}

@@ -271,6 +271,7 @@ func (c *Conn) clientUnsubscribes(f frame, asked *request) {
 
 func (c *Conn) clientSettles(f frame, asked *request) {
 	tx := c.transactionOf(f)
+	c.turnedDown = c.turnedDown || f.Command == "NACK" || tx != nil
 	if c.version == "" {
 		c.doubt(client)
 		return

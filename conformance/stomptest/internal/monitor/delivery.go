@@ -60,6 +60,9 @@ func (m *Monitor) delivered(c *Conn, sub *subscription, f frame, body uint64) {
 	if (m.complete() || m.vouches(d)) && !sub.acked && !sub.reused && sub.id != "" && c.breaks(deliversOnce, d.copy > d.msg.count) {
 		c.reportFrame(deliversOnce, Twice, d.msg.sends[0].frame, f)
 	}
+	if m.complete() && sub.acked && !sub.reused && !c.turnedDown && d.copy > d.msg.count {
+		c.unexplained(f, "a message came again to a subscriber that had not turned it down")
+	}
 	m.judgeHeaders(d) // first, since an intact copy clears what was suspected of the one before
 	m.judgeTransaction(d)
 }
@@ -268,6 +271,9 @@ func (m *Monitor) deliveredUnknown(d delivery, body uint64) {
 	}
 	place := m.destination(d.sub.destination)
 	place.foreign++
+	if m.complete() && !m.sendingUnfinished() {
+		d.on.unexplained(d.frame, "a message came that nobody had sent to its destination")
+	}
 	if place.foreign > maxForeign || m.bodies.has(body) || m.sendingUnfinished() {
 		return
 	}

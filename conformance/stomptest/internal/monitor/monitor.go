@@ -29,10 +29,12 @@ type Config struct {
 	// Extensions are the names of headers that this server interprets, and so need not pass on.
 	Extensions []string
 	Found      func(Finding)
-	Secret     func(string)            // may be nil
-	Usage      *usage.Record           // may be nil
-	Refused    func(conn, what string) // takes each ERROR; may be nil
-	Tap        func() Tap              // is called for each connection; may be nil
+	// Unexplained, if not nil, takes a frame of the server that breaks no rule for certain, and that nothing in the traffic accounts for.
+	Unexplained func(on *Conn, f *codec.Frame, what string)
+	Secret      func(string)            // may be nil
+	Usage       *usage.Record           // may be nil
+	Refused     func(conn, what string) // takes each ERROR; may be nil
+	Tap         func() Tap              // is called for each connection; may be nil
 }
 
 // Interprets adds a name to [Config.Extensions].
@@ -182,6 +184,13 @@ func (c *Conn) reportHeader(r *rule, symptom conformance.Symptom, header string,
 	f := c.finding(r, symptom, c.m.describe(last), frames...)
 	f.Header = header
 	c.m.cfg.Found(f)
+}
+
+// unexplained passes a frame to [Config.Unexplained].
+func (c *Conn) unexplained(f frame, what string) {
+	if c.m.cfg.Unexplained != nil {
+		c.m.cfg.Unexplained(c, f.kept().Frame, what+": "+c.m.describe(f))
+	}
 }
 
 // hash returns a key for some texts and a number. A key takes less memory than they do, and holds on to no frame.

@@ -289,6 +289,9 @@ func (c *Conn) serverFails(f frame) {
 		return
 	}
 	c.failure = f.kept()
+	if c.version != "" && c.trusts(client) && !c.sides[client].reader.Partial() && !c.sides[client].overdue(f.At) {
+		c.unexplained(f, "an ERROR came although no frame of its connection was invalid")
+	}
 	// Only an invalid frame that nothing has followed is certain to be what the ERROR is about.
 	if cause := c.unprocessable; cause.Frame != nil && c.version >= "1.1" && cause.Number == c.sides[client].last.Number {
 		c.breaks(cmp.Or(refusesWithError[cause.Command], refusesUnnamed[cause.Command]), false)

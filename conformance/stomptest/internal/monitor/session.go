@@ -20,6 +20,7 @@ type session struct {
 	unprocessable frame
 	lacking       string // that header
 	extended      bool   // the client has sent a command of an extension, which may have begun a transaction
+	turnedDown    bool   // the client has sent a NACK, or an ACK in a transaction, so that messages may come again
 	fatal         bool   // a SEND without any header was sent
 
 	subscriptions map[string]*subscription // by id, and in 1.0 without one by destination

@@ -10,9 +10,11 @@ import (
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/longlock"
 	"github.com/assay/assay/conformance/internal/triage"
+	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/judge"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
+	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -132,6 +134,9 @@ func (x *search) playOn(moves []move, hasty, reuses bool, needless func() bool) 
 	if len(o.found) == 0 {
 		d.giveBack()
 	}
+	if d.refused && d.held() && len(o.res.Findings) == 0 && !o.paused && d.flooder == nil && o.over == d.over {
+		x.noteRefusal(o)
+	}
 	if f := d.judge.found; f != nil && (f.ofFraming || f.law == judge.RefusalLaw) {
 		o.ofFraming = f.ofFraming
 		if f.ofFraming && !x.play(changed(moves, func(m *move) { m.Framing = "" }), hasty).ended || x.isOverLimit(o.largestWrite) {
@@ -141,12 +146,24 @@ func (x *search) playOn(moves []move, hasty, reuses bool, needless func() bool) 
 	return o
 }
 
+// noteRefusal tells of a session that the target has ended, where the monitor could not vouch for every frame of it. One note a round is
+// enough, since a fault may end many.
+func (x *search) noteRefusal(o outcome) {
+	if x.notedRefusal.Load() || o.largestWrite > cmp.Or(x.maxBody, traits.ProbedBody) && x.refusesPlain(o.largestWrite) {
+		return
+	}
+	if !x.notedRefusal.Swap(true) {
+		x.t.Note(result.NoteUnexplained, "the broker has ended a generated session, and Assay cannot tell whether it had a reason: %s", o.over)
+	}
+}
+
 // isOverLimit reports whether the target has a limit on sizes, and takes no plain message as large as a write. The limit may be on all
 // that is written at once, and the cases about limits judge how it is kept.
-func (x *search) isOverLimit(written int) (refused bool) {
-	if x.maxBody == 0 || written <= x.maxBody {
-		return false
-	}
+func (x *search) isOverLimit(written int) bool {
+	return x.maxBody > 0 && written > x.maxBody && x.refusesPlain(written)
+}
+
+func (x *search) refusesPlain(written int) (refused bool) {
 	x.t.Try(func(_ context.Context, t *conformance.T) {
 		s := wire.NewClient(t)
 		if p := s.TrySession("limit"); p != nil {

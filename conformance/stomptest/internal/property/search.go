@@ -33,6 +33,8 @@ type search struct {
 	mutesUnsubscribe bool     // the target gives no receipt for it
 	paths            [][]move // see extendedPath
 
+	notedRefusal atomic.Bool // see noteRefusal
+
 	mu            sync.Mutex
 	played, ended int
 	lost          int            // sessions that left more states possible than the model may keep

@@ -43,7 +43,7 @@ func SettingGenerator(all []scenario.Setting) conformance.Case {
 		id: "stomp/server/fuzz/settings", title: "sessions do what the model allows with settings that should change nothing",
 		peers: 3, plainFrames: true, anyVersion: true, settings: all,
 		plan: func(x *search) [][]move {
-			return x.withEachSetting(burstSession, againSession, returnSession, transactionSession)
+			return x.withEachSetting(burstSession, againSession, returnSession, transactionSession, dropSession(""), dropSession(byClosing), dropSession(byRefusal))
 		},
 	}.asCase()
 	c.Endless, c.Opens, c.Laws = true, true, []string{SettingLaw}
@@ -143,6 +143,17 @@ func burstSession(string) []move {
 func returnSession(mode string) []move {
 	both := []move{subscribes(0, mode), subscribes(topicDest, mode), sends(0, 2), sends(topicDest, 1)}
 	return slices.Concat(both, []move{{Op: opAck, Conn: 1, Awaits: 3}, {Op: opDisconnect, Conn: 1}, {Op: opConnect, Conn: 1}}, both)
+}
+
+// dropSession is returnSession with another way of leaving.
+func dropSession(way string) func(mode string) []move {
+	return func(mode string) []move {
+		return changed(returnSession(mode), func(m *move) {
+			if m.Op == opDisconnect {
+				m.Op, m.Leaves = opDrop, way
+			}
+		})
+	}
 }
 
 // againSession ends each subscription and makes it again at once, several times.

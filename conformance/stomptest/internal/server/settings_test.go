@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/decided"
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/result"
@@ -220,11 +221,13 @@ func TestWhatAVendorDocumentsIsNoFindingAndNothingRemains(t *testing.T) {
 func TestAFaultThatNeedsNoSettingIsNotPutDownToOne(t *testing.T) {
 	testtier.Slow(t)
 	t.Parallel()
+	tally := decided.Require(t)
 	for _, f := range testtier.Sample(allFaults(), 12) {
 		virtual.Run(t, f.name, func(t *testing.T) {
 			cfg := conformance.Config{Target: faulty(t, f)}
 			cfg.Profile.Deadlines = shortDeadlines
 			res, _ := withSettings(t, Suite(), cfg, "settings/*")
+			tally.Add(res.Cases)
 			for _, c := range res.Cases {
 				if strings.Contains(c.ID, "/settings/") && (c.Verdict == conformance.Fail || c.Verdict == conformance.Lax || c.Verdict == conformance.Inconclusive) {
 					t.Error(c.ID, suitetest.Told(c))

@@ -139,8 +139,8 @@ func (c *Session) subscriptionOf(m *codec.Frame) *Subscription {
 func (c *Session) Delivered(a *Delivery) {
 	a.ack = traits.AckFrame("ACK", a.Frame, c.Version, c.broker.Known.AcksBySubscription)
 	if a.Subscription.Mode != "auto" {
-		// A redelivery replaces the delivery before it.
-		c.unsettled = slices.DeleteFunc(c.unsettled, func(o *Delivery) bool { return o.NamedBy(a.ack) })
+		// A redelivery replaces the delivery before it. A copy for another subscription needs an ACK of its own, whatever its name.
+		c.unsettled = slices.DeleteFunc(c.unsettled, func(o *Delivery) bool { return o.Subscription == a.Subscription && o.NamedBy(a.ack) })
 		c.unsettled = append(c.unsettled, a)
 	}
 }
