@@ -2,37 +2,35 @@ package main
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 
 	"golang.org/x/net/http/httpguts"
 
+	"github.com/assay/assay/cmd/assay/internal/flagset"
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/deliverytest"
 	"github.com/assay/assay/conformance/eventbustest"
 	"github.com/assay/assay/conformance/lab"
 	"github.com/assay/assay/conformance/stomptest"
 	"github.com/assay/assay/conformance/suites"
 )
 
-// access is how to get into a target. Each flag overrides its key of the profile.
+// access is how to get into a target.
 type access struct {
-	Header        []string `help:"Header of each HTTP request or WebSocket handshake; may be repeated." placeholder:"'NAME: VALUE'" sep:"none"`
-	Data          string   `help:"Start each event stream with a POST of this body." placeholder:"BODY"`
-	Publish       string   `help:"sse-server: shell command that makes the feed send an event, in place of http.publish. It gets the text on standard input and as \"$$ASSAY_TEXT\"." placeholder:"'COMMAND'" json:",omitzero"`
-	Origin        string   `help:"Origin of the WebSocket handshake." placeholder:"URL"`
-	Subprotocol   []string `help:"WebSocket subprotocols to offer (default: those of STOMP)." placeholder:"NAME"`
-	ConnectHeader []string `help:"Extra header of each STOMP CONNECT; may be repeated." placeholder:"NAME:VALUE" sep:"none"`
-	Login         string   `help:"STOMP login." placeholder:"NAME"`
-	Passcode      string   `help:"STOMP passcode. Other users can see a command line: prefer {env: NAME} in a profile." placeholder:"TEXT"`
-	CA            string   `help:"PEM file of the authorities to trust." placeholder:"FILE"`
-	Cert          string   `help:"PEM file of a client certificate." placeholder:"FILE"`
-	Key           string   `help:"PEM file of its private key." placeholder:"FILE"`
-	RealNames     bool     `help:"Play STOMP recordings under the application's own names. That empties its queues and reaches its consumers: only for a test instance." json:",omitzero"`
+	Header        headerLines `suites:"requests" help:"Header of each HTTP request or WebSocket handshake; may be repeated." placeholder:"'NAME: VALUE'" sep:"none"`
+	Data          string      `suites:"http" key:"http.stream.body" secret:"" help:"Start each event stream with a POST of this body." placeholder:"BODY"`
+	Publish       string      `suites:"feeds" strict:"" help:"Shell command that makes the feed send an event, in place of http.publish. It gets the text on standard input and as \"$$ASSAY_TEXT\"." placeholder:"'COMMAND'" json:",omitzero"`
+	Origin        string      `suites:"websocket" key:"websocket.origin" help:"Origin of the WebSocket handshake." placeholder:"URL"`
+	Subprotocol   []string    `suites:"websocket" key:"websocket.subprotocols" help:"WebSocket subprotocols to offer (default: those of STOMP)." placeholder:"NAME"`
+	ConnectHeader headerLines `suites:"brokers" help:"Extra header of each STOMP CONNECT; may be repeated." placeholder:"NAME:VALUE" sep:"none"`
+	Login         string      `suites:"brokers" key:"login" help:"STOMP login." placeholder:"NAME"`
+	Passcode      string      `suites:"brokers" key:"passcode" secret:"" help:"STOMP passcode. Other users can see a command line: prefer {env: NAME} in a profile." placeholder:"TEXT"`
+	RealNames     bool        `suites:"brokers" help:"Play STOMP recordings under the application's own names. That empties its queues and reaches its consumers: only for a test instance." json:",omitzero"`
+	tlsFlags
 
 	// Delivery is copied from the commands that have those flags.
 	Delivery deliveryFlags `kong:"-" json:",omitzero"`
@@ -40,63 +38,72 @@ type access struct {
 	Leak leakFlags `kong:"-" json:",omitzero"`
 }
 
+type tlsFlags struct {
+	CA   string `suites:"dialled" key:"tls.ca" file:"" help:"PEM file of the authorities to trust." placeholder:"FILE"`
+	Cert string `suites:"dialled" key:"tls.cert" file:"" help:"PEM file of a client certificate." placeholder:"FILE"`
+	Key  string `suites:"dialled" key:"tls.key" file:"" help:"PEM file of its private key." placeholder:"FILE"`
+}
+
+// headerLines are the values of a flag that takes NAME: VALUE.
+type headerLines []string
+
+// Shown has asterisks for each value that may be a secret.
+func (lines headerLines) Shown() (shown []string) {
+	for _, line := range lines {
+		name, value, _ := strings.Cut(line, ":")
+		alone := eventbustest.Section{HTTP: eventbustest.HTTP{Header: map[string]string{name: strings.TrimSpace(value)}}}
+		if len(alone.Secrets()) > 0 {
+			line = name + ": ***"
+		}
+		shown = append(shown, line)
+	}
+	return shown
+}
+
 // profile loads a profile and applies the flags.
 func (a access) profile(name string, suite *conformance.Suite) (conformance.Profile, error) {
-	if err := a.refusePlaceholders(); err != nil {
+	if err := cmp.Or(a.refusePlaceholders(), checkPublishCommand(a.Publish)); err != nil {
 		return conformance.Profile{}, err
 	}
 	p, err := loadProfile(name)
-	if err != nil {
-		return p, err
+	if err == nil {
+		err = flagset.Apply(a, &p)
 	}
-	stomp, web := conformance.SectionOf[stomptest.Section](p), conformance.SectionOf[eventbustest.Section](p)
-	stomp.Login, stomp.Passcode = cmp.Or(a.Login, stomp.Login), cmp.Or(a.Passcode, stomp.Passcode)
-	stomp.RealNames = a.RealNames
+	if err == nil {
+		err = a.applyUnkeyed(&p, suite)
+	}
+	return p, err
+}
+
+// applyUnkeyed applies the flags that are not simply the value of one key.
+func (a access) applyUnkeyed(p *conformance.Profile, suite *conformance.Suite) error {
+	stomp, web := conformance.SectionOf[stomptest.Section](*p), conformance.SectionOf[eventbustest.Section](*p)
+	stomp.RealNames, web.HTTP.Command, p.Leak.Command = a.RealNames, a.Publish, a.Leak.GaugeCommand
 	if a.ConnectHeader != nil {
 		stomp.Headers = cmp.Or(stomp.Headers, &stomptest.Headers{})
 		if err := setHeaders(&stomp.Headers.Connect, "--connect-header", a.ConnectHeader); err != nil {
-			return p, err
+			return err
 		}
 	}
 	if a.Data != "" {
-		web.HTTP.Stream.Method, web.HTTP.Stream.Body = "POST", a.Data
-	}
-	if web.HTTP.Command = a.Publish; a.Publish != "" {
-		if err := checkPublishCommand(a.Publish, suite); err != nil {
-			return p, err
-		}
-	}
-	if err := a.Leak.apply(&p, suite); err != nil {
-		return p, err
+		web.HTTP.Stream.Method = "POST"
 	}
 	headers := &p.WebSocket.Header
 	if slices.Contains(suite.Schemes, "http") {
 		headers = &web.HTTP.Header
 	}
 	if err := setHeaders(headers, "--header", a.Header); err != nil {
-		return p, err
+		return err
 	}
 	for i, section := range p.Sections {
-		switch section := section.(type) {
+		switch section.(type) {
 		case stomptest.Section:
 			p.Sections[i] = stomp
 		case eventbustest.Section:
 			p.Sections[i] = web
-		case deliverytest.Section:
-			p.Sections[i] = a.Delivery.apply(section)
 		}
 	}
-	p.WebSocket.Origin = cmp.Or(a.Origin, p.WebSocket.Origin)
-	if a.Subprotocol != nil {
-		p.WebSocket.Subprotocols = a.Subprotocol
-	}
-	for key, file := range map[*string]string{&p.TLS.CA: a.CA, &p.TLS.Cert: a.Cert, &p.TLS.Key: a.Key} {
-		if file != "" && err == nil {
-			// A relative name would be looked for beside the profile.
-			*key, err = filepath.Abs(file)
-		}
-	}
-	return p, err
+	return nil
 }
 
 // refusePlaceholders catches a command that was copied from a report as it is. The target would only say that the login is wrong.
@@ -108,21 +115,10 @@ func (a access) refusePlaceholders() error {
 			}
 		}
 	}
+	if strings.Contains(a.Leak.Metrics+a.Leak.GaugeCommand, "***") {
+		return errors.New("--metrics, --gauge-command: asterisks stand for a secret that reports leave out; type the value in their place")
+	}
 	return nil
-}
-
-// over returns a with what it leaves open taken from earlier.
-func (a access) over(earlier access) access {
-	if a.Subprotocol == nil {
-		a.Subprotocol = earlier.Subprotocol
-	}
-	return access{
-		Header: slices.Concat(earlier.Header, a.Header), ConnectHeader: slices.Concat(earlier.ConnectHeader, a.ConnectHeader),
-		Data: cmp.Or(a.Data, earlier.Data), Publish: cmp.Or(a.Publish, earlier.Publish), Origin: cmp.Or(a.Origin, earlier.Origin), Subprotocol: a.Subprotocol,
-		Login: cmp.Or(a.Login, earlier.Login), Passcode: cmp.Or(a.Passcode, earlier.Passcode),
-		CA: cmp.Or(a.CA, earlier.CA), Cert: cmp.Or(a.Cert, earlier.Cert), Key: cmp.Or(a.Key, earlier.Key),
-		RealNames: a.RealNames || earlier.RealNames, Delivery: a.Delivery.over(earlier.Delivery), Leak: a.Leak.over(earlier.Leak),
-	}
 }
 
 // loadProfile reads a file or, where there is none of that name, the profile of one of the lab's targets.
@@ -174,43 +170,4 @@ func setHeaders(headers *map[string]string, flag string, lines []string) error {
 		(*headers)[name] = strings.TrimSpace(value)
 	}
 	return nil
-}
-
-// words returns the flags as they are typed again, with asterisks for what may be secret.
-func (a access) words() (words []string) {
-	add := func(flag, value string) {
-		if value != "" {
-			words = append(words, flag, conformance.Quote(value))
-		}
-	}
-	if a.Data != "" {
-		add("--data", "***")
-	}
-	for i, line := range slices.Concat(a.Header, a.ConnectHeader) {
-		name, value, _ := strings.Cut(line, ":")
-		value = strings.TrimSpace(value)
-		alone := eventbustest.Section{HTTP: eventbustest.HTTP{Header: map[string]string{name: value}}}
-		if len(alone.Secrets()) > 0 {
-			value = "***"
-		}
-		if i < len(a.Header) {
-			add("--header", name+": "+value)
-		} else {
-			add("--connect-header", name+":"+value)
-		}
-	}
-	if a.Passcode != "" {
-		add("--passcode", "***")
-	}
-	add("--publish", a.Publish) // the runner masks it
-	add("--login", a.Login)
-	add("--origin", a.Origin)
-	add("--subprotocol", strings.Join(a.Subprotocol, ","))
-	add("--ca", a.CA)
-	add("--cert", a.Cert)
-	add("--key", a.Key)
-	if a.RealNames {
-		words = append(words, "--real-names")
-	}
-	return slices.Concat(words, a.Leak.words(), a.Delivery.words())
 }

@@ -32,7 +32,7 @@ func parsed(t *testing.T, command string) (*cli, error) {
 // Every command that a result tells to run again parses, and means the same.
 func TestRunAgainIsACommand(t *testing.T) {
 	const id, listen, profile, target = "stomp/server/connect/connected@1.2", "127.0.0.1:0", "my broker's.yaml", "tcp://127.0.0.1:1"
-	test := runFlags{Protocol: "stomp", Listen: listen, Profile: profile}
+	test := runFlags{Protocol: "stomp", listenFlag: listenFlag{listen}, targetFlags: targetFlags{Profile: profile}}
 	to, err := conformance.ParseTarget(target)
 	if err != nil {
 		t.Fatal(err)
@@ -77,7 +77,7 @@ func TestHelpShowsDefaults(t *testing.T) {
 	}
 	seen := 0
 	err = kong.Visit(parser.Model, func(node kong.Visitable, next kong.Next) error {
-		if flag, ok := node.(*kong.Flag); ok && flag.HasDefault && !flag.IsBool() {
+		if flag, ok := node.(*kong.Flag); ok && flag.Default != "" && !flag.IsBool() {
 			seen++
 			if help := withDefault(flag.Value); strings.Count(help, "(default "+flag.Default+").") != 1 {
 				t.Errorf("--%s: %q", flag.Name, help)

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -82,17 +83,12 @@ func complete(w io.Writer, parser *kong.Kong, words []string) {
 }
 
 func candidates(kctx *kong.Context, before []string, current string) (all []string) {
-	node, suite := kctx.Selected(), chosenSuite(kctx)
-	if node == nil {
-		node = kctx.Model.Node
-	}
-	for _, flag := range slices.Concat(node.AllFlags(true)...) {
+	node := cmp.Or(kctx.Selected(), kctx.Model.Node)
+	for _, flag := range offeredFlags(kctx) {
 		if len(before) > 0 && !flag.IsBool() && slices.Contains([]string{"--" + flag.Name, "-" + string(flag.Short)}, before[len(before)-1]) {
 			return choices(flag.Value)
 		}
-		if suite == nil || suiteTakes(suite, flag.Name) {
-			all = append(all, "--"+flag.Name)
-		}
+		all = append(all, "--"+flag.Name)
 	}
 	if strings.HasPrefix(current, "-") {
 		return all

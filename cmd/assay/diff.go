@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -23,45 +24,45 @@ type diffCommand struct {
 	A     string `arg:"" help:"One target: a broker as in assay test, the command of a testee or adapter in quotes, or lab:NAME."`
 	B     string `arg:"" help:"The other."`
 
-	For       *time.Duration `help:"Brokers: how long to compare generated sessions (default 30s; with --only or --scenarios, 0s)." placeholder:"D"`
-	ProfileA  string         `help:"Profile of the first." placeholder:"FILE"`
-	ProfileB  string         `help:"Profile of the second." placeholder:"FILE"`
-	Version   string         `help:"Only this protocol version." placeholder:"V"`
-	Only      []string       `help:"As in assay test." placeholder:"GLOB|LAW" sep:"none"`
-	Skip      []string       `help:"As in assay test." placeholder:"GLOB|LAW" sep:"none"`
-	Scenarios *string        `help:"Compare them on these scenarios, as in assay test." placeholder:"DIR"`
+	For *time.Duration `help:"Brokers: how long to compare generated sessions (default 30s; with --only or --scenarios, 0s)." placeholder:"D"`
+	targetsFlags
+	commonFlags
+	Access access `embed:"" group:"Access"`
 
-	Start        []string      `help:"As in assay test. Given twice, the first command starts the first broker that has an address, and the second the other." placeholder:"'COMMAND'" sep:"none"`
-	StartA       string        `help:"Command that starts the first broker." placeholder:"'COMMAND'"`
-	StartB       string        `help:"Command that starts the second." placeholder:"'COMMAND'"`
-	StartTimeout time.Duration `help:"As in assay test." placeholder:"D"`
-
-	Campaign campaign `embed:""`
+	// Released spellings of a repeated --profile and --start.
+	ProfileA string `hidden:""`
+	ProfileB string `hidden:""`
+	StartA   string `hidden:""`
+	StartB   string `hidden:""`
 }
 
 // Help is shown below the flags.
 func (diffCommand) Help() string {
 	return `Examples:
   assay diff stomp-client 'old/bin/python testee.py' 'new/bin/python testee.py'
-  assay diff stomp tcp://127.0.0.1:61613 tcp://127.0.0.1:61614 --profile-a activemq-classic --profile-b artemis
+  assay diff stomp tcp://127.0.0.1:61613 tcp://127.0.0.1:61614 --profile activemq-classic --profile artemis
 
 Exit status: 0 no difference; 1 some; 2 a run ended early, nothing was comparable, or a case was decided on only one; 64 usage.`
 }
 
-// launches returns how each broker is started.
-func (c *diffCommand) launches() (both [2]startFlags, err error) {
-	unassigned := c.Start
-	both[0].Start, both[1].Start = c.StartA, c.StartB
-	for i, target := range []string{c.A, c.B} {
-		if both[i].Start == "" && len(unassigned) > 0 && target != "ref" && !strings.HasPrefix(target, "lab:") {
-			both[i].Start, unassigned = unassigned[0], unassigned[1:]
+// sides returns the flags of each target. A --start that is given once is for the first target that has an address.
+func (c *diffCommand) sides() ([]targetFlags, error) {
+	targets, unassigned := []string{c.A, c.B}, c.Start
+	both, err := targetsFlags{Profile: c.Profile, Title: c.Title}.each(targets)
+	if err != nil {
+		return nil, err
+	}
+	for i, named := range []struct{ profile, start string }{{c.ProfileA, c.StartA}, {c.ProfileB, c.StartB}} {
+		both[i].Profile, both[i].Launch.Start = cmp.Or(named.profile, both[i].Profile), named.start
+		if named.start == "" && len(unassigned) > 0 && hasAddress(targets[i]) {
+			both[i].Launch.Start, unassigned = unassigned[0], unassigned[1:]
 		}
-		if both[i].Start != "" {
-			both[i].StartTimeout = c.StartTimeout
+		if both[i].Launch.Start != "" {
+			both[i].Launch.StartTimeout = c.StartTimeout
 		}
 	}
 	if len(unassigned) > 0 {
-		return both, errors.New("--start is given more often than there are brokers with an address left to start")
+		return nil, errors.New("--start is given more often than there are brokers with an address left to start")
 	}
 	return both, nil
 }
@@ -71,7 +72,7 @@ func (c *diffCommand) Run(ctx context.Context, s streams) error {
 	if c.For != nil && *c.For < 0 {
 		return exit.Usage(errors.New("--for takes a time such as 30s, or 0s for no generated sessions"))
 	}
-	launches, err := c.launches()
+	sides, err := c.sides()
 	if err != nil {
 		return exit.Usage(err)
 	}
@@ -85,42 +86,38 @@ func (c *diffCommand) Run(ctx context.Context, s streams) error {
 	if suite, c.Only, err = withScenarios(suite, c.Scenarios, nil, c.Only); err != nil {
 		return err
 	}
-	release, err := report.Lock(c.Campaign.Out)
+	release, err := report.Lock(c.Out)
 	if err != nil {
 		return exit.Usage(err)
 	}
 	defer release()
 	suite = suite.WithCases(slices.DeleteFunc(suite.Cases, func(c conformance.Case) bool { return c.Explores || c.Final })...)
 	bar := newProgress(s, "diff")
-	d := brokerdiff.Diff{Suite: suite, Report: c.Campaign.writeReports}
+	d := brokerdiff.Diff{Suite: suite, Report: c.writeReports}
 	if c.Only == nil && c.Skip == nil {
 		if d.Features, err = (&featuresCommand{Suite: c.Suite}).suite(stomptest.FeatureOptions{}); err != nil {
 			return err
 		}
 	}
-	for i, side := range [][3]string{{c.A, c.ProfileA, "a"}, {c.B, c.ProfileB, "b"}} {
-		if suite.Clients && !namesClient(side[0]) && !names(side[0]) {
-			side[0] = "exec:" + side[0]
+	for i, target := range []string{c.A, c.B} {
+		if suite.Clients && !namesClient(target) && !names(target) {
+			target = "exec:" + target
 		}
-		o := &runFlags{
-			Protocol: c.Suite, Target: side[0], Profile: side[1], Out: filepath.Join(c.Campaign.Out, side[2]),
-			Only: c.Only, Skip: c.Skip, Version: c.Version, Launch: launches[i], Scenarios: c.Scenarios,
-		}
-		if name, inLab := strings.CutPrefix(side[0], "lab:"); inLab {
+		o := &runFlags{Protocol: c.Suite, Target: target, targetFlags: sides[i], commonFlags: c.commonFlags, Access: c.Access, verb: "diff"}
+		o.Out = filepath.Join(c.Out, string(rune('a'+i)))
+		if name, inLab := strings.CutPrefix(target, "lab:"); inLab {
 			if broker, err := labrun.ForFeatures(c.Suite, name); err == nil {
-				o.Title = broker.Label(ctx)
+				o.Title = cmp.Or(o.Title, broker.Label(ctx))
 			}
 		}
-		cfg, stop, err := c.Campaign.prepare(ctx, s, o, suite)
+		cfg, stop, err := new(starter).prepare(ctx, s, o, suite)
 		if err != nil {
 			return err
 		}
 		defer stop()
+		o.verb = "" // a case of one side is repeated by test
 		cfg.Command = o.again(cfg.Target)
 		bar.follow(&cfg)
-		if name, inLab := strings.CutPrefix(side[0], "lab:"); inLab && c.Scenarios == nil {
-			cfg.Command = "assay lab test " + name
-		}
 		d.Configs[i] = cfg
 	}
 	d.Sessions = stomptest.DiffOptions{Version: c.Version, Progress: func(compared, found int) {
@@ -150,16 +147,16 @@ func (c *diffCommand) Run(ctx context.Context, s streams) error {
 
 // print shows the comparison, on the page of the features if there are any, and writes its files.
 func (c *diffCommand) print(s streams, out *report.Comparison, features []*conformance.Result) error {
-	files, err := "diff.txt with whole exchanges, diff.json", out.WriteFiles(c.Campaign.Out)
+	files, err := "diff.txt with whole exchanges, diff.json", out.WriteFiles(c.Out)
 	if features == nil {
-		fmt.Fprint(s.out, out.Text(c.Campaign.Verbose))
+		fmt.Fprint(s.out, out.Text(c.Verbose))
 	} else {
 		laws, _ := spec.Load() // the runs have loaded them
-		o := report.Options{Laws: laws, Color: s.color, Brief: !c.Campaign.Verbose, Comparison: out}
-		files, err = "diff.html, diff.md, "+files, errors.Join(err, report.Terminal(s.out, o, features...), out.WritePage(c.Campaign.Out, o, features...))
+		o := report.Options{Laws: laws, Color: s.color, Brief: !c.Verbose, Comparison: out}
+		files, err = "diff.html, diff.md, "+files, errors.Join(err, report.Terminal(s.out, o, features...), out.WritePage(c.Out, o, features...))
 	}
 	if err == nil {
-		fmt.Fprintf(s.out, "written: %s and each target's report, in %s\n", files, c.Campaign.Out)
+		fmt.Fprintf(s.out, "written: %s and each target's report, in %s\n", files, c.Out)
 	}
 	return err
 }

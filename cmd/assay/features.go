@@ -10,7 +10,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/assay/assay/cmd/assay/internal/exit"
 	"github.com/assay/assay/cmd/assay/internal/labrun"
@@ -24,33 +23,18 @@ type featuresCommand struct {
 	Suite   string   `arg:"" enum:"stomp,stomp-client,sse-client" help:"stomp for brokers; stomp-client or sse-client for the limits of client libraries."`
 	Targets []string `arg:"" help:"Brokers: as in assay test, lab:NAME, or ref. Clients: -- COMMAND… for one; exec:'COMMAND', lab:NAME or ref for each of several."`
 
-	App       []string `help:"Recordings of your application, from assay watch --record: they are played on each broker, and the report opens with the differences. The result of a watch without recordings gives only an estimate. May be repeated." placeholder:"DIR" sep:"none"`
-	NoTable   bool     `help:"Play the recordings of --app, and try no features or limits."`
-	Profile   []string `help:"As in assay test; once for all brokers, or once for each." placeholder:"FILE" sep:"none"`
-	Title     []string `help:"Name of a broker's column; once for each." placeholder:"TEXT" sep:"none"`
-	Version   string   `help:"Try the features in this version of STOMP (default: the broker's highest)." placeholder:"V"`
-	Scenarios *string  `help:"Further features: the *.stomp files of a folder, or one file (docs/features-reference.md)." placeholder:"DIR"`
-	Only      []string `help:"Only the cases that match a glob, such as 'feature/durable/*' or 'limit/*'; may be repeated." placeholder:"GLOB" sep:"none"`
-	Skip      []string `help:"Leave out the cases that match." placeholder:"GLOB" sep:"none"`
-	List      bool     `help:"List the cases and exit."`
-
-	Baseline      string `help:"What works and the limits, as they were; a lost feature or a lower limit is red." placeholder:"FILE"`
-	WriteBaseline bool   `help:"Write what works now, and the limits, into --baseline."`
-
-	Start        []string      `help:"As in assay test, once for each broker that has an address. Assay then also kills it once, to see what survives." placeholder:"'COMMAND'" sep:"none"`
-	StartTimeout time.Duration `help:"As in assay test." placeholder:"D"`
-	AllowRemote  bool          `help:"Also send large messages and backlogs to a broker that is not on this machine. They can bring it down."`
-
-	Out     string   `short:"o" help:"Folder for results and reports." placeholder:"DIR" default:"assay-report/features"`
-	Format  []string `help:"terminal, md, html, json (default terminal,md,html)." placeholder:"F"`
-	Verbose bool     `help:"Show the exchange of every cell."`
-
+	App     []string `suites:"brokers" strict:"" help:"Recordings of your application, from assay watch --record: they are played on each broker, and the report opens with the differences. The result of a watch without recordings gives only an estimate. May be repeated." placeholder:"DIR" sep:"none"`
+	NoTable bool     `suites:"brokers" help:"Play the recordings of --app, and try no features or limits."`
+	targetsFlags
+	commonFlags
 	Access access `embed:"" group:"Access"`
 }
 
 // Help is shown below the flags.
 func (featuresCommand) Help() string {
-	return `Examples:
+	return `With --start, Assay also kills the broker once, to see what survives. The default of --version is the broker's highest.
+
+Examples:
   assay features stomp tcp://127.0.0.1:61613 --profile rabbitmq
   assay features stomp tcp://127.0.0.1:61613 tcp://127.0.0.1:61614 --profile activemq-classic --profile artemis
   assay features stomp tcp://127.0.0.1:61614 --profile artemis --app recordings
@@ -63,6 +47,7 @@ var featureFormats = []string{"terminal", "md", "html", "json"}
 
 // Run executes the command.
 func (c *featuresCommand) Run(ctx context.Context, s streams) error {
+	c.Features, c.Scenarios = cmp.Or(c.Features, c.Scenarios), nil
 	if err := c.takeClients(); err != nil {
 		return exit.Usage(err)
 	}
@@ -112,18 +97,9 @@ func (c *featuresCommand) Run(ctx context.Context, s streams) error {
 
 // brokers returns the flags of each run.
 func (c *featuresCommand) brokers() (all []runFlags, err error) {
-	addressed := slices.DeleteFunc(slices.Clone(c.Targets), func(t string) bool { return t == "ref" || strings.HasPrefix(t, "lab:") })
 	switch n := len(c.Targets); {
 	case slices.ContainsFunc(c.Targets, func(t string) bool { return strings.TrimSpace(t) == "" }):
 		return nil, errors.New("a broker's address is empty; is a variable not set?")
-	case len(c.Profile) > 1 && len(c.Profile) != n:
-		return nil, fmt.Errorf("--profile is given %d times for %d brokers; give it once, or once for each, with '' for none", len(c.Profile), n)
-	case len(c.Title) > 0 && len(c.Title) != n:
-		return nil, fmt.Errorf("--title is given %d times for %d brokers; give it once for each", len(c.Title), n)
-	case len(c.Start) > 0 && len(c.Start) != len(addressed):
-		return nil, fmt.Errorf("--start is given %d times for %d brokers with an address; give it once for each, with '' for one that runs", len(c.Start), len(addressed))
-	case len(c.Start) == 0 && c.StartTimeout != 0:
-		return nil, errors.New("--start-timeout needs --start")
 	case c.NoTable && c.Baseline != "":
 		return nil, errors.New("--baseline lists features and limits, which --no-table leaves out")
 	case c.WriteBaseline && n > 1:
@@ -134,29 +110,17 @@ func (c *featuresCommand) brokers() (all []runFlags, err error) {
 			return nil, fmt.Errorf("--format %s: features has %s", name, strings.Join(featureFormats, ", "))
 		}
 	}
-	starts := c.Start
-	for i, target := range c.Targets {
-		b := runFlags{
-			Protocol: c.Suite, Target: target, Out: c.Out, Only: c.globs(c.Only), Skip: c.globs(c.Skip), Access: c.Access,
-			Baseline: c.Baseline, WriteBaseline: c.WriteBaseline, Scenarios: c.Scenarios, unexcused: true,
-		}
+	each, err := c.each(c.Targets)
+	for i, flags := range each {
+		b := runFlags{Protocol: c.Suite, Target: c.Targets[i], targetFlags: flags, commonFlags: c.commonFlags, Access: c.Access, verb: "features"}
+		b.Only, b.Skip = c.globs(c.Only), c.globs(c.Skip)
+		b.takeVersion()
 		if len(c.Targets) > 1 {
 			b.Out = filepath.Join(c.Out, strconv.Itoa(i+1))
 		}
-		if len(c.Profile) > 0 {
-			b.Profile = c.Profile[i%len(c.Profile)]
-		}
-		if len(c.Title) > 0 {
-			b.Title = c.Title[i]
-		}
-		if len(starts) > 0 && slices.Contains(addressed, target) {
-			if b.Launch.Start, starts = starts[0], starts[1:]; b.Launch.Start != "" {
-				b.Launch.StartTimeout = c.StartTimeout
-			}
-		}
 		all = append(all, b)
 	}
-	return all, nil
+	return all, err
 }
 
 // globs lets a glob leave out the protocol.
@@ -176,9 +140,9 @@ func (c *featuresCommand) suite(o stomptest.FeatureOptions) (*conformance.Suite,
 	if suite, ofClient := clientFeatures[c.Suite]; ofClient {
 		return suite(), nil
 	}
-	if c.Scenarios != nil {
-		if o.Scenarios = *c.Scenarios; o.Scenarios == "" {
-			return nil, errors.New("--scenarios names no folder or file")
+	if c.Features != nil {
+		if o.Scenarios = *c.Features; o.Scenarios == "" {
+			return nil, errors.New("--features names no folder or file")
 		}
 	}
 	return stomptest.Features(o)
@@ -245,7 +209,7 @@ func (c *featuresCommand) probeAll(ctx context.Context, s streams, app applicati
 
 // start starts one broker if that is asked for.
 func (c *featuresCommand) start(ctx context.Context, s streams, b runFlags) (*startedBroker, error) {
-	run := campaign{Out: b.Out, AllowRemote: c.AllowRemote, gentle: true}
+	run := starter{gentle: true}
 	var o stomptest.FeatureOptions
 	name, inLab := strings.CutPrefix(b.Target, "lab:")
 	if inLab || b.Launch.Start != "" {
@@ -265,12 +229,8 @@ func (c *featuresCommand) start(ctx context.Context, s streams, b runFlags) (*st
 	if err != nil {
 		return nil, err
 	}
-	cfg.Command = strings.Replace(cfg.Command, "test", "features", 1)
-	if cfg.Target.Reference() && !strings.Contains(cfg.Command, " ref") {
-		cfg.Command += " ref"
-	}
 	if c.Version != "" {
-		cfg.Profile.Versions, cfg.Command = []string{c.Version}, cfg.Command+" --version "+c.Version
+		cfg.Profile.Versions = []string{c.Version}
 	}
 	return &startedBroker{cmp.Or(b.Title, conformance.Redact(b.Target)), suite, cfg, stop}, nil
 }

@@ -44,8 +44,8 @@ func (c *featuresCommand) application(brokers []runFlags) (app application, err 
 		return app, nil
 	}
 	var o stomptest.FeatureOptions
-	if c.Scenarios != nil {
-		o.Scenarios = *c.Scenarios
+	if c.Features != nil {
+		o.Scenarios = *c.Features
 	}
 	if app.recordings, err = stomptest.LoadApplication(o, recordings...); err != nil {
 		return app, fmt.Errorf("--app: %w", err)

@@ -18,15 +18,10 @@ func namesClient(word string) bool {
 	return word == "ref" || strings.HasPrefix(word, "lab:") || strings.HasPrefix(word, "exec:")
 }
 
-// takeClients turns the words of a command into one target, and refuses the flags that are for brokers.
+// takeClients turns the words of a command into one target.
 func (c *featuresCommand) takeClients() error {
 	if _, ofClient := clientFeatures[c.Suite]; !ofClient {
 		return nil
-	}
-	for flag, given := range map[string]bool{"--app": c.App != nil, "--scenarios": c.Scenarios != nil, "--start": c.Start != nil} {
-		if given {
-			return fmt.Errorf("%s is for brokers, and %s measures a client", flag, c.Suite)
-		}
 	}
 	first := c.Targets[0]
 	switch other := slices.IndexFunc(c.Targets, func(word string) bool { return !namesClient(word) }); {

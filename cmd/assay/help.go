@@ -12,8 +12,6 @@ import (
 
 	"github.com/assay/assay/cmd/assay/internal/exit"
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/deliverytest"
-	"github.com/assay/assay/conformance/stomptest"
 	"github.com/assay/assay/conformance/suites"
 )
 
@@ -55,39 +53,17 @@ var suiteUsage = map[string]struct{ target, example string }{
 	},
 }
 
-// suiteTakes reports whether a flag of test or fuzz has any effect on a suite.
-func suiteTakes(suite *conformance.Suite, flag string) bool {
-	_, delivery := suite.Section.(deliverytest.Section)
-	_, stomp := suite.Section.(stomptest.Section)
-	dials := slices.ContainsFunc(suite.Schemes, func(scheme string) bool { return scheme != "exec" })
-	http, webSocket := slices.Contains(suite.Schemes, "http"), slices.Contains(suite.Schemes, "ws") && !suite.OwnWebSocket
-	switch flag {
-	case "expect", "listens", "broker", "show-handshake", "crash", "keepalive", "backlog", "patience", "outage", "half-open", "database", "receivers", "work", "redelivery":
-		return delivery
-	case "start", "start-timeout", "allow-remote":
-		return dials || delivery
-	case "listen":
-		return suite.Clients || suite.Proxies
-	case "login", "passcode", "connect-header", "scenarios", "features":
-		return stomp && dials
-	case "header":
-		return http || webSocket
-	case "data":
-		return http
-	case "origin", "subprotocol":
-		return webSocket
-	case "ca", "cert", "key":
-		return dials
-	case "version":
-		return slices.ContainsFunc(conformance.Instances(suite.Cases), func(in conformance.Instance) bool { return in.Version != "" })
-	}
-	return true
+// suiteCommands are those whose first argument is a suite.
+var suiteCommands = []string{"test", "fuzz", "stress", "diff", "features", "init"}
+
+func namesSuite(command *kong.Node) bool {
+	return command != nil && command.Depth() == 0 && slices.Contains(suiteCommands, command.Name)
 }
 
-// chosenSuite returns the suite that a command line of test or fuzz names so far; nil if there is none.
+// chosenSuite returns the suite that a command line names so far; nil if there is none.
 func chosenSuite(kctx *kong.Context) *conformance.Suite {
 	for _, at := range kctx.Path {
-		if at.Positional != nil && at.Positional.Position == 0 && (at.Parent.Name == "test" || at.Parent.Name == "fuzz") && at.Parent.Depth() == 0 {
+		if at.Positional != nil && at.Positional.Position == 0 && namesSuite(at.Parent) {
 			suite, _ := suites.Named(kctx.Value(at).String())
 			return suite
 		}
@@ -95,18 +71,49 @@ func chosenSuite(kctx *kong.Context) *conformance.Suite {
 	return nil
 }
 
+// offeredFlags returns those of a command line's command that have an effect on its suite, or on any suite that it could name.
+func offeredFlags(kctx *kong.Context) []*kong.Flag {
+	command := cmp.Or(kctx.Selected(), kctx.Model.Node)
+	var possible []*conformance.Suite
+	if suite := chosenSuite(kctx); suite != nil {
+		possible = append(possible, suite)
+	} else if namesSuite(command) && command.Positional[0].Enum != "" {
+		for _, name := range command.Positional[0].EnumSlice() {
+			suite, _ := suites.Named(name)
+			possible = append(possible, suite)
+		}
+	}
+	return slices.DeleteFunc(slices.Concat(command.AllFlags(true)...), func(flag *kong.Flag) bool {
+		return possible != nil && !slices.ContainsFunc(possible, func(suite *conformance.Suite) bool { return takes(suite, flag) })
+	})
+}
+
+// checkFlags refuses the flags that are not for a suite, or warns of them.
+func checkFlags(s streams, kctx *kong.Context, suite *conformance.Suite) error {
+	warnings, err := misplacedFlags(kctx, suite)
+	for _, warning := range warnings {
+		s.complain(warning)
+	}
+	return err
+}
+
 // printHelp prints the help of a command. If the command line names a suite, it has only what concerns that one.
 func printHelp(options kong.HelpOptions, kctx *kong.Context) error {
-	if suite := chosenSuite(kctx); suite != nil {
-		command, usage := kctx.Selected(), suiteUsage[suite.Name]
+	command, suite := kctx.Selected(), chosenSuite(kctx)
+	if !namesSuite(command) {
+		return kong.DefaultHelpPrinter(options, kctx)
+	}
+	offered := offeredFlags(kctx)
+	for _, flag := range command.Flags {
+		flag.Hidden = !slices.Contains(offered, flag)
+	}
+	if suite != nil && (command.Name == "test" || command.Name == "fuzz") {
+		usage := suiteUsage[suite.Name]
 		_, statuses, _ := strings.Cut(command.Detail, "\n\n")
 		command.Detail = fmt.Sprintf("Example:\n  assay %s %s %s\n\n%s", command.Name, suite.Name, usage.example, statuses)
-		for _, flag := range command.Flags {
-			flag.Hidden = !suiteTakes(suite, flag.Name)
-		}
 		command.Name += " " + suite.Name
 		command.Positional = command.Positional[1:]
-		command.Positional[0].Help = usage.target + "; default: the embedded reference."
+		command.Positional[0].Help = usage.target + "; or lab:NAME; default: the embedded reference."
 		if !suite.TakesCommands() {
 			command.Positional = command.Positional[:1]
 		}

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/cmd/assay/internal/exit"
+	"github.com/assay/assay/cmd/assay/internal/flagset"
 	"github.com/assay/assay/cmd/assay/internal/profilegen"
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/ssetest"
@@ -19,11 +20,15 @@ import (
 type initCommand struct {
 	Protocol string `arg:"" enum:"stomp,sse-server" help:"stomp or sse-server."`
 	Target   string `arg:"" help:"Address of the broker or the stream, as for assay test."`
-	Profile  string `help:"Profile to start from, or the name of a built-in one. Its settings are kept." placeholder:"FILE"`
 	Out      string `short:"o" help:"File to create, or - for standard output." placeholder:"FILE" default:"assay-profile.yaml"`
 
-	Launch startFlags `embed:""`
-	Access access     `embed:"" group:"Access"`
+	targetFlags
+	Access access `embed:"" group:"Access"`
+}
+
+// Help is shown below the flags.
+func (initCommand) Help() string {
+	return "The settings of --profile and of the other flags are kept in the new profile."
 }
 
 // Run executes the command.
@@ -73,7 +78,7 @@ func (c *initCommand) Run(ctx context.Context, s streams) (err error) {
 		next = append(next, "--publish", conformance.Quote(masked))
 	}
 	if launched != nil {
-		next = append(next, startFlags{launched.String(), c.Launch.StartTimeout}.words()...)
+		next = append(next, flagset.Words(startFlags{launched.String(), c.Launch.StartTimeout})...)
 	}
 	fmt.Fprintln(s.out, conformance.Redact(strings.Join(next, " ")))
 	return nil

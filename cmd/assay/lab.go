@@ -17,7 +17,7 @@ type labCommand struct {
 	List     labList     `cmd:"" help:"Show which brokers and client libraries are known and which are installed."`
 	Up       labUp       `cmd:"" help:"Start brokers on loopback and keep them until interrupted."`
 	Down     labDown     `cmd:"" help:"End what \"assay lab up\" started."`
-	Test     labTest     `cmd:"" help:"Judge what is installed and write a matrix for each protocol."`
+	Test     labTest     `cmd:"" set:"out=lab-report" help:"Judge what is installed and write a matrix for each protocol."`
 	Platform labPlatform `cmd:"" help:"Measure in a real browser what the data bus assumes about storage, channels and pages."`
 }
 
@@ -80,15 +80,10 @@ type labDown struct{}
 func (labDown) Run(s streams) error { return labrun.Down(s.out) }
 
 type labTest struct {
-	Names         []string `arg:"" optional:"" help:"Brokers, as NAME or NAME:TRANSPORT, and client libraries; default: all that are installed, every endpoint."`
-	Out           string   `short:"o" help:"Folder for the results and the matrix." placeholder:"DIR" default:"lab-report"`
-	Only          []string `help:"As in assay test." placeholder:"GLOB|LAW" sep:"none"`
-	Skip          []string `help:"As in assay test." placeholder:"GLOB|LAW" sep:"none"`
-	Parallel      int      `help:"As in assay test." placeholder:"N"`
-	Seed          uint64   `help:"Seed of generated sessions (default 1)." placeholder:"N"`
-	WriteBaseline bool     `help:"Write what deviates now into the baselines of --baselines."`
-	Baselines     string   `help:"Folder of NAME.yaml and NAME-TRANSPORT.yaml baselines (default: conformance/lab/baselines; those built in where that is not)." placeholder:"DIR"`
-	Strict        bool     `help:"Software that is not installed, or is not the version of its baseline, is an error."`
+	Names []string `arg:"" optional:"" help:"Brokers, as NAME or NAME:TRANSPORT, and client libraries; default: all that are installed, every endpoint."`
+	commonFlags
+	Baselines string `help:"Folder of NAME.yaml and NAME-TRANSPORT.yaml baselines (default: conformance/lab/baselines; those built in where that is not)." placeholder:"DIR"`
+	Strict    bool   `help:"Software that is not installed, or is not the version of its baseline, is an error."`
 }
 
 // Run executes the command.
@@ -98,7 +93,7 @@ func (c *labTest) Run(ctx context.Context, s streams) error {
 		Run: func(name, endpoint string, suite *conformance.Suite, cfg conformance.Config) (*conformance.Result, error) {
 			bar := newProgress(s, name)
 			defer bar.done()
-			cfg.Parallel, cfg.Seed, cfg.Program = cmp.Or(c.Parallel, cfg.Parallel), c.Seed, program()
+			cfg.Parallel, cfg.Seed, cfg.Program = cmp.Or(*cmp.Or(c.Parallel, new(int)), cfg.Parallel), c.Seed, program()
 			bar.follow(&cfg)
 			cfg.Selection.Only = c.Only
 			if len(c.Only) > 0 {

@@ -24,12 +24,12 @@ import (
 // cli is the command line.
 type cli struct {
 	Test     testCommand     `cmd:"" help:"Run a conformance suite on a target."`
-	Features featuresCommand `cmd:"" help:"Show what brokers support and what would break your application, and the limits of brokers and clients."`
+	Features featuresCommand `cmd:"" set:"out=assay-report/features" help:"Show what brokers support and what would break your application, and the limits of brokers and clients."`
 	Fuzz     fuzzCommand     `cmd:"" help:"Run generated sessions on a target and check them against the model."`
 	Stress   stressCommand   `cmd:"" help:"Load a broker and account for every message."`
 	Watch    watchCommand    `cmd:"" help:"Relay the traffic of your own clients, and judge both sides."`
 	Diff     diffCommand     `cmd:"" help:"Show where two brokers or two client libraries behave differently."`
-	Replay   replayCommand   `cmd:"" help:"Repeat a finding from its replay file."`
+	Replay   replayCommand   `cmd:"" set:"out=" help:"Repeat a finding from its replay file."`
 	Laws     lawsCommand     `cmd:"" help:"List laws, show one in full, or show what covers them."`
 	Report   reportCommand   `cmd:"" help:"Make reports from result files; several make a matrix."`
 	Explore  exploreCommand  `cmd:"" help:"Explore a model exhaustively and check its invariants."`
@@ -100,6 +100,11 @@ func execute(ctx context.Context, args []string, s streams) (status int) {
 	if err := cmp.Or(refuseEmptyCommand(args), refuseMaskedTarget(args), refuseEmptyArguments(kctx)); err != nil {
 		return usage(s, err, "assay "+commandName(kctx)+" --help")
 	}
+	if suite := chosenSuite(kctx); suite != nil {
+		if err := checkFlags(s, kctx, suite); err != nil {
+			return usage(s, err, "assay "+commandName(kctx)+" "+suite.Name+" --help")
+		}
+	}
 	kctx.BindTo(ctx, (*context.Context)(nil))
 	err = kctx.Run(s)
 	var code exit.Status
@@ -130,6 +135,7 @@ func newParser(c *cli, s streams, quit func(code int)) (*kong.Kong, error) {
 		kong.Name("assay"),
 		kong.Description("Test messaging software for protocol conformance."),
 		kong.PostBuild(setExploreVars),
+		kong.PostBuild(pruneFlags),
 		kong.Vars{"suites": strings.Join(suites.Names(), ", ")},
 		kong.Writers(s.out, s.err),
 		kong.Exit(quit),
@@ -140,10 +146,13 @@ func newParser(c *cli, s streams, quit func(code int)) (*kong.Kong, error) {
 	)
 }
 
-// withDefault is the help of a flag with the value that it has when it is left out: a placeholder hides that.
+// withDefault is the help of a flag with its key of the profile, and with the value that it has when it is left out: a placeholder hides that.
 func withDefault(v *kong.Value) string {
 	text := kong.DefaultHelpValueFormatter(v)
-	if v.Flag == nil || !v.HasDefault || v.IsBool() {
+	if key := v.Tag.Get("key"); key != "" {
+		text += " In a profile: " + key + "."
+	}
+	if v.Flag == nil || v.Default == "" || v.IsBool() {
 		return text
 	}
 	return strings.TrimSuffix(text, ".") + " (default " + v.Default + ")."

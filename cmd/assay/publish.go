@@ -2,17 +2,13 @@ package main
 
 import (
 	"errors"
-	"fmt"
 	"strings"
-
-	"github.com/assay/assay/conformance"
 )
 
 // checkPublishCommand refuses a command that would not pass the text on as it is, since the feed would be blamed for the damage.
-func checkPublishCommand(command string, suite *conformance.Suite) error {
+func checkPublishCommand(command string) error {
 	switch {
-	case suite.Name != "sse-server":
-		return fmt.Errorf("--publish is for sse-server, and not for %s", suite.Name)
+	case command == "":
 	case strings.TrimSpace(command) == "":
 		return errors.New("--publish names no command")
 	case strings.Contains(command, "***"):

@@ -67,7 +67,7 @@ func TestACommandThatWouldDamageTheTextIsRefused(t *testing.T) {
 		`sh -c 'psql -v t="$ASSAY_TEXT"'`:            "",
 		`send "$(printf %s "$ASSAY_TEXT" | base64)"`: "",
 	} {
-		err := checkPublishCommand(command, &conformance.Suite{Name: "sse-server"})
+		err := checkPublishCommand(command)
 		if (err == nil) != (want == "") || !strings.Contains(fmt.Sprint(err), want) {
 			t.Errorf("%s: %v, want %q", command, err, want)
 		}

@@ -5,9 +5,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
+	"github.com/alecthomas/kong"
+
 	"github.com/assay/assay/cmd/assay/internal/exit"
+	"github.com/assay/assay/cmd/assay/internal/flagset"
 	"github.com/assay/assay/cmd/assay/internal/labrun"
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/lab"
@@ -20,28 +24,28 @@ import (
 type replayCommand struct {
 	File    string   `arg:"" help:"Replay file, as written beside a result."`
 	Target  string   `arg:"" optional:"" help:"Another target, or lab:NAME; default: the one of the replay, if your own run wrote it."`
-	Command []string `arg:"" optional:"" help:"Behind --, the words of a command as the target; for delivery it may follow a broker's address."`
-	Profile string   `help:"Profile of the target; default: the one of the replay." placeholder:"FILE"`
-	Out     string   `short:"o" help:"Folder for the result; default: none is written." placeholder:"DIR"`
+	Command []string `arg:"" optional:"" help:"Behind --, the words of a command as the target; for delivery it may follow a broker's address. For a replay of diff: the second target."`
 
-	Scenarios *string `help:"For a finding of your own scenario: its folder or file; default: that of your own run." placeholder:"DIR"`
-	Features  *string `help:"For a finding of your own feature or its setting: its folder or file; default: that of your own run." placeholder:"DIR"`
-
-	TargetB  string `help:"For a replay of diff: the second target." placeholder:"TARGET"`
-	ProfileB string `help:"Its profile." placeholder:"FILE"`
-	StartB   string `help:"The command that starts it." placeholder:"'COMMAND'"`
-
-	AllowRemote bool `help:"For a finding of fuzz, stress or diff: allow a target that is not on this machine."`
-
-	Launch   startFlags    `embed:""`
+	targetsFlags
+	commonFlags
+	listenFlag
 	Access   access        `embed:"" group:"Access"`
 	Leak     leakFlags     `embed:"" group:"Leaks"`
 	Delivery deliveryFlags `embed:"" group:"Delivery"`
+
+	// Released spellings of a second target, and of a repeated --profile and --start.
+	TargetB  string `hidden:""`
+	ProfileB string `hidden:""`
+	StartB   string `hidden:""`
+
+	first targetFlags // of the first or only target
 }
 
 // Help is shown below the flags.
 func (replayCommand) Help() string {
-	return `Examples:
+	return `Without a target, a replay of your own run has that run's target, profile and flags, and a flag that you type overrides its own. With a target it has none of them, so that no login goes to another server: pass them again. No result is written without --out.
+
+Examples:
   assay replay assay-report/replays/stomp_server_ack_client-mode-is-cumulative_1.2.json
   assay replay finding.json tcp://127.0.0.1:61613 --profile broker.yaml
   assay replay finding.json tcp://127.0.0.1:1883 -- node driver.mjs
@@ -50,7 +54,7 @@ Exit status: 0 the finding does not show, or is only lax; 1 it shows as a fail; 
 }
 
 // Run executes the command.
-func (c *replayCommand) Run(ctx context.Context, s streams) error {
+func (c *replayCommand) Run(ctx context.Context, s streams, kctx *kong.Context) error {
 	r, err := conformance.ReadReplay(c.File)
 	if err != nil {
 		return exit.Usage(err)
@@ -59,8 +63,12 @@ func (c *replayCommand) Run(ctx context.Context, s streams) error {
 	if !ok {
 		return exit.Usage(fmt.Errorf("replay of protocol %q, which this program cannot judge; replay it in the program that has that suite", r.Suite))
 	}
-	if err := c.takeCommand(suite); err != nil {
+	c.takeSides(r.Engine == diffEngine)
+	if err := cmp.Or(checkFlags(s, kctx, suite), c.takeCommand(suite)); err != nil {
 		return exit.Usage(err)
+	}
+	if left := c.leftOut(r); left != "" {
+		s.complain(fmt.Errorf("warning: the target that you have typed gets no setting of the replay's run. If it needs them, add: %s", left))
 	}
 	sides, back, err := c.sides(r)
 	if err != nil {
@@ -75,18 +83,18 @@ func (c *replayCommand) Run(ctx context.Context, s streams) error {
 	if sides[0].Launch.Start != "" {
 		restart = func(ctx context.Context) error { return launched.KillAndRestart(ctx) }
 	}
-	scenarios := cmp.Or(c.Scenarios, sides[0].Scenarios)
+	scenarios, features := cmp.Or(c.Scenarios, sides[0].Scenarios), cmp.Or(c.Features, sides[0].Features)
 	if scenarios == nil && strings.HasPrefix(r.Case, strings.TrimRight(stomptest.ScenarioCases, "*")) {
 		return exit.Usage(errors.New("the replay is of a scenario, which it does not hold; name the folder with --scenarios"))
 	}
 	if measures, ofClient := clientFeatures[suite.Name]; ofClient && strings.Contains(r.Case, "/limit/client/") {
 		suite = measures()
 	} else if stomptest.IsFeatureCase(r.Case) {
-		suite, err = (&featuresCommand{Scenarios: scenarios}).suite(stomptest.FeatureOptions{Restart: restart})
+		suite, err = (&featuresCommand{commonFlags: commonFlags{Features: cmp.Or(c.Features, scenarios, features)}}).suite(stomptest.FeatureOptions{Restart: restart})
 		if err != nil {
 			return exit.Usage(err)
 		}
-	} else if suite, _, err = withScenarios(suite, scenarios, cmp.Or(c.Features, sides[0].Features), nil); err != nil {
+	} else if suite, _, err = withScenarios(suite, scenarios, features, nil); err != nil {
 		return err
 	}
 	fixed := suite
@@ -129,6 +137,43 @@ func (c *replayCommand) Run(ctx context.Context, s streams) error {
 	return exit.Code(res.Footer.Exit)
 }
 
+// takeSides gives each target its flags. Of a flag that is repeated for a single target, the last counts.
+func (c *replayCommand) takeSides(twoSided bool) {
+	split := func(values []string, second *string) (first string) {
+		if twoSided && len(values) > 1 && *second == "" {
+			values, *second = values[:len(values)-1], values[len(values)-1]
+		}
+		if len(values) > 0 {
+			first = values[len(values)-1]
+		}
+		return first
+	}
+	c.first = targetFlags{Profile: split(c.Profile, &c.ProfileB), Launch: startFlags{split(c.Start, &c.StartB), c.StartTimeout}}
+	if twoSided && len(c.Command) == 1 && c.TargetB == "" {
+		c.TargetB, c.Command = c.Command[0], nil
+	}
+}
+
+// leftOut returns the flags that the replay's run had, and that a typed target has not been given.
+func (c *replayCommand) leftOut(r *conformance.Replay) string {
+	if c.Target == "" || !hasAddress(c.Target) {
+		return ""
+	}
+	var words []string
+	if r.Profile != "" && c.first.Profile == "" {
+		words = []string{"--profile", conformance.Quote(r.Profile)}
+	}
+	if was := decodeSetup(r.OwnSetup()); c.first.Profile == "" && flagset.Words(c.Access) == nil {
+		// Only the names, since the runner is not there to mask the values.
+		for _, word := range flagset.Words(was.Access) {
+			if strings.HasPrefix(word, "--") && !slices.Contains(words, word) {
+				words = append(words, word)
+			}
+		}
+	}
+	return report.Line(strings.Join(words, " "))
+}
+
 // takeCommand makes one target of the words of a command, as test does.
 func (c *replayCommand) takeCommand(suite *conformance.Suite) error {
 	c.Access.Delivery, c.Access.Leak = c.Delivery, c.Leak
@@ -166,18 +211,18 @@ func (d side) launch(ctx context.Context, s streams, suite *conformance.Suite, c
 func (c *replayCommand) sides(r *conformance.Replay) (sides [2]side, back func(), err error) {
 	twoSided := r.Engine == diffEngine
 	typed := [2]side{
-		{target: c.Target, profile: c.Profile, setup: setup{Access: c.Access, Launch: c.Launch}},
+		{target: c.Target, profile: c.first.Profile, setup: setup{Access: c.Access, Launch: c.first.Launch, Listen: c.Listen}},
 		{target: c.TargetB, profile: c.ProfileB, setup: setup{Access: c.Access}},
 	}
 	if c.StartB != "" {
-		typed[1].Launch = startFlags{c.StartB, c.Launch.StartTimeout}
+		typed[1].Launch = startFlags{c.StartB, c.StartTimeout}
 	}
 	target, own := r.OwnTarget()
 	switch {
 	case !twoSided && c.TargetB+c.ProfileB+c.StartB != "":
-		return sides, nil, errors.New("--target-b, --profile-b and --start-b are for a replay that assay diff wrote")
+		return sides, nil, errors.New("a second target is for a replay that assay diff wrote")
 	case twoSided && (c.Target == "") != (c.TargetB == ""):
-		return sides, nil, errors.New("a replay of assay diff takes two targets or none: name the second with --target-b")
+		return sides, nil, errors.New("a replay of assay diff takes two targets or none: name the second behind the first")
 	case c.Target != "":
 		return typed, func() {}, nil
 	case !own && !twoSided && (r.Target == "ref" || r.Target == "") && r.Profile == "":
@@ -191,13 +236,14 @@ func (c *replayCommand) sides(r *conformance.Replay) (sides [2]side, back func()
 	if back, err = enter(was.Dir, c.typedFiles()...); err != nil {
 		return sides, nil, err
 	}
-	sides[0] = side{target: target, profile: cmp.Or(c.Profile, r.Profile), setup: was}
+	was.Listen = cmp.Or(c.Listen, was.Listen)
+	sides[0] = side{target: target, profile: cmp.Or(c.first.Profile, r.Profile), setup: was}
 	if twoSided {
-		sides[1] = side{target: was.B.Target, profile: cmp.Or(c.ProfileB, was.B.Profile), setup: setup{Lab: was.B.Lab, Launch: was.B.Launch}}
+		sides[1] = side{target: was.B.Target, profile: cmp.Or(c.ProfileB, was.B.Profile), setup: setup{Access: was.Access, Lab: was.B.Lab, Launch: was.B.Launch}}
 	}
 	for i := range sides {
-		sides[i].Launch, sides[i].mayRunAlready = typed[i].Launch.over(sides[i].Launch), typed[i].Launch.Start == ""
-		sides[i].Access = c.Access.over(sides[i].Access)
+		sides[i].Launch, sides[i].mayRunAlready = flagset.Over(typed[i].Launch, sides[i].Launch), typed[i].Launch.Start == ""
+		sides[i].Access = flagset.Over(c.Access, sides[i].Access)
 		if sides[i].Lab != "" {
 			sides[i].target = "lab:" + sides[i].Lab
 		}
@@ -207,14 +253,8 @@ func (c *replayCommand) sides(r *conformance.Replay) (sides [2]side, back func()
 
 // typedFiles returns the flags that name a file from where the user stands.
 func (c *replayCommand) typedFiles() []*string {
-	files := []*string{&c.File, &c.Out, &c.Access.CA, &c.Access.Cert, &c.Access.Key}
-	if c.Scenarios != nil {
-		files = append(files, c.Scenarios)
-	}
-	if c.Features != nil {
-		files = append(files, c.Features)
-	}
-	for _, profile := range []*string{&c.Profile, &c.ProfileB} {
+	files := append(flagset.Files(c), &c.File)
+	for _, profile := range []*string{&c.first.Profile, &c.ProfileB} {
 		if namesFile(*profile) {
 			files = append(files, profile)
 		}
@@ -224,10 +264,17 @@ func (c *replayCommand) typedFiles() []*string {
 
 func (c *replayCommand) foreign(r *conformance.Replay) error {
 	command := "assay replay " + conformance.Quote(c.File) + " " + conformance.Quote(r.Target)
-	for _, flag := range [][2]string{{"--profile", r.Profile}, {"--start", r.Start}, {"--target-b", r.TargetB}, {"--profile-b", r.ProfileB}} {
-		if flag[1] != "" {
-			command += " " + flag[0] + " " + conformance.Quote(flag[1])
-		}
+	if r.TargetB != "" {
+		command += " " + conformance.Quote(r.TargetB)
+	}
+	if r.Profile+r.ProfileB != "" {
+		command += " --profile " + conformance.Quote(r.Profile)
+	}
+	if r.ProfileB != "" {
+		command += " --profile " + conformance.Quote(r.ProfileB)
+	}
+	if r.Start != "" {
+		command += " --start " + conformance.Quote(r.Start)
 	}
 	return fmt.Errorf("%s was not written by your own run, so it may not choose what is run or contacted. If you trust this, type it:\n  %s",
 		c.File, report.Line(command))

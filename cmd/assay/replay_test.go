@@ -35,7 +35,7 @@ func TestReplayNeedsNoFlagsAndNoFolder(t *testing.T) {
 	s := guarded(t)
 	s.Start()
 	dir, target := inProject(t, ""), "ws://"+s.Listener.Addr().String()+"/ws/websocket"
-	run := runFlags{Protocol: "stomp", Target: target, Profile: "p.yaml", Out: "out", Access: access{
+	run := runFlags{Protocol: "stomp", Target: target, targetFlags: targetFlags{Profile: "p.yaml"}, commonFlags: commonFlags{Out: "out"}, Access: access{
 		Header: []string{"Authorization: Bearer CANARYtoken"}, Origin: "https://app.example", Login: "me", Passcode: "CANARYpass",
 	}}
 	cfg, err := run.config(stomptest.Server())
@@ -55,7 +55,8 @@ func TestReplayNeedsNoFlagsAndNoFolder(t *testing.T) {
 	if data, _ := os.ReadFile(file); bytes.Contains(data, []byte("CANARY")) {
 		t.Errorf("a secret is in %s", data)
 	}
-	if _, text := said(t, "replay", file, target); !strings.Contains(text, "401") {
+	if _, text := said(t, "replay", file, target); !strings.Contains(text, "401") ||
+		!strings.Contains(text, "add: --profile p.yaml --header --origin --login --passcode") {
 		t.Errorf("a target that is typed gets none of the credentials: %s", text)
 	}
 	if status, text := said(t, "test", "stomp", target, "--passcode", "***"); status != conformance.ExitUsage || !strings.Contains(text, "type the value") {
@@ -77,7 +78,7 @@ func TestReplayOfDiffPlaysOnBothBrokers(t *testing.T) {
 	}
 	var configs [2]conformance.Config
 	for i, profile := range []string{"q.yaml", "p.yaml"} {
-		if configs[i], err = (&runFlags{Target: target, Profile: profile, Out: "out"}).config(stomptest.Server()); err != nil {
+		if configs[i], err = (&runFlags{Target: target, targetFlags: targetFlags{Profile: profile}, commonFlags: commonFlags{Out: "out"}}).config(stomptest.Server()); err != nil {
 			t.Fatal(err)
 		}
 	}

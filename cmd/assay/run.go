@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"net"
@@ -9,44 +10,32 @@ import (
 	"strings"
 
 	"github.com/assay/assay/cmd/assay/internal/exit"
+	"github.com/assay/assay/cmd/assay/internal/flagset"
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/suites"
 	"github.com/assay/assay/spec"
 )
 
-// runFlags describe one run of a suite. They are the flags of test; fuzz, stress and diff fill in those that they have.
+// runFlags describe one run of a suite. They are the flags of test and fuzz; other commands fill in those that they have.
 type runFlags struct {
 	Protocol string   `arg:"" help:"What to judge: ${suites}."`
-	Target   string   `arg:"" optional:"" help:"HOST:PORT, tcp://HOST:PORT, tls://…, ws://…, wss://…; for SSE servers and event buses http://…, https://…; for those, data buses and the substrate exec:COMMAND or -- COMMAND…; for delivery [tcp://BROKER] -- COMMAND…; for clients exec:COMMAND, or -- COMMAND…; default: ref, the embedded reference."`
+	Target   string   `arg:"" optional:"" help:"HOST:PORT, tcp://HOST:PORT, tls://…, ws://…, wss://…; for SSE servers and event buses http://…, https://…; for those, data buses and the substrate exec:COMMAND or -- COMMAND…; for delivery [tcp://BROKER] -- COMMAND…; for clients exec:COMMAND, or -- COMMAND…; lab:NAME for a target of the lab; default: ref, the embedded reference."`
 	Command  []string `arg:"" optional:"" help:"Arguments of a command."`
 
-	Profile       string   `help:"Profile of the target: credentials, destination names, options, deadlines; its own baseline applies (spec/profile.md). Or the name of a built-in one, such as rabbitmq, or moonstomp for the limits of a client." placeholder:"FILE"`
-	Version       string   `help:"Only cases of this protocol version; of the event bus: this dialect, seed or later; of the data bus: v010 or fenced." placeholder:"V"`
-	Only          []string `help:"Only cases that match a glob over case ids (** crosses slashes) or law ids, or that show a defect, given by two or more words of its headline; may be repeated." placeholder:"GLOB|LAW" sep:"none"`
-	Skip          []string `help:"Leave out the cases that match, as for --only." placeholder:"GLOB|LAW" sep:"none"`
-	Scenarios     *string  `help:"stomp: play the *.stomp files of a folder, or one file (docs/scenarios.md). Assay's own cases then run only if --only selects them." placeholder:"DIR"`
-	Features      *string  `help:"stomp: further features, whose neutral forms sessions get as settings that should change nothing (docs/settings.md)." placeholder:"DIR"`
-	Title         string   `help:"Name of the target in reports (default: the profile's title, or else the name that the target gives itself)." placeholder:"TEXT"`
-	Verbose       bool     `help:"List every finding instead of the defects."`
-	List          bool     `help:"List the selected cases with their laws and exit."`
-	Parallel      *int     `help:"Cases at a time, 1 to 64 (default 8; of STOMP brokers and clients 32; of SSE clients up to 24; of delivery 32, with four schedules each)." placeholder:"N"`
-	Seed          uint64   `help:"Seed of generated sessions (default 1)." placeholder:"N"`
-	Out           string   `short:"o" help:"Folder for result.jsonl, reports and replays; those of an earlier run there are replaced." placeholder:"DIR" default:"assay-report"`
-	Baseline      string   `help:"Known deviations and what held; a new, changed, fixed or expired deviation is red, and so is what can no longer be tested." placeholder:"FILE"`
-	WriteBaseline bool     `help:"Write what deviates now into --baseline and exit 0; a run that ended early, or saw no message or event, is refused with 2."`
-	Listen        string   `help:"For clients: where to play the server (default 127.0.0.1:0, free ports). For sse-proxy: where to play the upstream." placeholder:"ADDR"`
-	Shard         string   `help:"Run the I-th of N parts." placeholder:"I/N"`
-	Format        []string `help:"Formats to write into --out: terminal (result.txt), md (result.md), html (result.html), junit (junit.xml), sarif (result.sarif), badge (badge.json, badges/), json (summary.json, and on standard output), comment (comment.md, for a pull request); may be repeated or joined by commas (default terminal,md,html)." placeholder:"F"`
+	targetFlags
+	commonFlags
+	listenFlag
 
-	Launch        startFlags    `embed:""`
-	Access        access        `embed:"" group:"Access"`
+	Access        access        `embed:"" group:"Access" again:""`
 	Leak          leakFlags     `embed:"" group:"Leaks"`
 	Delivery      deliveryFlags `embed:"" group:"Delivery"`
 	DeliveryCases deliveryCases `embed:"" group:"Delivery"`
 
-	unexcused bool // the profile's baseline is not for this run
-	inLab     bool // the reference stands in for a target that the lab has yet to start
+	// verb is the command that repeats the run, and more are those of its flags that are not among these; empty: test.
+	verb string
+	more []string
+	lab  string // the target that the lab has yet to start, for which the reference stands in
 }
 
 // validate refuses a wrong setting before anything is touched, and warns of those that have no effect.
@@ -61,7 +50,7 @@ func validate(s streams, suite *conformance.Suite, cfg conformance.Config) error
 }
 
 func (c *runFlags) config(suite *conformance.Suite) (conformance.Config, error) {
-	cfg := conformance.Config{Seed: c.Seed, Out: c.Out, Program: program(), Accept: c.WriteBaseline}
+	cfg := conformance.Config{Seed: c.Seed, Out: c.Out, Program: program(), Accept: c.WriteBaseline, AllowRemote: c.AllowRemote}
 	var err error
 	if c.Parallel != nil {
 		// The runner takes 0 for "as you see fit", which nobody means who types it.
@@ -111,7 +100,11 @@ func (c *runFlags) config(suite *conformance.Suite) (conformance.Config, error) 
 			return cfg, err
 		}
 	}
-	if _, err := cfg.Selection.Select(conformance.Instances(suite.Cases)); err != nil {
+	selection := cfg.Selection
+	if c.verb == "fuzz" {
+		selection.ShardCount = 0 // a campaign divides its rounds, and not its generators
+	}
+	if _, err := selection.Select(conformance.Instances(suite.Cases)); err != nil {
 		return cfg, err
 	}
 	return cfg, nil
@@ -120,10 +113,6 @@ func (c *runFlags) config(suite *conformance.Suite) (conformance.Config, error) 
 // target reads what to judge: where that can be a command, its words count as one.
 func (c *runFlags) target(suite *conformance.Suite) (conformance.Target, error) {
 	switch {
-	case c.Listen != "" && suiteTakes(suite, "listens"):
-		return conformance.Target{}, errors.New("delivery has no --listen, as Assay chooses the ports; --listens sender or --listens receiver says which side listens")
-	case !suite.Clients && !suite.Proxies && c.Listen != "":
-		return conformance.Target{}, fmt.Errorf("--listen %s: %s judges servers, to which it connects", c.Listen, c.Protocol)
 	case suite.Clients && strings.Contains(c.Target, "://") && !strings.HasPrefix(c.Target, "exec:"):
 		return conformance.Target{}, fmt.Errorf("target %s is an address: %s judges clients, which have a command", c.Target, c.Protocol)
 	case len(c.Command) > 0 && !suite.TakesCommands():
@@ -145,7 +134,8 @@ func names(word string) bool {
 
 // baseline loads the baseline of the command line or of the profile.
 func (c *runFlags) baseline(cfg *conformance.Config) error {
-	if c.Baseline == "" && !c.unexcused && cfg.Profile.Baseline != "" {
+	// That of a profile is for the fixed cases.
+	if c.Baseline == "" && c.verb == "" && cfg.Profile.Baseline != "" {
 		c.Baseline = cfg.Profile.Path(cfg.Profile.Baseline)
 	}
 	if c.Baseline == "" {
@@ -165,25 +155,24 @@ func (c *runFlags) baseline(cfg *conformance.Config) error {
 	return err
 }
 
+// takeVersion is for a suite that is played in one version, and so has no cases to select by it.
+func (c *runFlags) takeVersion() {
+	if c.Version != "" {
+		c.more, c.Version = append(c.more, "--version", conformance.Quote(c.Version)), ""
+	}
+}
+
 // again is the command line that repeats this one for other cases.
 func (c *runFlags) again(target conformance.Target) string {
-	words := []string{"assay", "test", c.Protocol}
-	if !target.Reference() || c.Target != "" && (c.Profile != "" || c.Access.serverFlag() != "") && !c.inLab {
+	words := []string{"assay", cmp.Or(c.verb, "test"), c.Protocol}
+	// A setting for a server, or the command features, needs the target even if that is the reference.
+	switch needsTarget := c.Target != "" && (c.Profile != "" || c.Access.serverFlag() != "" || c.verb == "features"); {
+	case c.lab != "":
+		words = append(words, conformance.Quote("lab:"+c.lab))
+	case !target.Reference() || needsTarget:
 		words = append(words, conformance.Quote(target.Spec))
 	}
-	if c.Listen != "" {
-		words = append(words, "--listen", conformance.Quote(c.Listen))
-	}
-	if c.Profile != "" {
-		words = append(words, "--profile", conformance.Quote(c.Profile))
-	}
-	if c.Scenarios != nil {
-		words = append(words, "--scenarios", conformance.Quote(*c.Scenarios))
-	}
-	if c.Features != nil {
-		words = append(words, "--features", conformance.Quote(*c.Features))
-	}
-	return strings.Join(slices.Concat(words, c.Launch.words(), c.Access.words()), " ")
+	return strings.Join(slices.Concat(words, flagset.Again(c), c.more), " ")
 }
 
 func (c *runFlags) list(suite *conformance.Suite, cfg conformance.Config, s streams) error {

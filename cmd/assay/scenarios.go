@@ -3,7 +3,6 @@ package main
 import (
 	"cmp"
 	"errors"
-	"fmt"
 
 	"github.com/assay/assay/cmd/assay/internal/exit"
 	"github.com/assay/assay/conformance"
@@ -17,8 +16,6 @@ func withScenarios(suite *conformance.Suite, path, features *string, only []stri
 	switch {
 	case err != nil, path == nil:
 		return suite, only, err
-	case !suiteTakes(suite, "scenarios"):
-		return nil, nil, exit.Usage(fmt.Errorf("--scenarios is for the suite stomp, and not for %s", suite.Name))
 	case *path == "":
 		return nil, nil, exit.Usage(errors.New("--scenarios names no folder or file"))
 	}
@@ -37,8 +34,6 @@ func withFeatures(suite *conformance.Suite, path *string) (*conformance.Suite, e
 	switch {
 	case path == nil:
 		return suite, nil
-	case !suiteTakes(suite, "features"):
-		return nil, exit.Usage(fmt.Errorf("--features is for the suite stomp, and not for %s", suite.Name))
 	case *path == "":
 		return nil, exit.Usage(errors.New("--features names no folder or file"))
 	}

@@ -14,7 +14,7 @@ import (
 
 type serveEventbusCommand struct {
 	Listen     string        `help:"TCP address." default:"127.0.0.1:4170" placeholder:"A"`
-	Dialect    string        `help:"What to serve: seed, as the bus was first described; later, as in qwen-code 0.24; or bounded, as in 0.35, with at most 8 MiB of events in a session." enum:"seed,later,bounded" default:"seed" placeholder:"D"`
+	Dialect    string        `name:"version" aliases:"dialect" help:"What to serve: seed, as the bus was first described; later, as in qwen-code 0.24; or bounded, as in 0.35, with at most 8 MiB of events in a session." enum:"seed,later,bounded" default:"seed" placeholder:"V"`
 	RingSize   string        `name:"event-ring-size" help:"Events kept in each session for resumed streams, 1 to 1000000." default:"8000" placeholder:"N"`
 	WriterIdle time.Duration `name:"writer-idle-timeout" help:"Give up a stream on which no write has ended for this long; 0: never." default:"0s" placeholder:"D"`
 	Verbose    bool          `short:"v" help:"Log sessions, refusals and evictions."`

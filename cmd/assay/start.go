@@ -15,27 +15,11 @@ import (
 
 // startFlags make Assay start the target. No profile has them, since somebody else's file must not choose what is run.
 type startFlags struct {
-	Start        string        `help:"Shell command that runs the target in the foreground. Assay waits until it answers, restarts it after a crash, and ends it." placeholder:"'COMMAND'"`
-	StartTimeout time.Duration `help:"How long the command of --start may take until the target answers (default 30s)." placeholder:"D"`
+	Start        string        `suites:"servers" help:"Shell command that runs the target in the foreground. Assay waits until it answers, restarts it after a crash, and ends it." placeholder:"'COMMAND'"`
+	StartTimeout time.Duration `suites:"servers" help:"How long the command of --start may take until the target answers (default 30s)." placeholder:"D"`
 }
 
 var errLabStarts = errors.New("--start is for a target of your own: the lab starts lab:NAME itself")
-
-// over returns f with what it leaves open taken from earlier.
-func (f startFlags) over(earlier startFlags) startFlags {
-	return startFlags{cmp.Or(f.Start, earlier.Start), cmp.Or(f.StartTimeout, earlier.StartTimeout)}
-}
-
-// words returns the flags as they are typed again. The runner masks them.
-func (f startFlags) words() (words []string) {
-	if f.Start != "" {
-		words = append(words, "--start", conformance.Quote(f.Start))
-	}
-	if f.StartTimeout != 0 {
-		words = append(words, "--start-timeout", f.StartTimeout.String())
-	}
-	return words
-}
 
 // serverAddress returns the HOST:PORT of the server that a run needs; empty if there is none.
 func serverAddress(cfg conformance.Config) string {

@@ -8,7 +8,9 @@ import (
 	"time"
 
 	"github.com/assay/assay/cmd/assay/internal/exit"
+	"github.com/assay/assay/cmd/assay/internal/flagset"
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/lab"
 	"github.com/assay/assay/conformance/stomptest"
 )
 
@@ -16,14 +18,17 @@ type stressCommand struct {
 	Suite  string `arg:"" enum:"stomp" help:"Only stomp."`
 	Target string `arg:"" optional:"" help:"As in assay test, or lab:NAME; default: the reference."`
 
+	loadFlags
+	targetFlags
+	commonFlags
+	Access access `embed:"" group:"Access"`
+}
+
+// loadFlags are those that only stress has.
+type loadFlags struct {
 	For      time.Duration `help:"How long to send." default:"10s" placeholder:"D"`
 	Expect   []string      `help:"Guarantees whose breach is a fail: at-least-once, at-most-once, ordered. intact and atomic always are." placeholder:"G"`
 	Restarts int           `help:"Send persistent messages, and kill and restart the broker this often. Needs --start or lab:NAME." placeholder:"N"`
-	Profile  string        `help:"As in assay test." placeholder:"FILE"`
-	Version  string        `help:"Protocol version; default: the highest." placeholder:"V"`
-	Launch   startFlags    `embed:""`
-	Campaign campaign      `embed:""`
-	Access   access        `embed:"" group:"Access"`
 }
 
 // Help is shown below the flags.
@@ -40,31 +45,25 @@ func (c *stressCommand) Run(ctx context.Context, s streams) error {
 	o := stomptest.StressOptions{For: c.For, Version: c.Version, Restarts: c.Restarts, Expect: c.Expect, Stop: ctx.Done(), Progress: func(p conformance.Sample) {
 		bar.line(fmt.Sprintf("%.0fs of %v, %.0f messages a second", p.Seconds, c.For, p.Rate))
 	}}
+	target := starter{lab: lab.Options{Persistent: c.Restarts > 0}}
 	if strings.HasPrefix(c.Target, "lab:") || c.Launch.Start != "" {
-		o.Restart = func(ctx context.Context) error { return c.Campaign.restart(ctx) }
+		o.Restart = func(ctx context.Context) error { return target.restart(ctx) }
 	}
-	c.Campaign.lab.Persistent = c.Restarts > 0
 	suite, err := stomptest.Stress(o)
 	if err != nil {
 		return exit.Usage(err)
 	}
-	t := &runFlags{Protocol: c.Suite, Target: c.Target, Profile: c.Profile, Launch: c.Launch, Access: c.Access}
-	cfg, stop, err := c.Campaign.prepare(ctx, s, t, suite)
+	t := &runFlags{
+		Protocol: c.Suite, Target: c.Target, targetFlags: c.targetFlags, commonFlags: c.commonFlags, Access: c.Access,
+		verb: "stress", more: flagset.Words(c.loadFlags),
+	}
+	t.takeVersion()
+	cfg, stop, err := target.prepare(ctx, s, t, suite)
 	if err != nil {
 		return err
 	}
 	defer stop()
 	cfg.Revive = nil // a restart would hide a crash, since the load is not repeated
-	cfg.Command = fmt.Sprint(strings.Replace(cfg.Command, "test", "stress", 1), " --for ", c.For)
-	if c.Expect != nil {
-		cfg.Command += " --expect " + strings.Join(c.Expect, ",")
-	}
-	if c.Version != "" {
-		cfg.Command += " --version " + c.Version
-	}
-	if c.Restarts > 0 {
-		cfg.Command += fmt.Sprint(" --restarts ", c.Restarts)
-	}
 	// An interrupt ends the load through Stop, and leaves the drain to finish.
 	res, fault := conformance.Run(context.WithoutCancel(ctx), suite, cfg)
 	bar.done()

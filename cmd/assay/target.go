@@ -10,6 +10,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
+	"github.com/assay/assay/cmd/assay/internal/flagset"
 	"github.com/assay/assay/conformance"
 )
 
@@ -69,7 +70,7 @@ func (c *runFlags) refuseMissingTarget(suite *conformance.Suite, cfg conformance
 // serverFlag returns the first flag that says how to get into a server; empty if there is none.
 func (a access) serverFlag() string {
 	a.Delivery, a.Leak.Gauge, a.Leak.Release = deliveryFlags{}, nil, 0
-	if words := a.words(); words != nil {
+	if words := flagset.Words(a); words != nil {
 		return words[0]
 	}
 	return ""

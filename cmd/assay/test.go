@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -14,10 +15,8 @@ import (
 )
 
 type testCommand struct {
-	runFlags `embed:""`
-	For      time.Duration `help:"End after this time, with the basic cases played first. Default: when all cases are judged." placeholder:"D"`
-
-	AllowRemote bool `help:"Also run the cases that can exhaust a server, if it is not on this machine: departure/churn of sse-server, and the group leak."`
+	runFlags
+	For time.Duration `help:"End after this time, with the basic cases played first. Default: when all cases are judged." placeholder:"D"`
 }
 
 // Help is shown below the flags.
@@ -59,27 +58,21 @@ func (c *testCommand) Run(ctx context.Context, s streams) error {
 	if suite, c.Only, err = withScenarios(suite, c.Scenarios, c.Features, c.Only); err != nil {
 		return err
 	}
-	cfg, err := c.config(suite)
+	cfg, err := c.configure(suite)
 	if err != nil {
-		return exit.Usage(err)
+		return err
 	}
 	if c.For < 0 {
 		return exit.Usage(fmt.Errorf("--for %v: want a positive duration, such as 2m", c.For))
 	}
-	cfg.TimeLimit, cfg.AllowRemote = c.For, c.AllowRemote
-	if c.AllowRemote {
-		cfg.Command += " --allow-remote"
-	}
-	if c.List {
+	if cfg.TimeLimit = c.For; c.List {
 		return c.list(suite, cfg, s)
 	}
-	if err := validate(s, suite, cfg); err != nil {
-		return err
+	killsBroker := slices.Contains(conformance.SectionOf[deliverytest.Section](cfg.Profile).Delivery.Crash, "broker")
+	if killsBroker && suite.Name == "delivery" && c.Launch.Start == "" && c.lab == "" {
+		return cmp.Or(validate(s, suite, cfg), exit.Usage(errors.New("--crash broker needs --start 'COMMAND', since Assay kills only what it has started")))
 	}
-	if c.Launch.Start == "" && suiteTakes(suite, "crash") && slices.Contains(conformance.SectionOf[deliverytest.Section](cfg.Profile).Delivery.Crash, "broker") {
-		return exit.Usage(errors.New("--crash broker needs --start 'COMMAND', since Assay kills only what it has started"))
-	}
-	_, stop, err := c.Launch.launch(ctx, s, suite, &cfg)
+	stop, err := (&starter{gentle: true}).start(ctx, s, &c.runFlags, suite, &cfg)
 	if err != nil {
 		return err
 	}

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/cmd/assay/internal/exit"
+	"github.com/assay/assay/cmd/assay/internal/flagset"
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/suites"
@@ -24,22 +25,18 @@ type watchCommand struct {
 	Target   string   `arg:"" help:"The server: tcp://HOST:PORT, tls://…, ws://… or wss://…; for sse http://… or https://…."`
 	Command  []string `arg:"" optional:"" help:"After --: a command to run, such as your tests. Without one, the watch lasts until Ctrl-C."`
 
-	Listen        string   `help:"Where clients connect instead of the server, without TLS (default 127.0.0.1:0, a free port). The command finds it in ASSAY_ADDRESS." placeholder:"ADDR"`
-	Bodies        bool     `help:"Show the bodies and user headers of messages in findings, and keep the bodies in a recording. They are left out otherwise."`
-	Record        *string  `help:"For stomp: write the traffic into this folder as scenarios, for features --app and test --scenarios. They have destinations and header values, and no logins." placeholder:"DIR"`
-	AllProducers  bool     `help:"For stomp: declare that every message which a watched client receives was sent through the watch. A MESSAGE that differs from its SEND is then a fail, and so is one on the wrong subscription or after its ACK."`
-	Profile       string   `help:"Profile of the server, for its TLS settings, deadlines, secrets and name." placeholder:"FILE"`
-	Verbose       bool     `help:"List every finding instead of the defects."`
-	Out           string   `short:"o" help:"Folder for result.jsonl and reports; those of an earlier run there are replaced." placeholder:"DIR" default:"assay-report"`
-	Baseline      string   `help:"Known deviations; new, changed, fixed and expired ones are red." placeholder:"FILE"`
-	WriteBaseline bool     `help:"Write what deviates now into --baseline and exit 0."`
-	Format        []string `help:"As in assay test." placeholder:"F"`
+	relayFlags
+	targetFlags
+	commonFlags
+	TLS tlsFlags `embed:"" group:"TLS to the server" again:""`
+}
 
-	Launch startFlags `embed:""`
-
-	CA   string `help:"PEM file of the authorities to trust." placeholder:"FILE" group:"TLS to the server"`
-	Cert string `help:"PEM file of a client certificate." placeholder:"FILE" group:"TLS to the server"`
-	Key  string `help:"PEM file of its private key." placeholder:"FILE" group:"TLS to the server"`
+// relayFlags are those that only watch has.
+type relayFlags struct {
+	Listen       string  `again:"" help:"Where clients connect instead of the server, without TLS (default 127.0.0.1:0, a free port). The command finds it in ASSAY_ADDRESS." placeholder:"ADDR"`
+	Bodies       bool    `help:"Show the bodies and user headers of messages in findings, and keep the bodies in a recording. They are left out otherwise."`
+	Record       *string `again:"" help:"For stomp: write the traffic into this folder as scenarios, for features --app and test --scenarios. They have destinations and header values, and no logins." placeholder:"DIR"`
+	AllProducers bool    `again:"" help:"For stomp: declare that every message which a watched client receives was sent through the watch. A MESSAGE that differs from its SEND is then a fail, and so is one on the wrong subscription or after its ACK."`
 }
 
 // Help is shown below the flags.
@@ -56,8 +53,7 @@ Exit status: 0 all that was exercised held; 1 a law is broken; 2 no frame or eve
 func (c *watchCommand) Run(ctx context.Context, s streams) error {
 	watcher := suites.Watchers()[c.Protocol]
 	flags := &runFlags{
-		Protocol: c.Protocol, Target: c.Target, Profile: c.Profile, Verbose: c.Verbose, Out: c.Out, Baseline: c.Baseline, WriteBaseline: c.WriteBaseline,
-		Format: c.Format, Launch: c.Launch, Access: access{CA: c.CA, Cert: c.Cert, Key: c.Key}, unexcused: true,
+		Protocol: c.Protocol, Target: c.Target, targetFlags: c.targetFlags, commonFlags: c.commonFlags, Access: access{tlsFlags: c.TLS}, verb: "watch",
 	}
 	cfg, err := flags.config(watcher.Suite)
 	if err == nil {
@@ -69,7 +65,7 @@ func (c *watchCommand) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return exit.Usage(err)
 	}
-	cfg.Command, cfg.Setup = c.again(flags), nil
+	cfg.Command, cfg.Setup = c.again(), nil
 	_, stop, err := c.Launch.launch(ctx, s, watcher.Suite, &cfg)
 	if err != nil {
 		return err
@@ -110,21 +106,8 @@ func (c *watchCommand) check(cfg conformance.Config) error {
 }
 
 // again is the command line that repeats the watch.
-func (c *watchCommand) again(flags *runFlags) string {
-	words := []string{"assay", "watch", c.Protocol, conformance.Quote(c.Target)}
-	if c.Listen != "" {
-		words = append(words, "--listen", conformance.Quote(c.Listen))
-	}
-	if c.AllProducers {
-		words = append(words, "--all-producers")
-	}
-	if c.Record != nil {
-		words = append(words, "--record", conformance.Quote(*c.Record))
-	}
-	if c.Profile != "" {
-		words = append(words, "--profile", conformance.Quote(c.Profile))
-	}
-	words = slices.Concat(words, c.Launch.words(), flags.Access.words())
+func (c *watchCommand) again() string {
+	words := append([]string{"assay", "watch", c.Protocol, conformance.Quote(c.Target)}, flagset.Again(c)...)
 	if len(c.Command) > 0 {
 		words = append(words, "--")
 	}
