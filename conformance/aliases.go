@@ -315,6 +315,11 @@ type Repro = repro.Repro
 // Quote quotes a word for a POSIX shell, if necessary.
 func Quote(word string) string { return shell.Quote(word) }
 
+// WithVariables returns a masked command line with a shell variable for each word that has a hidden part, and the names of those.
+func WithVariables(command string) (pasted string, variables []string) {
+	return shell.WithVariables(command)
+}
+
 // Redact masks the credentials in a text that may quote an address or a command line. Results are masked already.
 func Redact(text string) string {
 	if command, isTarget := strings.CutPrefix(text, "exec:"); isTarget {

@@ -80,6 +80,10 @@ func (c *initCommand) Run(ctx context.Context, s streams) (err error) {
 	if launched != nil {
 		next = append(next, flagset.Words(startFlags{launched.String(), c.Launch.StartTimeout})...)
 	}
-	fmt.Fprintln(s.out, conformance.Redact(strings.Join(next, " ")))
+	command, hidden := conformance.WithVariables(conformance.Redact(strings.Join(next, " ")))
+	if hidden != nil {
+		fmt.Fprintf(s.out, "The next command hides what may be a secret: set %s to what you have typed here\n", strings.Join(hidden, ", "))
+	}
+	fmt.Fprintln(s.out, command)
 	return nil
 }

@@ -276,6 +276,7 @@ func (c *replayCommand) foreign(r *conformance.Replay) error {
 	if r.Start != "" {
 		command += " --start " + conformance.Quote(r.Start)
 	}
+	command, _ = conformance.WithVariables(command)
 	return fmt.Errorf("%s was not written by your own run, so it may not choose what is run or contacted. If you trust this, type it:\n  %s",
 		c.File, report.Line(command))
 }

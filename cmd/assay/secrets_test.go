@@ -300,10 +300,11 @@ func TestTokensWithoutANameAreHiddenAndAScriptAsksForThem(t *testing.T) {
 	profile := writeFile(t, briefDeadlines+"http: {publish: {method: POST, path: /hook/"+inPublish+", body: '{text}'}}")
 	output, dir := secrets.run(t, "test", "sse-server", server.URL+path, "--only", mediaTypeLaw, "--profile", profile)
 	requireText(t, output, "/hooks/*******/events?t=***********")
-	requireText(t, output, "set HTTP_AFTER_HOOKS, HTTP_AFTER_T")
+	requireText(t, output, `.py "${ASSAY_TARGET:?}"`)
+	t.Setenv("HTTP_AFTER_HOOK", inPublish)
+	secrets.runScripts(t, dir, server.URL+path)
 	t.Setenv("HTTP_AFTER_HOOKS", inPath)
 	t.Setenv("HTTP_AFTER_T", inQuery)
-	t.Setenv("HTTP_AFTER_HOOK", inPublish)
 	secrets.runScripts(t, dir, server.URL)
 
 	output, _ = secrets.run(t, "test", "stomp", "tcp://"+freeAddress(t), "--start", `sh -c 'echo "no such key $2"' sh -k `+inCommand)

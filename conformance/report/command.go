@@ -37,7 +37,7 @@ func runCommand(h conformance.Header, cases []conformance.CaseResult) string {
 	case !addressed(h.Target):
 		return "" // a target inside of some program
 	default:
-		command = "assay test " + shellQuote(h.Suite) + " " + shellQuote(h.Target)
+		command = tidyCommand("assay test " + shellQuote(h.Suite) + " " + shellQuote(h.Target))
 	}
 	for _, s := range h.Selection {
 		flag, value, ok := strings.Cut(s, " ")
@@ -62,7 +62,7 @@ func replayFile(r Run, target, replay string) string {
 		return ""
 	}
 	address := strings.Contains(target, "://") && !strings.HasPrefix(target, "exec:")
-	if address && r.Command != "" && !strings.Contains(r.Command, shellQuote(target)) {
+	if address && r.Command != "" && !strings.Contains(r.Command, tidyCommand(shellQuote(target))) {
 		return ""
 	}
 	path := filepath.Join(r.Dir, replay)

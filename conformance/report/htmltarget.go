@@ -115,7 +115,7 @@ func (out *pageTarget) defects(m *Matrix, t *Target) {
 	}
 	for _, d := range defects {
 		one := pageDefect{Defect: d, Symbol: symbol(d.Verdict), Scope: d.scope(), Rests: d.Basis.Describe(), Report: bugReport(t, d)}
-		one.Script, one.ScriptNeeds = m.scriptCommand(t, d), scriptNeeds(d)
+		one.Script, one.ScriptNeeds = m.scriptCommand(t, d), m.scriptNeeds(t, d)
 		one.Rule, one.Expected, one.Seen = short(d.Rule, 600), short(d.Expected, 600), short(d.Seen, 600)
 		for _, s := range d.Exchange {
 			one.Steps = append(one.Steps, pageStep{map[string]string{">": "sent", "<": "received"}[s.Dir], s.Conn, s.lines()})

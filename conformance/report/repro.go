@@ -127,22 +127,26 @@ func hidesParts(program *repro.Repro) bool {
 	return slices.ContainsFunc(program.Names, repro.Name.IsHidden)
 }
 
-// scriptNeeds names the variables from which the script of a defect takes its secrets; empty if it needs none.
-func scriptNeeds(d Defect) string {
+// scriptNeeds names the variables that the script of a defect and its command need; empty if there are none.
+func (m *Matrix) scriptNeeds(t *Target, d Defect) string {
 	if d.Repro == "" || !d.shown.hasProgram() {
 		return ""
 	}
-	var variables []string
+	var needs, variables []string
+	if strings.Contains(m.scriptCommand(t, d), "${ASSAY_TARGET") {
+		needs = append(needs, "set ASSAY_TARGET to the address, of which this report hides a part")
+	}
+	what := "its login"
 	for _, n := range d.shown.program().Names {
-		if n.Variable != "" {
+		if n.Variable != "" && n.In == "" {
 			variables = append(variables, oneline.Clean(n.Variable, 100))
 		}
+		if n.IsHidden() && n.In == "" {
+			what = "what this report hides"
+		}
 	}
-	if variables == nil {
-		return ""
+	if variables != nil {
+		needs = append(needs, "the script takes "+what+" from the environment: set "+strings.Join(variables, ", "))
 	}
-	if hidesParts(d.shown.program()) {
-		return "the script takes what this report hides from the environment: set " + strings.Join(variables, ", ")
-	}
-	return "the script takes its login from the environment: set " + strings.Join(variables, ", ")
+	return strings.Join(needs, "; ")
 }

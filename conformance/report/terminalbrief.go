@@ -34,7 +34,7 @@ func (p *terminal) brief(t *Target) {
 	for _, n := range h.Behaviour {
 		if slices.Contains([]string{"order", "redelivery", "form", "resets", "replay", "expected", "http", "size limit", "WebSocket", "hello", "testee", "traffic", "not judged", "feed", "laws"}, n.Key) ||
 			h.Watched {
-			p.clipped(n.Key + ": " + n.Value)
+			p.line(short(n.Key+": "+n.Value, maxHint))
 		}
 	}
 	told := []string{"idle stream", "replay buffer", "subscriber queue", "new streams", "replay", "feed", "an id above the newest", "too slow", "leak"}
@@ -80,6 +80,9 @@ func (p *terminal) brief(t *Target) {
 	}
 }
 
+// maxHint bounds a line that says what to do, and so is not cut at the width of the terminal.
+const maxHint = 400
+
 func (p *terminal) clipped(s string) { p.line(short(s, p.o.width()-1)) }
 
 func (p *terminal) evidence(t *Target, d Defect) {
@@ -109,9 +112,12 @@ func (p *terminal) evidence(t *Target, d Defect) {
 		lines = append(lines, "expected: "+d.Expected, "seen:     "+d.Seen)
 	}
 	for _, line := range lines {
-		if strings.HasSuffix(line, pointer) {
+		switch {
+		case strings.HasSuffix(line, pointer):
 			p.line(indent + p.paint(bold, line))
-		} else {
+		case line == "expected: "+d.Expected: // which may end with a remedy
+			p.line(indent + short(line, maxHint))
+		default:
 			p.clipped(indent + line)
 		}
 	}
@@ -121,9 +127,12 @@ func (p *terminal) evidence(t *Target, d Defect) {
 	}
 	if command := p.m.scriptCommand(t, d); command != "" {
 		p.line(indent + command)
-		if needs := scriptNeeds(d); needs != "" {
+		if needs := p.m.scriptNeeds(t, d); needs != "" {
 			p.line(indent + p.paint(dim, needs))
 		}
+	}
+	if program := d.shown.program(); d.Repro == "" && program != nil && d.NoRepro != "" {
+		p.line(indent + p.paint(dim, "no script: "+d.NoRepro))
 	}
 	if d.Command != "" {
 		p.line(indent + d.Command)

@@ -5,6 +5,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/oneline"
+	"github.com/assay/assay/conformance/internal/shell"
 	"github.com/assay/assay/conformance/result"
 )
 
@@ -117,7 +118,8 @@ func tidyCommand(s string) string {
 	if oneline.Clean(s, maxText) != s {
 		return ""
 	}
-	return withoutDefaultSeed(s)
+	pasted, _ := shell.WithVariables(s)
+	return withoutDefaultSeed(pasted)
 }
 
 // tidyOutput returns the lines of a process, cleaned. A stack trace is indented with tabs.

@@ -3,6 +3,7 @@ package caseglob
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -38,6 +39,9 @@ func Select(cases []Case, only, skip []string) ([]bool, error) {
 		if !slices.ContainsFunc(cases, match) && pattern != "" {
 			// The prefix that all ids share may be left out, as the manual does.
 			match, _ = matcher(commonPrefix(cases) + pattern)
+		}
+		if !slices.ContainsFunc(cases, match) && strings.Contains(pattern, "*") {
+			match = acrossSlashes(pattern)
 		}
 		hit := false
 		for i, c := range cases {
@@ -88,6 +92,16 @@ func matcher(pattern string) (func(Case) bool, error) {
 			return Match(upper, law)
 		})
 	}, nil
+}
+
+// acrossSlashes is the last reading of a pattern: its ** also stands for a part of a segment, and so does * if it has no slash.
+func acrossSlashes(pattern string) func(Case) bool {
+	one := "[^/]*"
+	if !strings.Contains(pattern, "/") {
+		one = ".*"
+	}
+	ids := regexp.MustCompile("^" + strings.NewReplacer(`\*\*`, ".*", `\*`, one).Replace(regexp.QuoteMeta(strings.ToValidUTF8(pattern, ""))) + "$")
+	return func(c Case) bool { return ids.MatchString(c.ID) || ids.MatchString(c.Versioned) }
 }
 
 // Match reports whether a valid pattern matches an id. Only a pattern that begins as the ids of [spec.Display] do is held against

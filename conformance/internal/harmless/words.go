@@ -7,16 +7,24 @@ import (
 	"sync"
 )
 
-// list has common words of English and of software, in lower case and in order. Add one that a report hides without need. Few have
-// less than four letters, since random letters would spell those.
-//
-//go:embed words.txt
-var list string
+// generated has common words of English and of software, and own those that it lacks. Both are in lower case, and # begins a comment.
+var (
+	//go:embed words.txt
+	generated string
+	//go:embed own.txt
+	own string
+)
+
+//go:generate go run ./gen
 
 var listed = sync.OnceValue(func() map[string]bool {
 	all := map[string]bool{}
-	for word := range strings.FieldsSeq(list) {
-		all[word] = true
+	for line := range strings.Lines(generated + own) {
+		words, _, _ := strings.Cut(line, "#")
+		for word := range strings.FieldsSeq(words) {
+			all[word] = true
+			all[word+"s"] = all[word+"s"] || len(word) >= minJoined
+		}
 	}
 	return all
 })

@@ -65,6 +65,8 @@ func TestOrdinaryAddressesAndCommandsAreShown(t *testing.T) {
 	for _, text := range []string{
 		"http://127.0.0.1:8000/api/v1/events", "https://x7kq2m.example.com/.well-known/mercure?topic=orders&retry=3000", "ws://[::1]:15674/ws",
 		"http://h/connection/uni_sse", "http://h/db/_changes?feed=eventsource&since=now", "http://h/rooms/42/liveUpdates?from=2026-01-31",
+		"http://h/__webpack_hmr", "http://h/_next/webpack-hmr", "http://h/gradio_api/queue/data", "http://h/api/trpc/onUpdate", "http://h/esbuild",
+		"http://h/api/realtime", "http://h/graphql/stream", "http://h/v1/shape?live=true", "http://h/warehouses/7/shipments/notifications",
 		"node server.mjs --port 8000", "java -Xmx512m -jar broker.jar", "python -m uvicorn app:app", "python3.12 -u -m http.server 8000",
 		"java -Dserver.port=8080 -XX:+UseG1GC -XX:MaxRAMPercentage=75 -cp 'lib/*' com.example.StompBroker", "go run ./cmd/broker -addr :61613",
 		"docker run --rm -p 127.0.0.1:61613:61613 apache/activemq-artemis:2.33.0-alpine", "dotnet run --urls http://localhost:5000",

@@ -5,6 +5,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/assay/assay/spec"
 )
 
 // A Difference is the first place where a reader departs from the model.
@@ -34,7 +36,7 @@ func (d *Difference) Headline() string {
 	if d.Law == "" {
 		return subject + " " + d.Problem
 	}
-	return fmt.Sprintf("%s %s (%s)", subject, d.Problem, d.Law)
+	return fmt.Sprintf("%s %s (%s)", subject, d.Problem, spec.Display(d.Law))
 }
 
 // kind is the same for the differences that one defect causes.

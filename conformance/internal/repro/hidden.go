@@ -49,8 +49,38 @@ func (r *Repro) Hiding(find func(raw string) [][2]int) *Repro {
 	if len(tokens) == 0 {
 		return r
 	}
+	out.placeInAddress(tokens, find)
 	out.CopyOf = cmp.Or(r.CopyOf, r)
 	return &out
+}
+
+// placeInAddress sets [Name.In]. tokens has those of the hidden parts.
+func (r *Repro) placeInAddress(tokens map[string]string, find func(raw string) [][2]int) {
+	shown, end := "", 0
+	for _, span := range find(r.Address) {
+		shown, end = shown+r.Address[end:span[0]]+"{"+tokens[r.Address[span[0]:span[1]]]+"}", span[1]
+	}
+	shown, r.Address = shown+r.Address[end:], ""
+	for i, n := range r.Names {
+		if n.IsHidden() && strings.Contains(shown, "{"+n.Token+"}") {
+			r.Names[i].In = TextOf(shown)
+		}
+	}
+}
+
+var quotedToken = regexp.MustCompile(`\\\{\w*\\\}`)
+
+// pattern returns the regular expression whose group finds a hidden part in an address; empty if it is not a part of that.
+func (n Name) pattern() string {
+	if n.In == "" {
+		return ""
+	}
+	return `//[^/]*` + quotedToken.ReplaceAllStringFunc(regexp.QuoteMeta(n.In.Raw()), func(token string) string {
+		if token == `\{`+n.Token+`\}` {
+			return `([^*]+?)`
+		}
+		return `.+?`
+	}) + `$`
 }
 
 // addHidden adds the name of a part that follows a text, and returns its token.
@@ -73,4 +103,4 @@ func (r *Repro) addHidden(before string) string {
 }
 
 // hiddenLines are those with which a script reads such variables. They do not count against its length.
-const hiddenLines = 4
+const hiddenLines = 6

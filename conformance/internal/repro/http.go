@@ -23,6 +23,9 @@ func httpItems(data string) []string {
 	if !whole {
 		return nil
 	}
+	if status, isOld := strings.CutPrefix(head, "HTTP/1.0 "); isOld {
+		head = "HTTP/1.1 " + status // so that one program matches the answers of both versions
+	}
 	head = headerName.ReplaceAllStringFunc(head, func(name string) string { return strings.ToLower(strings.TrimRight(name, " ")) })
 	items, ended := []string{head + "\r\n"}, false
 	if strings.Contains(head, "\ntransfer-encoding:chunked") {

@@ -173,7 +173,7 @@ func (s *script) names(names []Name) {
 		token := quoted("{" + n.Token + "}")
 		switch {
 		case n.IsHidden():
-			s.Hidden = append(s.Hidden, fmt.Sprintf("(%s, %s)", token, strings.TrimPrefix(quoted(n.Variable), "b")))
+			s.Hidden = append(s.Hidden, fmt.Sprintf("(%s, %s, %s)", token, strings.TrimPrefix(quoted(n.Variable), "b"), quoted(n.pattern())))
 		case n.Variable != "":
 			s.Variables = append(s.Variables, fmt.Sprintf("(%s, %s, %s)", token, quoted(n.Text.Raw()), strings.TrimPrefix(quoted(n.Variable), "b")))
 		case n.Unique:

@@ -32,6 +32,8 @@ type Repro struct {
 	Steps  []Step      `json:"steps,omitempty"`
 	Expect Expectation `json:"expect,omitzero"`
 
+	// Address is the path and query of the target, unmasked, for [Repro.Hiding].
+	Address string `json:"-"`
 	// CopyOf is the program from which [Repro.Hiding] has made this one. A run knows a program by it when it plays that again.
 	CopyOf *Repro `json:"-"`
 }
@@ -69,6 +71,9 @@ type Name struct {
 	// Variable makes the name a whole header line, whose name is Text and whose value comes from the environment. Without the
 	// variable there is no line. If Text is empty, the name is the value alone, which the script demands.
 	Variable string `json:"variable,omitempty"`
+	// In is the path and query of the target, with tokens for its hidden parts, if this name is one of them. A script then takes the value
+	// from the address that it is given, unless the variable is set. {} stands for a part that no request has.
+	In Text `json:"in,omitempty"`
 }
 
 // An Action is what a step does.

@@ -71,7 +71,7 @@ class Conn:
         near = slice(max(0, printed - 16000), printed + 8000)  # searching all of a long stream would slow the reading down
         print(self.name, "<", hide_issued(self.got[near], shown[near])[printed - near.start:] or "closed")
     def frames(self) -> list[bytes]:  # the head, each event as a browser would parse it, and END for the last chunk
-        head, blank, body = self.got.partition(b"\r\n\r\n")
+        head, blank, body = re.sub(rb"\AHTTP/1\.0 ", b"HTTP/1.1 ", self.got).partition(b"\r\n\r\n")
         head, last = re.sub(rb"\n([\w-]+): *", lambda name: b"\n%s:" % name[1].lower(), head) + b"\r\n", []
         rest, body = (body, b"") if b"\ntransfer-encoding:chunked" in head else (b"", body)
         while size := re.match(rb"([0-9a-fA-F]+).*\n", rest):

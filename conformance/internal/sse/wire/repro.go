@@ -74,6 +74,9 @@ func (w *T) NewProgram() *Program {
 	p := &Program{values: map[string]string{"host": w.Target().Address}, secrets: map[string]string{}}
 	p.Protocol, p.Scheme = repro.SSE, w.Target().Scheme
 	p.open = w.HTTP().Open
+	if address := w.Target().URL; address != nil {
+		p.Address = address.RequestURI()
+	}
 	p.findSecrets(w.HTTP())
 	return p
 }

@@ -130,6 +130,9 @@ func RequireStream(s *feed.Reader) {
 	case status/100 == 3:
 		location, _ := s.Resp.Field("Location")
 		remedy = "Use the URL that it redirects to: " + wire.Clip(mask.Location(location), 200)
+	case s.Feed.HTTP().Stream.Method == http.MethodPost:
+		remedy = "Check the URL and the body. If that POST creates a job whose stream has a path of its own, state it as http.open in a profile, " +
+			"and that path as http.events"
 	}
 	s.Feed.Inconclusive("%s gives no event stream (%s). %s", s.Feed.Session.Path(""), s.Answer(), remedy)
 }
