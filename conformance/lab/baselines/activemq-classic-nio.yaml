@@ -85,6 +85,11 @@ entries:
   checks: "STOMP-BODY-007#85/lax STOMP-SEND-001#85"
   reason: a SEND that cannot be processed is answered with ERROR
   link: STOMP-SEND-001
+- case: stomp/server/doubtful/second-subscribe
+  verdict: lax
+  checks: "STOMP-UNSUBSCRIBE-003#unexpected:id-in-use"
+  reason: Keeps a subscription that no UNSUBSCRIBE can end when a SUBSCRIBE has the id of an open subscription
+  link: STOMP-UNSUBSCRIBE-003
 - case: stomp/server/error/closes-the-connection@1.2
   verdict: fail
   fingerprint: 0fe8631040f0

@@ -11,6 +11,17 @@ entries:
   fingerprint: df56e2c3578e
   checks: "STOMP-ERROR-014#11"
   reason: "prerequisite: ACK is processed: expected RECEIPT receipt-id:r-ibdhlqew-6sxxye2u-3-12, seen ERROR message:missing header: message-id receipt-id:r-ibdhlqew-6sxxye2u-3-12"
+- case: stomp/server/ack/each-copy-of-a-topic-message@1.1
+  verdict: fail
+  checks: "STOMP-DISCONNECT-004#serves-others"
+  crash: panic in client.SubscriptionList.Add
+  reason: Crashes with panic in client.SubscriptionList.Add after a valid ACK
+  link: STOMP-DISCONNECT-004
+- case: stomp/server/ack/each-copy-of-a-topic-message@1.2
+  verdict: fail
+  checks: "STOMP-SUBSCRIBE-011#missing:ack"
+  reason: MESSAGE has no ack header
+  link: STOMP-SUBSCRIBE-011
 - case: stomp/server/ack/settles-in-client-individual-mode@1.1
   verdict: fail
   fingerprint: ac32846878bd

@@ -167,6 +167,61 @@ entries:
   checks: "STOMP-CONNECT-008#1"
   reason: a rejected connection is closed after its ERROR
   link: STOMP-CONNECT-008
+- case: stomp/server/doubtful/ack-after-nack
+  verdict: fail
+  checks: "STOMP-ERROR-014#refused:NACK"
+  reason: Answers a valid NACK with ERROR
+  link: STOMP-ERROR-014
+- case: stomp/server/doubtful/ack-beside-a-transaction
+  verdict: fail
+  checks: "STOMP-ERROR-014#refused:ACK"
+  reason: Answers a valid ACK with ERROR when the ack mode is client-individual
+  link: STOMP-ERROR-014
+- case: stomp/server/doubtful/covered-ack-in-a-transaction
+  verdict: fail
+  checks: "STOMP-ERROR-014#refused:ACK"
+  reason: Answers a valid ACK with ERROR when it is in a transaction
+  link: STOMP-ERROR-014
+- case: stomp/server/doubtful/nack-after-ack
+  verdict: fail
+  checks: "STOMP-ERROR-014#refused:ACK"
+  reason: Answers a valid ACK with ERROR when the ack mode is client-individual
+  link: STOMP-ERROR-014
+- case: stomp/server/doubtful/second-ack
+  verdict: fail
+  checks: "STOMP-ERROR-014#refused:ACK"
+  reason: Answers a valid ACK with ERROR when the ack mode is client-individual
+  link: STOMP-ERROR-014
+- case: stomp/server/doubtful/second-ack-in-a-transaction
+  verdict: fail
+  checks: "STOMP-ERROR-014#refused:ACK"
+  reason: Answers a valid ACK with ERROR when the ack mode is client-individual
+  link: STOMP-ERROR-014
+- case: stomp/server/doubtful/second-begin
+  verdict: fail
+  checks: "STOMP-ERROR-014#refused:ACK"
+  reason: Answers a valid ACK with ERROR when the ack mode is client-individual
+  link: STOMP-ERROR-014
+- case: stomp/server/doubtful/second-commit
+  verdict: fail
+  checks: "STOMP-ERROR-014#refused:ACK"
+  reason: Answers a valid ACK with ERROR when the ack mode is client-individual
+  link: STOMP-ERROR-014
+- case: stomp/server/doubtful/second-unsubscribe
+  verdict: fail
+  checks: "STOMP-ERROR-014#refused:ACK"
+  reason: Answers a valid ACK with ERROR when the ack mode is client-individual
+  link: STOMP-ERROR-014
+- case: stomp/server/doubtful/unknown-ack
+  verdict: fail
+  checks: "STOMP-ERROR-014#refused:ACK"
+  reason: Answers a valid ACK with ERROR when the ack mode is client-individual
+  link: STOMP-ERROR-014
+- case: stomp/server/doubtful/unknown-ack-in-a-transaction
+  verdict: fail
+  checks: "STOMP-ERROR-014#refused:ACK"
+  reason: Answers a valid ACK with ERROR when the ack mode is client-individual
+  link: STOMP-ERROR-014
 - case: stomp/server/error/closes-the-connection@1.2
   verdict: fail
   fingerprint: 1083f483cff7

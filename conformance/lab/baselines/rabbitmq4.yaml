@@ -78,6 +78,41 @@ entries:
   checks: "STOMP-CONNECT-008#1"
   reason: a rejected connection is closed after its ERROR
   link: STOMP-CONNECT-008
+- case: stomp/server/doubtful/ack-after-nack
+  verdict: fail
+  checks: "STOMP-RECEIPT-001#unexpected:ERROR-after-RECEIPT"
+  reason: Confirms a frame with RECEIPT, and then sends ERROR when an ACK follows the NACK of a message
+  link: STOMP-RECEIPT-001
+- case: stomp/server/doubtful/ack-beside-a-transaction
+  verdict: fail
+  checks: "STOMP-RECEIPT-001#unexpected:ERROR-after-RECEIPT"
+  reason: Confirms a frame with RECEIPT, and then sends ERROR when a message is acknowledged in a transaction and outside it
+  link: STOMP-RECEIPT-001
+- case: stomp/server/doubtful/covered-ack
+  verdict: fail
+  checks: "STOMP-RECEIPT-001#unexpected:ERROR-after-RECEIPT"
+  reason: Confirms a frame with RECEIPT, and then sends ERROR when an ACK names a message that a cumulative ACK has covered
+  link: STOMP-RECEIPT-001
+- case: stomp/server/doubtful/covered-ack-in-a-transaction
+  verdict: fail
+  checks: "STOMP-RECEIPT-001#unexpected:ERROR-after-RECEIPT"
+  reason: Confirms a frame with RECEIPT, and then sends ERROR when a transaction acknowledges a later message and then an earlier one
+  link: STOMP-RECEIPT-001
+- case: stomp/server/doubtful/nack-after-ack
+  verdict: fail
+  checks: "STOMP-RECEIPT-001#unexpected:ERROR-after-RECEIPT"
+  reason: Confirms a frame with RECEIPT, and then sends ERROR when a NACK follows the ACK of a message
+  link: STOMP-RECEIPT-001
+- case: stomp/server/doubtful/second-ack
+  verdict: fail
+  checks: "STOMP-RECEIPT-001#unexpected:ERROR-after-RECEIPT"
+  reason: Confirms a frame with RECEIPT, and then sends ERROR when a message is acknowledged twice
+  link: STOMP-RECEIPT-001
+- case: stomp/server/doubtful/second-ack-in-a-transaction
+  verdict: fail
+  checks: "STOMP-RECEIPT-001#unexpected:ERROR-after-RECEIPT"
+  reason: Confirms a frame with RECEIPT, and then sends ERROR when a transaction acknowledges a message twice
+  link: STOMP-RECEIPT-001
 - case: stomp/server/error/closes-the-connection@1.2
   verdict: fail
   fingerprint: 1083f483cff7

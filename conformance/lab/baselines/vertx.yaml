@@ -1,5 +1,10 @@
 target: vertx
 entries:
+- case: stomp/server/ack/each-copy-of-a-topic-message@1.1
+  verdict: fail
+  checks: "STOMP-ERROR-014#refused:ACK"
+  reason: Answers a valid ACK with ERROR
+  link: STOMP-ERROR-014
 - case: stomp/server/ack/settles-in-1.0@1.0
   verdict: fail
   fingerprint: 624eafd84108
@@ -267,6 +272,16 @@ entries:
   checks: "STOMP-FRAME-007#5"
   reason: the CR belongs to the command, and SEND with a CR behind it is not SEND
   link: STOMP-FRAME-007
+- case: stomp/server/frame/every-split-with-what-follows@1.1
+  verdict: fail
+  checks: "STOMP-SEND-003#escaped-twice:headers"
+  reason: Does not decode an escape sequence in headers, or escapes it twice (colon)
+  link: STOMP-SEND-003
+- case: stomp/server/frame/every-split-with-what-follows@1.2
+  verdict: fail
+  checks: "STOMP-FRAME-012#refused:SEND"
+  reason: Answers a valid SEND with ERROR when a CR LF stands between two frames and a frame has a content-length header
+  link: STOMP-FRAME-006
 - case: stomp/server/header/ascii-for-1.0@1.0
   verdict: lax
   fingerprint: 14bb20c99def
