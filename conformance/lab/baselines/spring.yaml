@@ -1,5 +1,10 @@
 target: spring
 entries:
+- case: stomp/server/ack/each-copy-of-a-topic-message@1.2
+  verdict: fail
+  checks: "STOMP-SUBSCRIBE-011#missing:ack"
+  reason: MESSAGE has no ack header
+  link: STOMP-SUBSCRIBE-011
 - case: stomp/server/ambiguity/disconnect-without-receipt@1.0
   verdict: lax
   fingerprint: cf05c81b1595
