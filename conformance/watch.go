@@ -46,7 +46,7 @@ type WatchOptions struct {
 	// AllProducers declares that every message which a watched client receives was sent through the watch. Only then can a monitor
 	// prove which SEND a message stems from.
 	AllProducers bool
-	// Record is a folder into which the traffic is written as scenarios (docs/recordings.md); empty: no values are kept. It is for STOMP.
+	// Record is a folder into which the traffic is written as scenarios (docs/features-reference.md); empty: no values are kept. It is for STOMP.
 	Record string
 	// During is called once Assay listens at address, and the watch ends when it returns. An error makes a watch without a new
 	// failure inconclusive. If During is nil, the watch lasts until its context ends.

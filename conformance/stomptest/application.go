@@ -7,7 +7,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/application"
 )
 
-// An Application is the recordings that a watch has made of one (docs/recordings.md).
+// An Application is the recordings that a watch has made of one (docs/features-reference.md).
 type Application struct{ recordings *application.Application }
 
 // LoadApplication reads the recordings in some files and folders. Of the options it uses Scenarios, for the spellings that it may advise.

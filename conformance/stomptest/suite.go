@@ -34,7 +34,7 @@ func ServerWithScenarios(path string) (*conformance.Suite, error) { return serve
 type ServerOptions struct {
 	// Scenarios become further cases, as with [ServerWithScenarios].
 	Scenarios string
-	// Features are further features (docs/features-reference.md). Sessions get their neutral forms as settings that should change nothing.
+	// Features are further features (docs/scenarios-reference.md). Sessions get their neutral forms as settings that should change nothing.
 	Features string
 }
 

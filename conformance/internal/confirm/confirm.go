@@ -1,4 +1,3 @@
-// Package confirm decides from the repeats of a case whether a finding stands.
 package confirm
 
 import (

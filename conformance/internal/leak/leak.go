@@ -1,5 +1,3 @@
-// Package leak finds what a server keeps of clients that have left. A suite supplies cycles, each of which returns the server to where it
-// was. This package plays them in rounds of growing size, and judges the gauges. docs/leaks.md has the rules.
 package leak
 
 import (

@@ -1,4 +1,3 @@
-// Package liveness notices that a target has stopped answering, restarts it, and knows which cases may have caused that.
 package liveness
 
 import (

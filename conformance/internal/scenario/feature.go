@@ -9,7 +9,7 @@ import (
 	"strings"
 )
 
-// A Feature is what a scenario has in addition if it describes one (docs/features-reference.md).
+// A Feature is what a scenario has in addition if it describes one (docs/scenarios-reference.md).
 type Feature struct {
 	// Spellings has at least one, which has no name if the file states none.
 	Spellings []Spelling

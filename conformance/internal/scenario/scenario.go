@@ -34,7 +34,7 @@ type Scenario struct {
 	Recording                         *Recording // nil unless the steps are an application's traffic
 }
 
-// A Recording says where the steps of a scenario come from (docs/recordings.md).
+// A Recording says where the steps of a scenario come from (docs/features-reference.md).
 type Recording struct {
 	// Software is what the broker called itself while it was watched; it may be empty.
 	Software string

@@ -1,5 +1,5 @@
 // Command yardstick measures how many mechanical mutants of the reference STOMP broker builds of assay catch. Each argument is such a
-// build. See docs/generators.md.
+// build. See docs/performance.md.
 package main
 
 import (

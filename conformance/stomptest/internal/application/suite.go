@@ -1,5 +1,3 @@
-// Package application plays the recordings of an application on several brokers, and finds the differences that it would notice
-// (docs/recordings.md).
 package application
 
 import (

@@ -1,4 +1,3 @@
-// Package features finds out what a STOMP broker supports and where its limits are. The features are scenarios under corpus/stomp/features.
 package features
 
 import (

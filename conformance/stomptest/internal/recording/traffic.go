@@ -1,4 +1,4 @@
-// Package recording turns the traffic of a watch into scenarios (docs/recordings.md).
+// Package recording turns the traffic of a watch into scenarios (docs/features-reference.md).
 //
 // A [Recorder] links each MESSAGE to its SEND and its ACK while the traffic passes, and drops the messages that repeat earlier ones. At
 // the end it leaves out what a race or an unwatched client may have decided, and writes the rest as steps.

@@ -1,4 +1,3 @@
-// Package session holds the cases in which named readers join, stall, leave and resume, step by step.
 package session
 
 import (

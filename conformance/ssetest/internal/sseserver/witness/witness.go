@@ -1,4 +1,3 @@
-// Package witness holds the cases that judge a feed by its own events: one stream stays open, and the others are compared with it.
 package witness
 
 import (
