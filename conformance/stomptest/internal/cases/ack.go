@@ -155,14 +155,27 @@ func comeBack(s *check.T, q string, due ...string) map[string]bool {
 	out := map[string]bool{}
 	for {
 		wait := s.Timing().Quiet * 2
-		if s.Has(traits.Redelivery) && slices.ContainsFunc(due, func(body string) bool { return !out[body] }) {
+		isAwaited := s.Has(traits.Redelivery) && slices.ContainsFunc(due, func(body string) bool { return !out[body] })
+		if isAwaited {
 			wait = max(s.Timing().Reply, s.WithoutUtmost(2*s.Timing().Reply))
 		}
 		m := b.Watch(wire.Is("MESSAGE"), wait)
 		if m == nil {
+			if isAwaited && len(out) > 0 {
+				requireStillServed(s, b, q)
+			}
 			return out
 		}
 		out[string(m.Body)] = true
+	}
+}
+
+// requireStillServed ends the case if a subscriber gets no further message. The controls show that one message comes back. That a second
+// one stays away is the doing of an ACK only if the subscriber has not stalled.
+func requireStillServed(s *check.T, subscriber *check.Conn, q string) {
+	subscriber.Deliver(q, "fresh")
+	if subscriber.Watch(wire.HasBody("fresh"), s.Timing().Reply) == nil {
+		s.Inconclusive("the subscriber that takes over gets no new message either, so a settled message cannot be told from one that is held up")
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/internal/virtual"
@@ -179,6 +180,32 @@ func TestShrinkingNamesWhatAFailureNeeds(t *testing.T) {
 	for seed := range uint64(20) {
 		if avoided := a.possible(known.Avoid(moves, a.version, rand.New(rand.NewPCG(seed, 0)))); fails(avoided) || len(avoided) < 5 {
 			t.Errorf("to avoid it, the session became %s", lines(avoided))
+		}
+	}
+}
+
+func TestATransactionThatOnlyCarriesAMessageIsNoCondition(t *testing.T) {
+	// A target that mishandles any ACK in a transaction.
+	fails := func(moves []move) bool {
+		staged, delivered := false, false
+		return slices.ContainsFunc(moves, func(m move) bool {
+			staged = staged || m.Op == opSend && m.Tx > 0
+			delivered = delivered || m.Op == opSend && m.Tx == 0 || m.Op == opCommit && staged
+			return delivered && m.Op == opAck && m.Tx > 0
+		})
+	}
+	s := shrinkerOf(everything("1.2", 1), []move{
+		{Op: opSubscribe, Mode: "client"},
+		{Op: opBegin, Tx: 1},
+		{Op: opSend, Tx: 1},
+		{Op: opCommit, Tx: 1},
+		{Op: opBegin, Tx: 1},
+		{Op: opAck, Tx: 1},
+		{Op: opEnd},
+	}, fails)
+	for _, n := range s.reduce() {
+		if n.Family == "several transactions" {
+			t.Errorf("%s needs that %s", lines(s.Least), n.When)
 		}
 	}
 }

@@ -59,6 +59,7 @@ func (s shrinker) reduce() []feature {
 			s.try(f.remove(s.Least))
 		}
 	}
+	s.leaveTransactions()
 	s.edit(insteadOfLeaving(byCutting, byRefusal)) // a broker may answer half a frame with ERROR
 	s.edit(func(m *move) { m.Pick = 0 })
 	s.edit(func(m *move) { m.Churn = min(m.Churn, 1) })
@@ -136,6 +137,16 @@ func (s shrinker) dropMoves() {
 	for n := max(1, len(s.Least)/2); n > 0; n /= 2 {
 		for end := len(s.Least); end > 0; end = min(end-n, len(s.Least)) {
 			s.try(slices.Delete(slices.Clone(s.Least), max(0, end-n), end))
+		}
+	}
+}
+
+// leaveTransactions takes one move at a time out of its transaction. A transaction that only carries a message which the failure needs
+// would otherwise stay, and be named as a condition.
+func (s shrinker) leaveTransactions() {
+	for i := 0; i < len(s.Least); i++ {
+		if op := s.Least[i].Op; op == opSend || op == opAck || op == opNack {
+			s.editAt(i, func(m *move) { m.Tx = 0 })
 		}
 	}
 }

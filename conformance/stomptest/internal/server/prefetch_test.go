@@ -69,3 +69,19 @@ func TestAPrefetchLimitOfTheConnectionIsNoLoss(t *testing.T) {
 		})
 	}
 }
+
+func TestAStalledSubscriberIsNotTakenForAnAckThatCoversMore(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		stallsAfterOne := fault{apply: perLink(func(delivered *int, _ *link, f *passing) {
+			if f.is("MESSAGE") && f.Get("subscription") == "again" {
+				*delivered++
+				f.drop = *delivered > 1
+			}
+		})}
+		cfg := conformance.Config{Target: faulty(t, stallsAfterOne)}
+		res, defects := withSettings(t, Suite(), cfg, "ack/client-individual-is-not-cumulative@1.2")
+		if len(defects) > 0 || res.Footer.Counts[conformance.Inconclusive] != 1 {
+			t.Errorf("%v:%s", res.Footer.Counts, headlines(defects))
+		}
+	})
+}
