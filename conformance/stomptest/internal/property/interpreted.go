@@ -8,6 +8,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/mask"
+	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/internal/words"
 	"github.com/assay/assay/conformance/stomptest/internal/judge"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
@@ -100,10 +101,18 @@ func headerIn(moves []move, match func(header) bool) (header, bool) {
 	return header{}, false
 }
 
-// refusesInterpreted reports whether the least session of a failure only gets an ERROR for a header that brokers interpret, and notes that.
-func (x *search) refusesInterpreted(least []move, f conformance.Finding) bool {
-	h, has := headerIn(least, func(h header) bool { return words.RoleOf(string(h.Name)) == words.Interpreted })
-	if !has || f.Law != judge.RefusalLaw || f.Verdict == conformance.Fail {
+func (h header) isInterpreted() bool { return words.RoleOf(string(h.Name)) == words.Interpreted }
+
+// refusesInterpreted reports whether a failure is only an ERROR for a header that brokers interpret, and notes that. The least session of
+// a steady failure has no header that it does not need. A race may have kept one by chance, so it is played without them.
+func (x *search) refusesInterpreted(f *failure, steady bool) bool {
+	finding := f.Evidence.found[0]
+	h, has := headerIn(f.Input, header.isInterpreted)
+	if !has || finding.Law != judge.RefusalLaw || finding.Verdict == conformance.Fail {
+		return false
+	}
+	without := changed(f.Input, func(m *move) { m.Headers = slices.DeleteFunc(m.Headers, header.isInterpreted) })
+	if control := *f; !steady && control.Count(2*triage.RacyPlays, without, true) > 0 {
 		return false
 	}
 	interpretationsOf(x.t).note(string(h.Name), "it refuses the value "+string(h.Value))

@@ -157,7 +157,7 @@ func (x *search) pursue(o outcome) (reported bool) {
 			return false
 		}
 	}
-	if steady && x.refusesInterpreted(f.Input, finding) {
+	if x.refusesInterpreted(f, steady) {
 		return false
 	}
 	found := counterexample{Moves: f.Input, Law: finding.Law, Base: finding.Base(), Racy: !steady, Timed: finding.Timed}

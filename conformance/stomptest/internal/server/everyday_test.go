@@ -6,6 +6,7 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -125,8 +126,14 @@ func TestInterpretedHeadersAreInfo(t *testing.T) {
 			f.set("traceparent", "00-1-2-01")
 		})}
 		refuses := fault{apply: refusingIf(func(_ *link, f *passing) bool { return f.Get("reply-to") != "" })}
-		for name, f := range map[string]fault{"priority": rewrites, "reply-to": refuses} {
-			res, defects := night(t, fuzzing("words", 15), f)
+		var sends atomic.Int64
+		refusesByChance := fault{apply: refusingIf(func(_ *link, f *passing) bool { return f.Get("reply-to") != "" && sends.Add(1)%3 == 1 })}
+		for _, c := range []struct {
+			name string
+			f    fault
+		}{{"priority", rewrites}, {"reply-to", refuses}, {"reply-to", refusesByChance}} {
+			name := c.name
+			res, defects := night(t, fuzzing("words", 15), c.f)
 			recorded := slices.ContainsFunc(res.Cases, func(c conformance.CaseResult) bool {
 				return slices.ContainsFunc(c.Findings, func(f conformance.Finding) bool {
 					return f.Verdict == conformance.Info && strings.Contains(f.Reason, name)
