@@ -307,6 +307,8 @@ type Transcript = transcript.Transcript
 //		Steps  []Step      `json:"steps,omitempty"`
 //		Expect Expectation `json:"expect,omitzero"`
 //
+//		// Address is the path and query of the target, unmasked, for [Repro.Hiding].
+//		Address string `json:"-"`
 //		// CopyOf is the program from which [Repro.Hiding] has made this one. A run knows a program by it when it plays that again.
 //		CopyOf *Repro `json:"-"`
 //	}

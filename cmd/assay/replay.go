@@ -276,9 +276,13 @@ func (c *replayCommand) foreign(r *conformance.Replay) error {
 	if r.Start != "" {
 		command += " --start " + conformance.Quote(r.Start)
 	}
-	command, _ = conformance.WithVariables(command)
-	return fmt.Errorf("%s was not written by your own run, so it may not choose what is run or contacted. If you trust this, type it:\n  %s",
+	message := fmt.Sprintf("%s was not written by your own run, so it may not choose what is run or contacted. If you trust this, type it:\n  %s",
 		c.File, report.Line(command))
+	// The user has to see what the file asks for, also where a hidden part keeps that from being pasted.
+	if pastable, _ := conformance.WithVariables(command); pastable != command {
+		message += "\nAs parts of it are hidden, set the variables of this form:\n  " + report.Line(pastable)
+	}
+	return errors.New(message)
 }
 
 // config starts a target of the form lab:NAME, which stop ends.

@@ -149,6 +149,6 @@ func TestSavedInputsOfStreamsStillFindTheirFault(t *testing.T) {
 
 	savedInputBreaks(t, "FuzzStumblingDecoder", seventh+"fuzz-decoder-input", "STOMP-HDR-001")
 	savedInputBreaks(t, "FuzzStumblingDecoderDiff", seventh+"fuzz-decoder-diff-input", "STOMP-HDR-001")
-	savedInputBreaks(t, "FuzzStumblingParser", seventh+"fuzz-parser-input", "EVENTBUS-WHATWG-009")
-	savedInputBreaks(t, "FuzzStumblingParserDiff", seventh+"fuzz-parser-diff-input", "EVENTBUS-WHATWG-011")
+	savedInputBreaks(t, "FuzzStumblingParser", seventh+"fuzz-parser-input", "SSE-WHATWG-009")
+	savedInputBreaks(t, "FuzzStumblingParserDiff", seventh+"fuzz-parser-diff-input", "SSE-WHATWG-011")
 }

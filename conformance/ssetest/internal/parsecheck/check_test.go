@@ -144,17 +144,17 @@ func TestSeedsFindFaults(t *testing.T) {
 		"stops at the 64 KiB of a Scanner": {parser{buffer: bufio.MaxScanTokenSize}, Limits{}, "ssetest.FuzzParserWithin"},
 		"stops at 1 MiB":                   {parser{buffer: 1 << 20}, Limits{}, "was not returned"},
 		"refuses the line of its limit":    {parser{buffer: 4999}, Limits{Line: 5000}, "Line: 5000"},
-		"cuts data":                        {cuts("data", 4096), Limits{}, "Data is cut short (EVENTBUS-WHATWG-011)"},
-		"cuts data at its limit":           {cuts("data", 4096), Limits{Line: 4096}, "(EVENTBUS-WHATWG-038)"},
-		"cuts at a limit past seeds":       {cuts("data", 2<<20), Limits{Event: 2 << 20}, "Data is cut short (EVENTBUS-WHATWG-038)"},
-		"cuts ids":                         {cuts("id", 64<<10), Limits{}, "LastEventID is cut short (EVENTBUS-WHATWG-017)"},
-		"cuts types":                       {cuts("event", 255), Limits{}, "Type is cut short (EVENTBUS-WHATWG-014)"},
-		"drops a long line of an event":    {parser{longestLine: 5000}, Limits{Line: 5000}, "(EVENTBUS-WHATWG-038)"},
+		"cuts data":                        {cuts("data", 4096), Limits{}, "Data is cut short (SSE-WHATWG-011)"},
+		"cuts data at its limit":           {cuts("data", 4096), Limits{Line: 4096}, "(SSE-WHATWG-038)"},
+		"cuts at a limit past seeds":       {cuts("data", 2<<20), Limits{Event: 2 << 20}, "Data is cut short (SSE-WHATWG-038)"},
+		"cuts ids":                         {cuts("id", 64<<10), Limits{}, "LastEventID is cut short (SSE-WHATWG-017)"},
+		"cuts types":                       {cuts("event", 255), Limits{}, "Type is cut short (SSE-WHATWG-014)"},
+		"drops a long line of an event":    {parser{longestLine: 5000}, Limits{Line: 5000}, "(SSE-WHATWG-038)"},
 		"knows no lone CR":                 {parser{split: bufio.ScanLines}, Limits{}, "EVENTBUS-WHATWG-003"},
-		"trims values":                     {changes("data", strings.TrimSpace), Limits{}, "(EVENTBUS-WHATWG-006)"},
-		"keeps the type":                   {parser{keepsType: true}, Limits{}, "Type differs (EVENTBUS-WHATWG-01"},
-		"forgets the id":                   {parser{forgetsID: true}, Limits{}, "LastEventID differs (EVENTBUS-WHATWG-017)"},
-		"dispatches at the end":            {parser{before: func(b []byte) []byte { return append(b, "\n\n"...) }}, Limits{}, "(EVENTBUS-WHATWG-016)"},
+		"trims values":                     {changes("data", strings.TrimSpace), Limits{}, "(SSE-WHATWG-006)"},
+		"keeps the type":                   {parser{keepsType: true}, Limits{}, "Type differs (SSE-WHATWG-01"},
+		"forgets the id":                   {parser{forgetsID: true}, Limits{}, "LastEventID differs (SSE-WHATWG-017)"},
+		"dispatches at the end":            {parser{before: func(b []byte) []byte { return append(b, "\n\n"...) }}, Limits{}, "(SSE-WHATWG-016)"},
 		"reads an id as a number": {changes("id", func(id string) string {
 			if n, err := strconv.Atoi(id); err == nil {
 				return strconv.Itoa(n)
@@ -163,8 +163,8 @@ func TestSeedsFindFaults(t *testing.T) {
 		}), Limits{}, "LastEventID differs"},
 		"parts CRLF between reads": {inPieces(32<<10, func(b []byte) []byte {
 			return bytes.ReplaceAll(bytes.ReplaceAll(b, []byte("\r\n"), []byte("\n")), []byte("\r"), []byte("\n"))
-		}), Limits{}, "CRLF line endings (EVENTBUS-WHATWG-003)"},
-		"parts characters between reads": {inPieces(64<<10, func(b []byte) []byte { return bytes.ToValidUTF8(b, []byte("\ufffd")) }), Limits{}, "(EVENTBUS-WHATWG-004)"},
+		}), Limits{}, "CRLF line endings (SSE-WHATWG-003)"},
+		"parts characters between reads": {inPieces(64<<10, func(b []byte) []byte { return bytes.ToValidUTF8(b, []byte("\ufffd")) }), Limits{}, "(SSE-WHATWG-004)"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, d := firstDifference(t, c.parser, c.stated)

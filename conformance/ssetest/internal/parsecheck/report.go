@@ -43,12 +43,12 @@ func noteFeatures(d *parsefuzz.Difference) {
 		return strings.HasPrefix(text, prefix) || strings.Contains(text, "\n"+prefix) || strings.Contains(text, "\r"+prefix)
 	}
 	d.NoteFeatures(
-		parsefuzz.Feature{Present: strings.Contains(text, byteOrderMark), Text: "a byte order mark (EVENTBUS-WHATWG-002)"},
-		parsefuzz.Feature{Present: strings.Contains(text, "\r\n"), Text: "CRLF line endings (EVENTBUS-WHATWG-003)"},
-		parsefuzz.Feature{Present: strings.Count(text, "\r") > strings.Count(text, "\r\n"), Text: "a lone CR as line ending (EVENTBUS-WHATWG-003)"},
-		parsefuzz.Feature{Present: starts(":"), Text: "a comment (EVENTBUS-WHATWG-005)"},
-		parsefuzz.Feature{Present: starts("data\n") || starts("id\n") || starts("event\n"), Text: "a field without a colon (EVENTBUS-WHATWG-007)"},
-		parsefuzz.Feature{Present: starts("retry"), Text: "a retry field (EVENTBUS-WHATWG-024)"},
+		parsefuzz.Feature{Present: strings.Contains(text, byteOrderMark), Text: "a byte order mark (SSE-WHATWG-002)"},
+		parsefuzz.Feature{Present: strings.Contains(text, "\r\n"), Text: "CRLF line endings (SSE-WHATWG-003)"},
+		parsefuzz.Feature{Present: strings.Count(text, "\r") > strings.Count(text, "\r\n"), Text: "a lone CR as line ending (SSE-WHATWG-003)"},
+		parsefuzz.Feature{Present: starts(":"), Text: "a comment (SSE-WHATWG-005)"},
+		parsefuzz.Feature{Present: starts("data\n") || starts("id\n") || starts("event\n"), Text: "a field without a colon (SSE-WHATWG-007)"},
+		parsefuzz.Feature{Present: starts("retry"), Text: "a retry field (SSE-WHATWG-024)"},
 	)
 }
 
