@@ -58,7 +58,7 @@ func packages(t *testing.T) []listed {
 
 // may says which floors the packages of a floor may import.
 var may = map[string][]string{
-	"spec":        {},
+	"spec":        {"spec"},
 	"model":       {"spec", "model"},
 	"impl":        {"impl"},
 	"corpus":      {"spec", "corpus"},

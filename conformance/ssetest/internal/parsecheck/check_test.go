@@ -150,7 +150,7 @@ func TestSeedsFindFaults(t *testing.T) {
 		"cuts ids":                         {cuts("id", 64<<10), Limits{}, "LastEventID is cut short (SSE-WHATWG-017)"},
 		"cuts types":                       {cuts("event", 255), Limits{}, "Type is cut short (SSE-WHATWG-014)"},
 		"drops a long line of an event":    {parser{longestLine: 5000}, Limits{Line: 5000}, "(SSE-WHATWG-038)"},
-		"knows no lone CR":                 {parser{split: bufio.ScanLines}, Limits{}, "EVENTBUS-WHATWG-003"},
+		"knows no lone CR":                 {parser{split: bufio.ScanLines}, Limits{}, "SSE-WHATWG-003"},
 		"trims values":                     {changes("data", strings.TrimSpace), Limits{}, "(SSE-WHATWG-006)"},
 		"keeps the type":                   {parser{keepsType: true}, Limits{}, "Type differs (SSE-WHATWG-01"},
 		"forgets the id":                   {parser{forgetsID: true}, Limits{}, "LastEventID differs (SSE-WHATWG-017)"},
