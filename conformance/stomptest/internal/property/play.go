@@ -125,6 +125,9 @@ func (x *search) playOn(moves []move, hasty, reuses bool, needless func() bool) 
 		o.found = slices.DeleteFunc(o.found, func(found conformance.Finding) bool { return found.Law == headersLaw })
 	}
 	o.paused, o.redeliveries, o.largestWrite = !d.resumed.IsZero(), d.redeliveries, d.s.Record().LargestWrite()
+	for _, m := range d.played {
+		o.largestWrite = max(o.largestWrite, m.Size) // the record gives up what is very large
+	}
 	if why := d.excused(); why != "" {
 		o.found, o.over = nil, why
 	}
