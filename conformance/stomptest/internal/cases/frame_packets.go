@@ -151,8 +151,8 @@ func (r *relay) followers(next sample) (taken []follower) {
 			plain := control.raw("SEND", "", "plain")
 			p.Apart([]byte(plain + strings.ReplaceAll(f.now, r.place, control.place)))
 			p.RawString(strings.ReplaceAll(f.later, r.place, control.place))
-			control.gets("", "the first frame arrives", p, "plain")
-			control.gets("", "the next frame arrives", p, next.body)
+			control.gets("STOMP-FRAME-012", "the first frame arrives", p, "plain")
+			control.gets("STOMP-FRAME-012", "the next frame arrives", p, next.body)
 		}))
 		if trial.Verdict == conformance.Pass {
 			taken = append(taken, f)

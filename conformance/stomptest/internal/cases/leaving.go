@@ -116,6 +116,9 @@ func (f spelledFeature) judgeWaysOut(t *conformance.T) {
 		symptom := monitor.Fault(conformance.SymptomUnexpected, f.Name, conformance.Misbehaves, "The feature "+f.Name+" stops working")
 		symptom = triage.Under(symptom, triage.Compare(triage.Fails, triage.Passes, triage.When(way.when)))
 		symptom.Effect = seen[i].Detail
+		if way.end == scenario.Drop {
+			symptom = symptom.After(monitor.KeepsDeparted)
+		}
 		t.Adopt(results[i], conformance.Finding{
 			Law: lawLeaving, Verdict: conformance.Lax, Reason: "what a feature keeps does not depend on how a client leaves", Timed: true,
 			Expected: "the same as after DISCONNECT, with " + cmp.Or(f.spelling.Label, "no header"), Seen: strings.TrimSpace(seen[i].Detail + " " + seen[i].Answer),
