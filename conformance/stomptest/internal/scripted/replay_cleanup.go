@@ -39,11 +39,13 @@ var (
 	withholding = regexp.MustCompile(`(?i)^(ack|receipt|browser)$|prefetch|window-size`)
 )
 
-func (l *leftovers) connects(p *conn, f *wire.Frame) {
+// connects takes the session of a CONNECTED, or "". That is the name which ActiveMQ Classic gives a client without a client-id, and the
+// only way to reach its durable subscriptions again.
+func (l *leftovers) connects(p *conn, f *wire.Frame, session string) {
 	if l.clients == nil {
 		l.clients = map[*conn]string{}
 	}
-	l.clients[p] = f.Get("client-id")
+	l.clients[p] = cmp.Or(f.Get("client-id"), session)
 }
 
 func (l *leftovers) subscribes(p *conn, f *wire.Frame) {
@@ -94,7 +96,7 @@ func (r *replay) planned() *leftovers {
 		conns[st.Of] = cmp.Or(conns[st.Of], &conn{})
 		switch f := r.frame(nil, st.Frame); f.Command {
 		case "CONNECT", "STOMP":
-			l.connects(conns[st.Of], f)
+			l.connects(conns[st.Of], f, "")
 		case "SUBSCRIBE":
 			l.subscribes(conns[st.Of], f)
 		case "SEND":

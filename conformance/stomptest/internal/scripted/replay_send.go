@@ -57,7 +57,9 @@ func (r *replay) connect(p *conn, st *scenario.Step, written scenario.Frame) {
 	if !r.await(max(r.longest(), r.Patience()), answered) {
 		r.OutOfTime("%s gets no answer", f.Command)
 	}
+	session := ""
 	for _, connected := range p.Drain(wire.Is("CONNECTED")) {
+		session = connected.Get("session")
 		r.took(p, connected)
 		promised, _, _ := strings.Cut(f.Get("heart-beat"), ",")
 		_, wanted, _ := strings.Cut(connected.Get("heart-beat"), ",")
@@ -65,7 +67,7 @@ func (r *replay) connect(p *conn, st *scenario.Step, written scenario.Frame) {
 			s.beat = max(milliseconds(promised), milliseconds(wanted))
 		}
 	}
-	r.left.connects(p, f)
+	r.left.connects(p, f, session)
 }
 
 // write sends a frame once the broker has dealt with those of the other connections, so that all keep their order. It waits for a
