@@ -109,7 +109,7 @@ func (st *Stream) inflate(piece []byte) []byte {
 	case max(z.read, z.written) >= maxInflated:
 		st.Blocks.fault = errTooLarge.Error()
 	case err != nil && !endOfInput(err):
-		st.Resp.End, st.Resp.fault = bodyBad, "the body cannot be decompressed: "+err.Error()
+		st.Resp.End, st.Resp.fault = BodyUndecodable, "the body cannot be decompressed: "+err.Error()
 	}
 	return z.output
 }

@@ -83,7 +83,7 @@ func TestNoDecodableByteIsHeldBack(t *testing.T) {
 				for piece := range slices.Chunk(body, size) {
 					fed, got = append(fed, piece...), append(got, st.inflate(piece)...)
 					want, malformed := decodeAtOnce(coding, fed)
-					if !bytes.Equal(got, want) || malformed != (st.Resp.End == bodyBad) {
+					if !bytes.Equal(got, want) || malformed != (st.Resp.End == BodyUndecodable) {
 						t.Errorf("%s, %s, %d bytes in pieces of %d: %d decoded (%s); want %d, malformed %v",
 							coding, name, len(fed), size, len(got), st.Resp.fault, len(want), malformed)
 						break

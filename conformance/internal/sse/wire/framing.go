@@ -13,28 +13,29 @@ import (
 type bodyEnd int
 
 const (
-	BodyOpen     bodyEnd = iota // more may come
-	BodyWhole                   // the framing says that it is over
-	bodyUnframed                // it ends with the connection, and has
-	bodyCut                     // the connection ended before the framing said so
-	bodyBad                     // the framing is broken
+	BodyOpen        bodyEnd = iota // more may come
+	BodyWhole                      // the framing says that it is over
+	bodyUnframed                   // it ends with the connection, and has
+	bodyCut                        // the connection ended before the framing said so
+	bodyBad                        // the framing is broken
+	BodyUndecodable                // the framing holds, and the content is not in the coding that the head names
 )
 
 // String returns a phrase for a report.
 func (e bodyEnd) String() string {
-	return [...]string{"open", "ended by its framing", "ended by the end of the connection", "cut off", "broken framing"}[e]
+	return [...]string{"open", "ended by its framing", "ended by the end of the connection", "cut off", "broken framing", "broken content coding"}[e]
 }
 
 // Ending returns e as a monitor takes it.
 func (e bodyEnd) Ending() traffic.Ending {
-	return [...]traffic.Ending{traffic.Open, traffic.Whole, traffic.Closed, traffic.Cut, traffic.Malformed}[e]
+	return [...]traffic.Ending{traffic.Open, traffic.Whole, traffic.Closed, traffic.Cut, traffic.Malformed, traffic.Malformed}[e]
 }
 
 // Clean reports whether a client takes the response for complete.
 func (e bodyEnd) Clean() bool { return e == BodyWhole || e == bodyUnframed }
 
 // Malformed reports whether the framing or the content coding is broken.
-func (e bodyEnd) Malformed() bool { return e == bodyBad }
+func (e bodyEnd) Malformed() bool { return e == bodyBad || e == BodyUndecodable }
 
 // maxWebChunkHeader bounds the line before a chunk, in octets.
 const maxWebChunkHeader = 4 << 10
@@ -91,7 +92,7 @@ func (f *Framing) Feed(data []byte, body func([]byte)) (rest []byte) {
 			data = f.readLine(data)
 		}
 	}
-	if f.End == bodyBad {
+	if f.End.Malformed() {
 		return nil
 	}
 	return data

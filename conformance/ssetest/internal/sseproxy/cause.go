@@ -9,6 +9,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/model/llmmodel"
 )
@@ -50,10 +51,10 @@ var endsEachLine = loses(conformance.SymptomChanged, "", "Splits one event into 
 
 // symptom names a difference. What is left of a damaged event varies with the reads, so the headline then names only the cause.
 func (x *exchange) symptom(s conformance.Symptom, with circumstance, control triage.Outcome) conformance.Symptom {
-	switch malformed := x.client.Resp.End.Malformed(); {
-	case malformed && x.client.Gzipped():
-		return loses(conformance.SymptomMalformed, "Content-Encoding", "Sends Content-Encoding: gzip with a body that is not compressed")
-	case malformed:
+	switch end := x.client.Resp.End; {
+	case end == wire.BodyUndecodable:
+		return loses(conformance.SymptomMalformed, "Content-Encoding", "Sends a body that cannot be decompressed as its Content-Encoding says")
+	case end.Malformed():
 		return loses(conformance.SymptomMalformed, "framing", "Sends a response with broken HTTP framing")
 	case x.down.llm() && (with.when == "" || with.value != nil || control != triage.Passes):
 		for _, f := range x.reading().Faults() {
