@@ -17,4 +17,9 @@
 //
 // Each peer is driven by one goroutine, which blocks only on its store. It batches the calls and frames that arrive meanwhile into one
 // transaction, so that many objects share the cost of one disk write.
+//
+// If such a transaction fails, each of its calls and frames is retried alone. That a handler has finished is recorded only with the next
+// sync to disk, so after a crash the handler may be called once more. [Peer.Within] pauses the peer while the host's transaction is open,
+// so that neither waits for the other's lock. A peer with a journal keeps its ledger and inbox in memory, because the other side feeds
+// from a stream. The dialer pings after 30 s of silence, and drops the connection after 30 s more; see [Config.Keepalive].
 package substrate

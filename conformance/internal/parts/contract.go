@@ -3,6 +3,11 @@
 // A [Check] yields sequences of steps. A role's player turns each [Step] into calls on a [Target], and hands the results to the model.
 // Any subset of a sequence is a sequence too, which is what lets [Shrink] work. Package partstest plays on Go values, and partsuite
 // through an adapter.
+//
+// To check a bound, the engine adds many times as many entries as the bound allows. A part fails if it then still knows nine tenths of
+// them, or if its Size keeps rising, or in Go its heap or its goroutines. If a contract has both a size and a time, and time is virtual,
+// the entries are also added without letting time pass, so that expiry cannot hide a size limit that does not work. For lazy removal the
+// engine waits at least a minute, and at least twice the stated time.
 package parts
 
 import (

@@ -1,4 +1,14 @@
 // Package sweep has the cases of the delivery suite. Each plays many schedules of one kind and reports what they show.
+//
+// Waiting in full for every lost message would take too long, so only a few schedules of a case do, and the others give up sooner. If the
+// target has recovered elsewhere after a longer time than those waited, their messages may only have been late, and the report says "up
+// to". Before a fault is blamed for a loss or a stall, a new run without faults has to work.
+//
+// A generator begins with fixed schedules, and adds random ones. It plays each cut or kill once, twice and four times, after the recovery
+// and during it, and kills the worker that takes over. It plays them at and beside message 100, 128, 1,000 and 1,024 of a stream, and as
+// time allows at other powers of two and ten up to 65,536. It kills with 11 to 513 messages queued. Two streams without faults run beside
+// the others unless fewer than four cases may run at a time, and a new stream is tried after each round. To kill a process at a certain
+// message, it looks for the message's text on the link, or waits for a point.
 package sweep
 
 import (

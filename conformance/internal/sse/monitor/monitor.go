@@ -1,5 +1,13 @@
 // Package monitor judges event streams from what passed over their connections. It does no I/O and knows no case: the three SSE
 // suites and assay watch give it the same requests, heads and timed bodies. Where its view is partial it says nothing.
+//
+// Of a server it judges the status, the media type, UTF-8, unusable lines and the end of the body; events that come twice or out of order;
+// each delivery against what was published and against the other deliveries of that event; and the answer of an LLM. Of a relay it
+// compares what the client got with what the upstream wrote. Of a client it judges the data, type and id of each event that is handed out,
+// the Last-Event-ID of each request, and that a reconnection opens one connection.
+//
+// Laws that need a provocation or a deliberate wait, such as those about lost events, retry or a stalled reader, are left to their cases.
+// The monitor says nothing where a stream was cut, a client may have a size limit, or a server may have given up on a stalled reader.
 package monitor
 
 import (

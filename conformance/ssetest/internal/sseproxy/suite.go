@@ -1,5 +1,8 @@
 // Package sseproxy is the suite for proxies and gateways of event streams. Assay plays both their upstream and their client, so it
 // knows what should arrive, and when.
+//
+// To match a relay's upstream requests to its own client requests, the suite puts a token into the query, a header and a JSON body. If the
+// relay drops all three, it opens one stream at a time.
 package sseproxy
 
 import (

@@ -1,4 +1,11 @@
 // Package cases lists the cases of the suite sse-server, and holds those that need neither named readers nor a witness.
+//
+// An event counts as lost only if a later event has arrived, and the missing event is still nowhere in the stream after the quiet
+// deadline. For an unordered feed the wait is the reply deadline. Once one case has confirmed a wrong order, the others do not judge the
+// order.
+//
+// Without a way to publish, the times of arrival decide whether events are prompt. Events that come over time pass, however late the first
+// is. Events that come all at once, or a full buffer at a time, after a silence of the quiet deadline or more are inconclusive.
 package cases
 
 import (
