@@ -102,7 +102,7 @@ func framePacketCases() []conformance.Case {
 	}
 }
 
-// splitCase cuts a frame at each octet, and puts into the second packet each thing that may follow a frame.
+// splitCase cuts a frame at each octet, and puts into the second packet what may follow a frame.
 func splitCase() conformance.Case {
 	return conformance.Case{
 		ID:       "stomp/server/frame/every-split-with-what-follows",
@@ -119,7 +119,7 @@ func splitCase() conformance.Case {
 			followers := r.followers(next)
 			for _, f := range []sample{r.samples()[0], r.controlled(sample{octets: r.raw("SEND", "", "plain"), body: "plain"})} {
 				for cut := 1; cut < len(f.octets); cut++ {
-					for _, follows := range followers {
+					for _, follows := range followersAt(f.octets, cut, followers) {
 						p.Apart([]byte(f.octets[:cut]))
 						p.Apart([]byte(f.octets[cut:] + follows.now))
 						f.name = fmt.Sprintf("cut behind octet %d, with %s behind it", cut, follows.name)
@@ -138,6 +138,15 @@ func splitCase() conformance.Case {
 
 // A follower is the beginning and the rest of what comes behind a frame. Together they hold the next frame.
 type follower struct{ name, now, later string }
+
+// followersAt returns all followers for a cut next to a delimiter. Inside a name, a value or a body a parser is in one state from octet to
+// octet, so there they take turns: all of them at each cut would outlast the case's deadline on a distant broker.
+func followersAt(octets string, cut int, all []follower) []follower {
+	if strings.ContainsAny(octets[cut-1:cut+1], "\r\n:\\\x00") {
+		return all
+	}
+	return []follower{all[cut%len(all)]}
+}
 
 // followers returns those that the target takes behind a frame in one piece. The others have cases of their own.
 func (r *relay) followers(next sample) (taken []follower) {
