@@ -34,7 +34,7 @@ type Law struct {
 	Level     Level    // how binding it is
 	Basis     Basis    // what it rests on; optional in a file, but every law of the catalogue has one
 	Versions  []string // protocol versions it holds in, ascending; nil when the protocol has no versions
-	Since     string   // eventbus only: the dialect that introduced it, seed or later
+	Since     string   // eventbus only: the dialect that introduced it, seed, later or bounded
 	Kind      string   // substrate and databus: function, invariant, safety, limit or liveness; stomp and eventbus: Document, Record or empty
 	Decision  bool     // a choice of this project where the protocol's source document is silent
 	Title     string   // one line for lists and tables
