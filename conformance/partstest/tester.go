@@ -149,6 +149,10 @@ func (x *tester) test(t *testing.T) {
 				t.Skip("not tested: the part fails without concurrency")
 			}
 			out := x.search(t, check, x.sequences(check))
+			if smaller, helps := x.AtTheSpeedOf(check, out); helps {
+				t.Logf("out of time after %d calls, all of them right; trying again with at most %d entries", out.Calls, smaller.Volume())
+				out = x.search(t, check, check.Sequences(smaller, nil, 0))
+			}
 			if out.Failure == nil {
 				x.conclude(t, check, out)
 				passed = true

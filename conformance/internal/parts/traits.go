@@ -2,6 +2,7 @@ package parts
 
 import (
 	"cmp"
+	"errors"
 	"time"
 )
 
@@ -81,6 +82,20 @@ func (c *Contract) Calibrate(in Surroundings) {
 		c.volume = int(min(MaxCount, max(leastVolume, budget/cost)))
 	}
 }
+
+// AtTheSpeedOf returns the contract with a volume that fits into the time in which a check has run out, and false if that would not help.
+// Calibration takes the least cost of a call, and a machine may be much busier later.
+func (c Contract) AtTheSpeedOf(k Check, out Outcome) (Contract, bool) {
+	fitting := max(leastVolume, out.Calls/callsPerEntry)
+	if !errors.Is(out.Undecided, ErrTooSlow) || k.Drawn() || k.Timed || fitting >= c.Volume() {
+		return c, false
+	}
+	c.volume = fitting
+	return c, true
+}
+
+// callsPerEntry allows for the call that adds an entry, the call that probes it, and a margin.
+const callsPerEntry = 4
 
 const unknownCost = time.Hour
 

@@ -40,3 +40,24 @@ func TestTheVolumeFollowsTheCallsAndNotTheSetUp(t *testing.T) {
 		})
 	}
 }
+
+func TestOnlyAScriptThatRanOutOfTimeGetsASmallerVolume(t *testing.T) {
+	c := Contract{Role: DedupeTable, Traits: Traits{volume: 8000}}
+	late := Outcome{Undecided: ErrTooSlow, Calls: 6000}
+	for name, tt := range map[string]struct {
+		check Check
+		out   Outcome
+		want  int
+	}{
+		"out of time":     {Check{}, late, 1500},
+		"hardly any call": {Check{}, Outcome{Undecided: ErrTooSlow, Calls: 3}, leastVolume},
+		"many calls":      {Check{}, Outcome{Undecided: ErrTooSlow, Calls: 50_000}, 8000},
+		"finished":        {Check{}, Outcome{Calls: 6000}, 8000},
+		"random":          {c.Role.Generated(), late, 8000},
+		"waits":           {Check{Timed: true}, late, 8000},
+	} {
+		if got, helps := c.AtTheSpeedOf(tt.check, tt.out); got.Volume() != tt.want || helps != (tt.want < c.Volume()) {
+			t.Errorf("%s: the volume is %d (%v), want %d", name, got.Volume(), helps, tt.want)
+		}
+	}
+}
