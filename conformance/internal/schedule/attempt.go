@@ -178,7 +178,7 @@ func (m *Machine) stands(j *job) {
 		m.repeated(j, res)
 	case m.crowded(j, res):
 		if !j.Once {
-			j.claim, j.claimedBeside = res, new(j.latest)
+			j.claim, j.claimedAt = res, new(j.latest)
 		}
 		j.moveTo(j.company.narrower())
 	case !confirm.Suspicious(res) || j.Once:

@@ -58,8 +58,8 @@ type job struct {
 	// void says that the target has died since the claim's attempt began, so that the claim may be another case's doing.
 	void         bool
 	claimedAlone bool
-	// claimedBeside is the attempt of a claim that was reached beside others; nil for any other.
-	claimedBeside *attempt
+	// claimedAt is the attempt that has reached the claim; nil if a campaign has.
+	claimedAt *attempt
 	// prepared says that the target has been checked for the repeats of the claim.
 	prepared bool
 	// repeats are those of the claim; nil until they begin.

@@ -10,10 +10,7 @@ import (
 
 // claim takes a suspicious result as the one to confirm.
 func (m *Machine) claim(j *job, res result.CaseResult) {
-	j.claim, j.void, j.claimedAlone, j.claimedBeside = res, false, j.isAlone(), nil
-	if !j.isAlone() {
-		j.claimedBeside = new(j.latest)
-	}
+	j.claim, j.void, j.claimedAlone, j.claimedAt = res, false, j.isAlone(), new(j.latest)
 	if j.company == suspected {
 		j.cleared, j.claimedAlone = true, false
 		j.moveTo(amongMany)
@@ -44,8 +41,8 @@ func (m *Machine) mayBeKnown(j *job) bool {
 		return false
 	}
 	setbacks := j.latest.setbacks
-	if j.claimedBeside != nil {
-		setbacks = j.claimedBeside.setbacks
+	if j.claimedAt != nil {
+		setbacks = j.claimedAt.setbacks
 	}
 	// Only a repeat with a longer deadline tells "late" from "never". The experiments have the usual ones, which a busy target misses.
 	if confirm.MissedPromise(claim) || claim.CutShort || confirm.Timed(claim) && m.now.Setbacks > setbacks {
@@ -98,13 +95,17 @@ func (m *Machine) repeated(j *job, res result.CaseResult) {
 	if !j.isAlone() && outcome.Result.OutOfTime {
 		j.timedOut = &outcome.Result
 	}
+	// A process that is exiting can cut its connections and still pass a health check. So what only the process before a crash has
+	// shown may be that crash. A claim that was reached alone has had a second check, before its repeats.
+	mayBeOfCrash := outcome.Moved && !j.claimedAlone && j.claimedAt != nil && m.now.Restarts > j.claimedAt.restarts
 	switch {
+	case mayBeOfCrash && j.isAlone():
+		j.repeats, j.void = nil, true
+		m.play(j, confirm.Usual, j.latest.number+1)
+	case mayBeOfCrash:
+		m.voided(j)
 	case j.isAlone():
 		m.conclude(j, outcome.Result)
-	// A process that is exiting can cut its connections and still pass a health check. So what only the process before a crash has
-	// shown may be that crash.
-	case outcome.Moved && j.claimedBeside != nil && m.now.Restarts > j.claimedBeside.restarts:
-		m.voided(j)
 	case m.crowded(j, outcome.Result):
 		j.moveTo(j.company.narrower())
 	case outcome.Moved:
