@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/harmless"
 	"github.com/assay/assay/conformance/stomptest"
 )
 
@@ -15,6 +16,20 @@ import (
 var options = []string{
 	"queues", "topics", "transactions", "nack", "client-individual", "heart-beats", "receipts", "loopback-delivery", "ack",
 	"redelivery", "binary-bodies",
+}
+
+// A name that is not harmless would be hidden in a command, and then wherever the report has it.
+func TestNoNameIsTakenForASecret(t *testing.T) {
+	var names []string
+	for _, b := range All() {
+		names = append(names, b.Name)
+	}
+	for _, c := range Clients() {
+		names = append(names, c.Name)
+	}
+	if hidden := slices.DeleteFunc(names, harmless.Text); len(hidden) > 0 {
+		t.Errorf("harmless/own.txt lacks words of %q", hidden)
+	}
 }
 
 func TestEveryBrokerHasASoundProfile(t *testing.T) {
