@@ -165,6 +165,9 @@ func (t *T) simplestHold(c crossing) conformance.CaseResult {
 	features := c.singles()
 	slices.Reverse(features)
 	c, _, conditions := triage.Reduce(c, features, play)
+	if !c.hold().crossed {
+		return failed // the hold of another case names its condition itself
+	}
 	failed.Findings = slices.Clone(failed.Findings)
 	for i, f := range failed.Findings {
 		if f.Kind != conformance.SymptomDelayed {

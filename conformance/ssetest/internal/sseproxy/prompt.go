@@ -3,6 +3,7 @@ package sseproxy
 import (
 	"crypto/rand"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -200,7 +201,16 @@ func (t *T) checkHold(h hold) {
 		t.Stopped(b) // simplestHold finds its conditions
 	}
 	if h.when != "" {
-		b.Symptom = triage.Narrowed(b.Symptom, triage.Beside(triage.Of(t.tryHold(crossing{})), h.when))
+		control := triage.Of(t.tryHold(crossing{}))
+		if control == triage.Passes && slices.Max(h.sizes) > 0 {
+			large := t.trial(func(t *T) { t.checkHold(h.withoutGzip()) })
+			if large.Verdict == conformance.Lax {
+				t.adoptSimpler(h, large)
+				return
+			}
+			control = triage.Of(large)
+		}
+		b.Symptom = triage.Narrowed(b.Symptom, triage.Beside(control, h.when))
 	}
 	cured, cure := isCured(), "despite"
 	if cured {
@@ -221,4 +231,21 @@ func (t *T) checkHold(h hold) {
 		*s = s.After(buffering)
 	}
 	t.Broken(b)
+}
+
+// withoutGzip returns the control of a hold that has both gzip and a large event.
+func (h hold) withoutGzip() hold {
+	large := crossing{size: 1}.hold()
+	large.sizes = h.sizes
+	return large
+}
+
+// adoptSimpler reports a hold whose large event is held back without gzip too. Gzip is to blame only if it also holds back small events.
+func (t *T) adoptSimpler(h hold, large conformance.CaseResult) {
+	h.sizes = make([]int, len(h.sizes))
+	if small := t.trial(func(t *T) { t.checkHold(h) }); small.Verdict == conformance.Lax {
+		t.adopt(small, false)
+		return
+	}
+	t.adopt(large, false)
 }

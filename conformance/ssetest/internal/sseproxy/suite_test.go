@@ -148,6 +148,7 @@ func TestEachFaultIsOneDefect(t *testing.T) {
 		"starts no block":              {relay{pass: replacing(`^event: content_block_start\n.*\n\n`, "")}, messages, "fail Omits the event content_block_start"},
 		"cuts at U+2028":               {relay{pass: replacing("\u2028", "\n")}, "/", "fail Cuts the data off at a Unicode line separator such as U+2028"},
 		"knows only LF":                {relay{pass: knowsOnlyLF}, "/", "fail Loses events when lines end with CR or CR LF"},
+		"holds large events":           {relay{pass: holdsIf(`x{64}`)}, "/", "lax Holds back the end of a large event until the upstream ends the stream, despite X-Accel-Buffering: no"},
 		"looks for LF LF":              {relay{pass: holdsIf(`\r[^\n]|\r\n\r|\r$`)}, chat, "lax Holds back events until the upstream ends the stream when lines end with CR or CR LF"},
 		"holds one format with CR LF":  {relay{pass: holdsIf(`message_start\r\n`)}, "/", "lax Holds back events until the upstream ends the stream when the format is Anthropic messages and lines end with CR LF"},
 		"parses ids":                   {relay{pass: replacing(`(?m)^id: 0+(\d)`, "id: $1")}, "/", "fail Parses the id and writes it anew when it looks like a number"},
@@ -162,7 +163,7 @@ func TestEachFaultIsOneDefect(t *testing.T) {
 			return shared(s, false)
 		})}, "/", "fail Mixes the data of concurrent streams"},
 	}
-	needCrossed := []string{"sound", "adds events of its own", "looks for LF LF", "holds one format with CR LF", "parses ids", "decodes entities"}
+	needCrossed := []string{"sound", "adds events of its own", "holds large events", "looks for LF LF", "holds one format with CR LF", "parses ids", "decodes entities"}
 	sideBySide(t, rows, func(t *testing.T, name string, row gateway) {
 		res, headlines := judge(t, row.relay, row.path, func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
 			if !testtier.Full() && !slices.Contains(needCrossed, name) {
