@@ -97,6 +97,11 @@ func falseFirst(a, b bool) int {
 
 func (m *Matrix) defect(t *Target, c *cause) Defect {
 	group := slices.Concat(c.own, c.explained)
+	// A case that is about something else may show the fault too, and its law would not explain the headline.
+	citations := map[string]int{}
+	for _, d := range c.own {
+		citations[d.Finding.Law]++
+	}
 	simpler := func(a, b Deviation) int {
 		f, g := a.Finding, b.Finding
 		return cmp.Or(cmp.Compare(f.Verdict, g.Verdict), excused(a)-excused(b),
@@ -104,7 +109,7 @@ func (m *Matrix) defect(t *Target, c *cause) Defect {
 			falseFirst(f.InvalidInput, g.InvalidInput), falseFirst(!f.Always, !g.Always),
 			severity(f.Consequence)-severity(g.Consequence), falseFirst(f.Example == "", g.Example == ""),
 			falseFirst(f.Checked != "", g.Checked != ""), falseFirst(a.Case.Minimal[f.Headline] == nil, b.Case.Minimal[g.Headline] == nil),
-			len(a.Case.Transcript)-len(b.Case.Transcript), cmp.Compare(b.Case.Version, a.Case.Version))
+			citations[g.Law]-citations[f.Law], len(a.Case.Transcript)-len(b.Case.Transcript), cmp.Compare(b.Case.Version, a.Case.Version))
 	}
 	best := slices.MinFunc(c.own, simpler)
 	s := best.symptom()

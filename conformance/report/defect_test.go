@@ -47,6 +47,15 @@ func TestDefectsAreGroupedAndRanked(t *testing.T) {
 	}
 }
 
+func TestADefectCitesTheLawOfMostOfItsFindings(t *testing.T) {
+	trims := conformance.Symptom{Kind: conformance.SymptomChanged, Subject: "header", Consequence: conformance.LosesData, Headline: "Trims"}
+	const other = "STOMP-FRAME-014"
+	stray := withFinding(plainCase("a/encoding", conformance.Fail, other), conformance.Finding{Law: other, Verdict: conformance.Fail, Symptom: trims})
+	if got := defectsOf(stray, failing("a/name", trims), failing("a/value", trims)); len(got) != 1 || got[0].Law != "STOMP-SEND-001" {
+		t.Errorf("%+v", got)
+	}
+}
+
 func TestASymptomStaysText(t *testing.T) {
 	var b strings.Builder
 	c := failing("a/z", conformance.Symptom{Headline: "Dies\x1b[2J\r", Evidence: "x"})
