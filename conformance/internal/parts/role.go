@@ -207,7 +207,14 @@ func (k Check) Search(c Contract, sequences iter.Seq[[]Step], play func([]Step) 
 			break
 		}
 		total.Sequences++
-		total.Failure, total.Undecided = out.Failure, out.Undecided
+		// A failure that did not come again leaves the check undecided, unless a later script shows one that does.
+		if errors.Is(out.Undecided, ErrNotAgain) && !k.Drawn() {
+			total.Undecided = out.Undecided
+			continue
+		}
+		if out.Failure != nil || out.Undecided != nil {
+			total.Failure, total.Undecided = out.Failure, out.Undecided
+		}
 		if out.Failure != nil || out.Undecided != nil || k.Drawn() && total.Calls > c.Volume() {
 			break
 		}
