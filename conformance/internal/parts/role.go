@@ -207,16 +207,18 @@ func (k Check) Search(c Contract, sequences iter.Seq[[]Step], play func([]Step) 
 			break
 		}
 		total.Sequences++
+		switch {
 		// A failure that did not come again leaves the check undecided, unless a later script shows one that does.
-		if errors.Is(out.Undecided, ErrNotAgain) && !k.Drawn() {
+		case errors.Is(out.Undecided, ErrNotAgain) && !k.Drawn():
 			total.Undecided = out.Undecided
-			continue
-		}
-		if out.Failure != nil || out.Undecided != nil {
+		// "Out of time" says that all calls were right, which is untrue after such a failure.
+		case errors.Is(out.Undecided, ErrTooSlow) && total.Undecided != nil:
+			return total
+		case out.Failure != nil || out.Undecided != nil:
 			total.Failure, total.Undecided = out.Failure, out.Undecided
-		}
-		if out.Failure != nil || out.Undecided != nil || k.Drawn() && total.Calls > c.Volume() {
-			break
+			return total
+		case k.Drawn() && total.Calls > c.Volume():
+			return total
 		}
 	}
 	return total

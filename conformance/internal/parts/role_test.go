@@ -21,4 +21,7 @@ func TestADoubtHidesNoLaterFailureAndIsNoPass(t *testing.T) {
 	if out := search(doubt, Outcome{}); !errors.Is(out.Undecided, ErrNotAgain) {
 		t.Errorf("before a pass: %+v", out)
 	}
+	if out := search(doubt, Outcome{Undecided: ErrTooSlow}); !errors.Is(out.Undecided, ErrNotAgain) || errors.Is(out.Undecided, ErrTooSlow) {
+		t.Errorf("before the time ran out: %+v", out)
+	}
 }
