@@ -148,13 +148,9 @@ func (x *tester) test(t *testing.T) {
 			case check.Concurrent() && len(reported) > 0:
 				t.Skip("not tested: the part fails without concurrency")
 			}
-			out := x.search(t, check, x.sequences(check))
-			if smaller, helps := x.AtTheSpeedOf(check, out); helps {
-				t.Logf("out of time after %d calls, all of them right; trying again with at most %d entries", out.Calls, smaller.Volume())
-				out = x.search(t, check, check.Sequences(smaller, nil, 0))
-			}
+			played, out := x.searchInTime(t, check)
 			if out.Failure == nil {
-				x.conclude(t, check, out)
+				x.conclude(t, played, out)
 				passed = true
 				return
 			}
@@ -181,6 +177,19 @@ func (x *tester) sequences(check parts.Check) iter.Seq[[]parts.Step] {
 		n *= 3 // these are short, and in many no calls overlap
 	}
 	return check.Sequences(x.Contract, rand.New(rand.NewPCG(1, 1)), n)
+}
+
+// searchInTime plays a check, and a smaller form of it if the time runs out. It returns the one that has the outcome.
+func (x *tester) searchInTime(t *testing.T, check parts.Check) (parts.Check, parts.Outcome) {
+	t.Helper()
+	out := x.search(t, check, x.sequences(check))
+	smaller, helps := x.AtTheSpeedOf(check, out)
+	if !helps {
+		return check, out
+	}
+	t.Logf("out of time after %d calls, all of them right: the machine is busy, or the part gets slower as it grows", out.Calls)
+	check.Title += fmt.Sprintf(", cut down to %d entries", smaller.Volume())
+	return check, x.search(t, check, check.Sequences(smaller, nil, 0))
 }
 
 // search returns the outcome of some sequences, in which a hang is confirmed.

@@ -163,3 +163,28 @@ func TestPrintedCallsCanBePasted(t *testing.T) {
 		}
 	}
 }
+
+// A slowingTable takes a long time for each claim after the first thousand.
+type slowingTable struct {
+	DedupeTable
+	claims int
+}
+
+func (s *slowingTable) Claim(scope, id string) (bool, error) {
+	if s.claims++; s.claims > 1000 {
+		time.Sleep(20 * time.Millisecond)
+	}
+	return s.DedupeTable.Claim(scope, id)
+}
+
+func TestACheckThatIsCutDownSaysSo(t *testing.T) {
+	testtier.Slow(t)
+	var c DedupeContract
+	x := c.tester(func(t testing.TB) DedupeTable { return &slowingTable{DedupeTable: newTable(t, "", c)} })
+	x.budget = budget{search: 2 * time.Second, suspect: time.Minute, confirm: time.Minute}
+	checks := x.Role.Checks()
+	played, out := x.searchInTime(t, checks[slices.IndexFunc(checks, func(c parts.Check) bool { return c.Name == "volume" })])
+	if out.Failure != nil || out.Undecided != nil || !strings.Contains(played.Title, "cut down to") {
+		t.Errorf("%s: %+v", played.Title, out)
+	}
+}
