@@ -66,29 +66,6 @@ type traffic struct {
 	again func()
 }
 
-// A gauge is one measure of a part.
-type gauge struct {
-	name string
-	// perUnit and floor are the least growth that counts. At ceiling more rounds would endanger the machine.
-	perUnit        float64
-	floor, ceiling int
-	ofProcess      bool
-	readings       []int
-}
-
-// grows reports whether the gauge has risen with the traffic, and has never fallen by much.
-func (g *gauge) grows(units int) bool {
-	rise := g.readings[len(g.readings)-1] - g.readings[0]
-	fell := slices.Max(g.readings)-g.readings[len(g.readings)-1] > rise/10
-	return rise >= max(g.floor, int(g.perUnit*float64(units))) && !fell
-}
-
-// goesOn reports whether the last two thirds of the traffic have had a good share of the growth. A table may double its room at once.
-func (g *gauge) goesOn() bool {
-	last := len(g.readings) - 1
-	return 4*(g.readings[last]-g.readings[last/3]) >= g.readings[last]-g.readings[0]
-}
-
 type flood struct {
 	*session
 	traffic
@@ -232,8 +209,8 @@ func (f *flood) conclude(keeps bool) {
 	}
 	f.gauges = slices.DeleteFunc(f.gauges, func(g *gauge) bool { return !g.goesOn() })
 	var (
-		seen     string
-		doubtful bool
+		seen                 string
+		doubtful, mayBeAStep bool
 	)
 	switch {
 	case keeps && f.keeps(f.units()):
@@ -242,6 +219,7 @@ func (f *flood) conclude(keeps bool) {
 		g := f.gauges[0]
 		seen = fmt.Sprintf("%s rises from %d after %d %s to %d after %d", g.name, g.readings[0], f.perRound, f.unit, g.readings[len(g.readings)-1], f.units())
 		doubtful = g.ofProcess
+		mayBeAStep = !slices.ContainsFunc(f.gauges, func(g *gauge) bool { return !g.mayHaveDoubledOnce() })
 	}
 	if f.unexpired && seen != "" && f.ok() {
 		seen = f.unlessSwept(seen, keeps)
@@ -250,6 +228,8 @@ func (f *flood) conclude(keeps bool) {
 	case !f.ok(), f.unexpired && seen == "" && (f.unreached != "" || f.keeps == nil && f.size.readings == nil):
 	case seen == "":
 		f.reached[partlaw.Bounded] = true
+	case mayBeAStep:
+		f.unreached = seen + ", but not steadily: a table may have made room once"
 	case f.first != nil && f.first.unseenTimers:
 		f.unreached = seen + ", but it has a goroutine that may clean up later. State a time, so that the test can let it pass"
 	default:
