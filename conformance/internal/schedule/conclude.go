@@ -91,6 +91,9 @@ func (m *Machine) record(j *job, res result.CaseResult, causes []confirm.Cause) 
 	if m.rules.Accept && res.Verdict == result.Pass && res.Attempts == 1 && len(res.Transcript) > 0 && !j.Once && !j.Last {
 		m.controls = append(slices.Clip(m.controls), control{j.Case, res.Millis})
 	}
+	if j.withdrawn != "" && !confirm.Accuses(res) {
+		res.Notes = append(slices.Clip(res.Notes), result.Note{Key: "restart", Value: j.withdrawn})
+	}
 	m.recorded[j.Case] = true
 	m.emit(j.Case, Record{Result: res, Causes: causes})
 	j.end()

@@ -26,13 +26,13 @@ func TestAClaimThatOnlyAnExitingProcessHasShownIsVoid(t *testing.T) {
 			for _, p := range w.pending {
 				tasks = append(tasks, p.Task)
 			}
-			attempts, got := 0, result.Verdict("")
+			attempts, got := 0, result.CaseResult{}
 			for ; len(tasks) > 0; tasks = tasks[1:] {
 				var event Event
 				switch a := tasks[0].Action.(type) {
 				case Record:
 					if tasks[0].Case == 0 {
-						got = a.Result.Verdict
+						got = a.Result
 					}
 					continue
 				case Check:
@@ -51,8 +51,11 @@ func TestAClaimThatOnlyAnExitingProcessHasShownIsVoid(t *testing.T) {
 				}
 				tasks = append(tasks, w.machine.Step(w.now, tasks[0].Case, event)...)
 			}
-			if got != row.want {
-				t.Errorf("after %d attempts the case is %s, want %s", attempts, got, row.want)
+			if got.Verdict != row.want {
+				t.Errorf("after %d attempts the case is %s, want %s", attempts, got.Verdict, row.want)
+			}
+			if noted := slices.ContainsFunc(got.Notes, func(n result.Note) bool { return n.Key == "restart" }); noted != (row.restarts != nil) {
+				t.Errorf("the notes are %v", got.Notes)
 			}
 		})
 	}

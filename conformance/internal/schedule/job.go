@@ -60,6 +60,8 @@ type job struct {
 	claimedAlone bool
 	// claimedAt is the attempt that has reached the claim; nil if a campaign has.
 	claimedAt *attempt
+	// withdrawn describes a claim that only the process before a restart has shown. A result that accuses nobody gets it as a note.
+	withdrawn string
 	// prepared says that the target has been checked for the repeats of the claim.
 	prepared bool
 	// repeats are those of the claim; nil until they begin.

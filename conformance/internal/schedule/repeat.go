@@ -98,6 +98,9 @@ func (m *Machine) repeated(j *job, res result.CaseResult) {
 	// A process that is exiting can cut its connections and still pass a health check. So what only the process before a crash has
 	// shown may be that crash. A claim that was reached alone has had a second check, before its repeats.
 	mayBeOfCrash := outcome.Moved && !j.claimedAlone && j.claimedAt != nil && m.now.Restarts > j.claimedAt.restarts
+	if mayBeOfCrash {
+		j.withdrawn = fmt.Sprintf("%s only before the target died and was restarted: %s", j.claim.Verdict, j.claim.Reason)
+	}
 	switch {
 	case mayBeOfCrash && j.isAlone():
 		j.repeats, j.void = nil, true
