@@ -135,20 +135,25 @@ func (x *exchange) release(arrived func() bool) string {
 	return ""
 }
 
-func (t *T) checkHold(h hold) {
+// remedy returns a function that tries, once, whether X-Accel-Buffering: no keeps the relay from holding back.
+func (t *T) remedy(h hold) (isCured func() bool) {
 	var trying longlock.Mutex
-	var remedy conformance.CaseResult
-	isCured := func() bool {
+	var tried conformance.CaseResult
+	return func() bool {
 		trying.Lock()
 		defer trying.Unlock()
-		if remedy.Verdict == "" {
-			remedy = t.trial(func(t *T) {
+		if tried.Verdict == "" {
+			tried = t.trial(func(t *T) {
 				_, arrived := t.held(h, "", "X-Accel-Buffering", "no")
 				t.Check(arrived == nil, h.law, h.title, "", "")
 			})
 		}
-		return remedy.Verdict == conformance.Pass
+		return tried.Verdict == conformance.Pass
 	}
+}
+
+func (t *T) checkHold(h hold) {
+	isCured := t.remedy(h)
 	if !t.oneAtATime && !h.crossed {
 		// On a relay that buffers both streams wait out the deadline, so they overlap.
 		early := time.AfterFunc(t.Timing().Quiet, func() { isCured() })
@@ -158,17 +163,42 @@ func (t *T) checkHold(h hold) {
 			}
 		}()
 	}
+	b, isHeld := t.observeHold(h)
+	if !isHeld {
+		return
+	}
+	if h.crossed {
+		t.Stopped(b) // simplestHold finds its conditions
+	}
+	if h.when != "" {
+		control := triage.Of(t.tryHold(crossing{}))
+		if control == triage.Passes && slices.Max(h.sizes) > 0 {
+			large := t.trial(func(t *T) { t.checkHold(h.withoutGzip()) })
+			if large.Verdict == conformance.Lax {
+				t.adoptSimpler(h, large)
+				return
+			}
+			control = triage.Of(large)
+		}
+		b.Symptom = triage.Narrowed(b.Symptom, triage.Beside(control, h.when))
+	}
+	b.Symptom = h.withCause(b.Symptom, isCured())
+	t.Broken(b)
+}
+
+// observeHold plays a hold, and says what was held back and until when. It ends the case if that never arrives.
+func (t *T) observeHold(h hold) (b conformance.Break, isHeld bool) {
 	x, arrived := t.held(h, "")
 	t.Step()
 	if arrived == nil {
-		return
+		return b, false
 	}
 	watched := h.law == lawComments && x.has("first.") // a relay that buffers events would hold its keep-alives too
 	if watched && x.sendsOwnKeepAlive() {
 		t.Note("comments", "the upstream's did not arrive, and the relay sends keep-alives of its own")
 		x.finish()
 		x.drain()
-		return
+		return b, false
 	}
 	if watched && (x.ended() || arrived()) {
 		// A timer of the relay has acted meanwhile, so this stream no longer shows what releases a comment.
@@ -179,7 +209,7 @@ func (t *T) checkHold(h hold) {
 		}
 	}
 	until := x.release(arrived)
-	b := conformance.Break{Law: h.law, Reason: h.title, Expected: "it arrives with nothing behind it", Timed: true}
+	b = conformance.Break{Law: h.law, Reason: h.title, Expected: "it arrives with nothing behind it", Timed: true}
 	if until == "" {
 		x.needIntact(split, large, commented, gzipped)
 		if h.law != lawComments {
@@ -197,40 +227,30 @@ func (t *T) checkHold(h hold) {
 	x.abort(false) // or a relay that serves one stream at a time would keep the trial waiting
 	b.Seen = fmt.Sprintf("nothing within %v; it was held %s", wire.ShortReply(t.T.T), until)
 	b.Symptom = misbehaves(conformance.SymptomDelayed, h.id, fmt.Sprintf("Holds back %s %s", h.what, until))
-	if h.crossed {
-		t.Stopped(b) // simplestHold finds its conditions
-	}
-	if h.when != "" {
-		control := triage.Of(t.tryHold(crossing{}))
-		if control == triage.Passes && slices.Max(h.sizes) > 0 {
-			large := t.trial(func(t *T) { t.checkHold(h.withoutGzip()) })
-			if large.Verdict == conformance.Lax {
-				t.adoptSimpler(h, large)
-				return
-			}
-			control = triage.Of(large)
-		}
-		b.Symptom = triage.Narrowed(b.Symptom, triage.Beside(control, h.when))
-	}
-	cured, cure := isCured(), "despite"
+	return b, true
+}
+
+// withCause completes the symptom of a hold, so that all which one buffer explains become one defect.
+func (h hold) withCause(s conformance.Symptom, cured bool) conformance.Symptom {
+	cure := "despite"
 	if cured {
 		cure = "unless the upstream sends"
 	}
-	b.Symptom.Headline, b.Symptom.When = b.Symptom.Headline+", "+cure+" X-Accel-Buffering: no", ""
-	switch s := &b.Symptom; {
+	s.Headline, s.When = s.Headline+", "+cure+" X-Accel-Buffering: no", ""
+	switch {
 	case h.id == "event":
 		s.Cause, s.Always = buffering.Cause, true
 	case cured && h.id == "large-event":
 		s.Cause = buffering.Cause
 	case h.id == "client-accepts-gzip":
-		*s = s.After(buffering)
+		s = s.After(buffering)
 		s.Cause = compressing.Cause
 	case h.gzip:
-		*s = s.After(buffering, compressing)
+		s = s.After(buffering, compressing)
 	default:
-		*s = s.After(buffering)
+		s = s.After(buffering)
 	}
-	t.Broken(b)
+	return s
 }
 
 // withoutGzip returns the control of a hold that has both gzip and a large event.
