@@ -22,6 +22,7 @@ type relay struct {
 	// Deviations:
 	noHeaders, noStatus, noFlush, noCancel, noAbort, lossy bool
 	evicts                                                 bool // with lossy: it ends the stream in order where it would drop an event
+	buffersForGzip                                         bool // it does not flush if the client accepts gzip
 	lock                                                   *longlock.Mutex
 	perEvent                                               time.Duration // that it takes for each piece of a tool call
 	firstWords                                             string
@@ -61,7 +62,7 @@ func (y relay) build(upstream *url.URL) http.Handler {
 		}
 		write := func(text string) {
 			_, _ = io.WriteString(w, text)
-			if !y.noFlush {
+			if !y.noFlush && !(y.buffersForGzip && strings.Contains(r.Header.Get("Accept-Encoding"), "gzip")) {
 				w.(http.Flusher).Flush()
 			}
 		}

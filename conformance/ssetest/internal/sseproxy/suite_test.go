@@ -154,6 +154,12 @@ func TestEachFaultIsOneDefect(t *testing.T) {
 		"parses ids":                   {relay{pass: replacing(`(?m)^id: 0+(\d)`, "id: $1")}, "/", "fail Parses the id and writes it anew when it looks like a number"},
 		"decodes entities":             {relay{pass: replacing("&amp;", "&")}, chat, "fail Decodes escape sequences in the data"},
 		"corrupts its error event":     {relay{noAbort: true, lastWords: "data: {\"error\":{}}\n\n"}, chat, "fail Appends its own output to an unfinished event when the upstream breaks, which corrupts both"},
+		"holds large events, and all for gzip": {
+			relay{pass: holdsIf(`x{64}`), buffersForGzip: true},
+			"/",
+			"lax Holds back events until a buffer is full when the client accepts gzip, despite X-Accel-Buffering: no\n" +
+				"lax Holds back the end of a large event until the upstream ends the stream, despite X-Accel-Buffering: no",
+		},
 		"shares its buffer": {relay{pass: eachRead(func(s string) string {
 			sharing.Lock()
 			defer sharing.Unlock()
