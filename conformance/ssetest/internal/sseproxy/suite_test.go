@@ -184,6 +184,7 @@ func TestEachFaultIsOneDefect(t *testing.T) {
 			}
 			return s
 		})
+		slices.Sort(headlines) // the report's order depends on how many cases show each
 		if strings.Join(headlines, "\n") != row.want || row.want == "" && res.Footer.Exit != conformance.ExitHeld {
 			t.Errorf("%v: defects %q, want %q", res.Footer.Counts, headlines, row.want)
 			for _, c := range res.Cases {
