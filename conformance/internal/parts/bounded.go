@@ -173,7 +173,7 @@ func (f *flood) read() {
 		f.first = u
 	}
 	if size.Error != "" && size.Error != NoSize.Error {
-		f.unreached = fmt.Sprintf("asking for the size gives the error %.200q", size.Error)
+		f.endInDoubt(fmt.Sprintf("asking for the size gives the error %.200q", size.Error))
 	}
 	f.gauges = slices.DeleteFunc(f.gauges, func(g *gauge) bool {
 		switch {
@@ -229,9 +229,9 @@ func (f *flood) conclude(keeps bool) {
 	case seen == "":
 		f.reached[partlaw.Bounded] = true
 	case mayBeAStep:
-		f.unreached = seen + ", but not steadily: a table may have made room once"
+		f.endInDoubt(seen + ", but not steadily: a table may have made room once")
 	case f.first != nil && f.first.unseenTimers:
-		f.unreached = seen + ", but it has a goroutine that may clean up later. State a time, so that the test can let it pass"
+		f.endInDoubt(seen + ", but it has a goroutine that may clean up later. State a time, so that the test can let it pass")
 	default:
 		f.fail(Grows.With(fmt.Sprintf("about as much after %d rounds of these calls as after one", f.rounds), seen))
 		f.failure.doubtful = doubtful

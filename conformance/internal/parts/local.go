@@ -54,7 +54,7 @@ func (l *Local) Play(t *testing.T, steps []Step, limits Limits) Outcome {
 		began := time.Now()
 		_, out := l.run(t, steps, limits, purpose{control: control})
 		if f := out.Failure; f != nil && f.Fault == Grows && f.doubtful && growsAtRest(time.Since(began)) {
-			return Outcome{Calls: out.Calls, unreached: "the process grows without the part too, as beside a parallel test"}
+			return Outcome{Calls: out.Calls, doubt: "the process grows without the part too, as beside a parallel test"}
 		}
 		return out
 	})

@@ -149,6 +149,8 @@ func (k Check) Missed(c Contract, out Outcome) string {
 	switch {
 	case k.Timed && c.Unfollowed:
 		return c.ClockAdvice()
+	case out.doubt != "":
+		return out.doubt
 	case k.Late(c, out):
 		return "no call came in the second half of the stated time"
 	case !out.Reached[k.Laws[0]] || k.mark != "" && !out.Reached[k.mark]:
@@ -203,6 +205,7 @@ func (k Check) Search(c Contract, sequences iter.Seq[[]Step], play func([]Step) 
 		}
 		total.Calls += out.Calls
 		total.unreached = cmp.Or(out.unreached, total.unreached)
+		total.doubt = cmp.Or(total.doubt, out.doubt)
 		if k.Drawn() && total.Sequences > 0 && errors.Is(out.Undecided, ErrTooSlow) {
 			break
 		}
@@ -211,8 +214,8 @@ func (k Check) Search(c Contract, sequences iter.Seq[[]Step], play func([]Step) 
 		// A failure that did not come again leaves the check undecided, unless a later script shows one that does.
 		case errors.Is(out.Undecided, ErrNotAgain) && !k.Drawn():
 			total.Undecided = out.Undecided
-		// "Out of time" says that all calls were right, which is untrue after such a failure.
-		case errors.Is(out.Undecided, ErrTooSlow) && total.Undecided != nil:
+		// "Out of time" says that all calls were right, which is untrue after such a failure or a doubt.
+		case errors.Is(out.Undecided, ErrTooSlow) && (total.Undecided != nil || total.doubt != ""):
 			return total
 		case out.Failure != nil || out.Undecided != nil:
 			total.Failure, total.Undecided = out.Failure, out.Undecided

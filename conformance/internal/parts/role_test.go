@@ -4,6 +4,8 @@ import (
 	"errors"
 	"slices"
 	"testing"
+
+	"github.com/assay/assay/model/partlaw"
 )
 
 func TestADoubtHidesNoLaterFailureAndIsNoPass(t *testing.T) {
@@ -23,5 +25,16 @@ func TestADoubtHidesNoLaterFailureAndIsNoPass(t *testing.T) {
 	}
 	if out := search(doubt, Outcome{Undecided: ErrTooSlow}); !errors.Is(out.Undecided, ErrNotAgain) || errors.Is(out.Undecided, ErrTooSlow) {
 		t.Errorf("before the time ran out: %+v", out)
+	}
+
+	growth, passed := Outcome{doubt: "it grows"}, Outcome{Reached: partlaw.Reached{partlaw.Bounded: true}}
+	if out := search(growth, Outcome{Failure: new(Failure)}); out.Failure == nil {
+		t.Errorf("growth before a failure: %+v", out)
+	}
+	bounded := Check{Laws: []string{partlaw.Bounded}}
+	for _, out := range []Outcome{search(growth, passed), search(passed, growth), search(growth, Outcome{Undecided: ErrTooSlow})} {
+		if out.Undecided != nil || bounded.Missed(Contract{}, out) != growth.doubt {
+			t.Errorf("the growth is not the reason: %+v", out)
+		}
 	}
 }

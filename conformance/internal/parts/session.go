@@ -55,6 +55,7 @@ type Outcome struct {
 	Stuck            bool // patience ran out, so that more of it may give another outcome
 
 	unreached    string   // why the sequence has tested less than it was meant to
+	doubt        string   // what may be a fault. Unlike unreached, no other sequence makes up for it
 	suspect      *Failure // holds unless the part refuses the same calls alone
 	refusesAlone bool     // what a control has found
 }
@@ -76,6 +77,7 @@ type session struct {
 	unlisted           int    // calls that are not among the printed ones
 
 	unreached string // if not empty, the sequence has ended early, as at a legal refusal
+	doubt     string
 	failure   *Failure
 	undecided error
 	suspect   *Failure
@@ -122,11 +124,14 @@ func (s *session) play() Outcome {
 	s.reached[partlaw.CallReturns] = s.begun > 0
 	return Outcome{
 		Failure: s.failure, Undecided: s.undecided, Reached: s.reached, Sequences: 1, Calls: s.begun + s.unlisted + len(slices.Concat(s.threads...)),
-		unreached: s.unreached, suspect: s.suspect, refusesAlone: s.refusesAlone,
+		unreached: s.unreached, doubt: s.doubt, suspect: s.suspect, refusesAlone: s.refusesAlone,
 	}
 }
 
 func (s *session) ok() bool { return s.failure == nil && s.undecided == nil && s.unreached == "" }
+
+// endInDoubt ends the sequence with something that is no proof of a fault, and that rules out a pass.
+func (s *session) endInDoubt(seen string) { s.unreached, s.doubt = seen, seen }
 
 // A judge hands a call and its result to a model.
 type judge func(Call, Result) *partlaw.Violation
