@@ -1,10 +1,12 @@
 package partstest
 
 import (
+	"math"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/parts"
 	"github.com/assay/assay/spec/testtier"
 )
 
@@ -14,5 +16,54 @@ func TestGrowthThatProvesNothingIsNoPassBesideTrafficWithoutGrowth(t *testing.T)
 	x := patient(t, c.tester(func(t testing.TB) DedupeTable { return newTable(t, "applies only its expiry", c) }))
 	if got := outcome(t, x, "bounded"); !strings.Contains(got, "expire too soon") {
 		t.Errorf("got %q", got)
+	}
+}
+
+// A holdingTable holds as many bytes beside its keys as size says for the number of claims so far.
+type holdingTable struct {
+	DedupeTable
+	size   func(claims int) int
+	claims int
+	held   []*[holdingUnit]byte
+}
+
+const holdingUnit = 16 << 10
+
+func (h *holdingTable) Claim(scope, id string) (bool, error) {
+	h.claims++
+	for len(h.held)*holdingUnit < h.size(h.claims) {
+		h.held = append(h.held, new([holdingUnit]byte))
+	}
+	return h.DedupeTable.Claim(scope, id)
+}
+
+func TestOneDoublingOfTheHeapIsToldFromALeak(t *testing.T) {
+	testtier.Long(t)
+	const room = 1 << 20
+	for name, row := range map[string]struct {
+		// more is the growth beyond the room that the table takes early on. at is the share of the ordinary rounds that has been played.
+		more func(at float64) float64
+		want string
+	}{
+		"doubles at the end":        {func(at float64) float64 { return room * min(1, math.Floor(at/0.9)) }, "pass"},
+		"doubles little by little":  {func(at float64) float64 { return room * min(1, at) }, "pass"},
+		"leaks little":              {func(at float64) float64 { return room * 0.8 * at }, parts.Grows.ID},
+		"leaks little into a table": {func(at float64) float64 { return room * 0.6 * math.Exp2(math.Floor(math.Log2(at/0.9))) }, parts.Grows.ID},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := DedupeContract{Capacity: 8}
+			var perRound float64
+			size := func(claims int) int {
+				if perRound == 0 || float64(claims) < 3*perRound {
+					return 0
+				}
+				return room + int(row.more(float64(claims)/(120*perRound)))
+			}
+			x := patient(t, c.tester(func(t testing.TB) DedupeTable { return &holdingTable{DedupeTable: newTable(t, "", c), size: size} }))
+			perRound = float64(max(25, min(1100, x.Volume()/60)))
+			if got := outcome(t, x, "bounded"); got != row.want {
+				t.Errorf("got %q, want %q", got, row.want)
+			}
+		})
 	}
 }

@@ -1,6 +1,7 @@
 package parts
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -21,6 +22,8 @@ const (
 	firstRounds = 10
 	mostRounds  = 120
 	mostUnits   = 400_000
+	// furtherTimes as many rounds make a leak that is just large enough to be noticed outgrow one doubling.
+	furtherTimes = 8
 	// largestBound keeps the first rounds within about a second.
 	largestBound = mostUnits / (2 * firstRounds)
 	// lazyPause is the least virtual time after each of the later rounds.
@@ -195,6 +198,29 @@ func (f *flood) dropSteady() {
 	f.gauges = slices.DeleteFunc(f.gauges, func(g *gauge) bool { return !g.grows(f.units()) })
 }
 
+func (f *flood) dropSettled() {
+	f.gauges = slices.DeleteFunc(f.gauges, func(g *gauge) bool { return !g.goesOn() })
+}
+
+func (f *flood) mayHaveDoubledOnce() bool {
+	return len(f.gauges) > 0 && !slices.ContainsFunc(f.gauges, func(g *gauge) bool { return !g.mayHaveDoubledOnce() })
+}
+
+// outlastDoubling plays on while one doubling explains the growth. After it a bounded table settles, and a leak goes on.
+func (f *flood) outlastDoubling() {
+	for last := furtherTimes * f.rounds; f.ok() && f.rounds < last && f.mayHaveDoubledOnce() && !f.atCeiling(); f.dropSteady() {
+		growth := f.growth(f.gauges[0])
+		if f.play(f.rounds + firstRounds); errors.Is(f.undecided, ErrTooSlow) {
+			f.endInDoubt(growth + ", and the time ran out before that could be told from a table that makes room once")
+		}
+	}
+	f.dropSettled()
+}
+
+func (f *flood) growth(g *gauge) string {
+	return fmt.Sprintf("%s rises from %d after %d %s to %d after %d", g.name, g.readings[0], f.perRound, f.unit, g.readings[len(g.readings)-1], f.units())
+}
+
 func (f *flood) atCeiling() bool {
 	return slices.ContainsFunc(f.gauges, func(g *gauge) bool {
 		return len(g.readings) > 3 && g.readings[len(g.readings)-1]-g.readings[0] > g.ceiling
@@ -207,19 +233,22 @@ func (f *flood) conclude(keeps bool) {
 		f.play(f.rounds + 1)
 		f.dropSteady()
 	}
-	f.gauges = slices.DeleteFunc(f.gauges, func(g *gauge) bool { return !g.goesOn() })
+	f.dropSettled()
+	stillKeeps := keeps && f.keeps(f.units())
+	if !stillKeeps {
+		f.outlastDoubling()
+	}
 	var (
 		seen                 string
 		doubtful, mayBeAStep bool
 	)
 	switch {
-	case keeps && f.keeps(f.units()):
+	case stillKeeps:
 		seen = fmt.Sprintf("it still answers for nearly all of %d %s", f.units(), f.unit)
 	case len(f.gauges) > 0:
-		g := f.gauges[0]
-		seen = fmt.Sprintf("%s rises from %d after %d %s to %d after %d", g.name, g.readings[0], f.perRound, f.unit, g.readings[len(g.readings)-1], f.units())
-		doubtful = g.ofProcess
-		mayBeAStep = !slices.ContainsFunc(f.gauges, func(g *gauge) bool { return !g.mayHaveDoubledOnce() })
+		// The gauge that a doubling does not explain is the one to name.
+		g := f.gauges[max(0, slices.IndexFunc(f.gauges, func(g *gauge) bool { return !g.mayHaveDoubledOnce() }))]
+		seen, doubtful, mayBeAStep = f.growth(g), g.ofProcess, g.mayHaveDoubledOnce()
 	}
 	if f.unexpired && seen != "" && f.ok() {
 		seen = f.unlessSwept(seen, keeps)
@@ -229,7 +258,7 @@ func (f *flood) conclude(keeps bool) {
 	case seen == "":
 		f.reached[partlaw.Bounded] = true
 	case mayBeAStep:
-		f.endInDoubt(seen + ", but not steadily: a table may have made room once")
+		f.endInDoubt(seen + ", which a table that makes room once may do too")
 	case f.first != nil && f.first.unseenTimers:
 		f.endInDoubt(seen + ", but it has a goroutine that may clean up later. State a time, so that the test can let it pass")
 	default:

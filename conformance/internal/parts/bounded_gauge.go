@@ -26,18 +26,8 @@ func (g *gauge) goesOn() bool {
 }
 
 // mayHaveDoubledOnce reports whether the growth after the first rounds may be that of a bounded table which makes room once, as a Go map
-// does after many of its keys have come and gone. A leak grows in every third of the traffic, or by far more.
+// does after many of its keys have come and gone. The new room may be twice the old, and may come all at once or little by little.
 func (g *gauge) mayHaveDoubledOnce() bool {
-	later := g.readings[1:]
-	last := len(later) - 1
-	before, since := later[0]-g.readings[0], later[last]-later[0]
-	if !g.ofProcess || last < 3 || since > 2*before {
-		return false
-	}
-	for third := range 3 {
-		if 8*(later[(third+1)*last/3]-later[third*last/3]) < since {
-			return true
-		}
-	}
-	return false
+	before, since := g.readings[1]-g.readings[0], g.readings[len(g.readings)-1]-g.readings[1]
+	return g.ofProcess && since <= 2*before
 }
