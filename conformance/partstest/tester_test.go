@@ -180,7 +180,12 @@ func (s *slowingTable) Claim(scope, id string) (bool, error) {
 func TestACheckThatIsCutDownSaysSo(t *testing.T) {
 	testtier.Slow(t)
 	var c DedupeContract
-	x := c.tester(func(t testing.TB) DedupeTable { return &slowingTable{DedupeTable: newTable(t, "", c)} })
+	var x *tester
+	x = c.tester(func(t testing.TB) DedupeTable {
+		// The first search has its deadline by now. The second shall not run out of time on a starved machine.
+		x.budget.search = 5 * time.Minute
+		return &slowingTable{DedupeTable: newTable(t, "", c)}
+	})
 	x.budget = budget{search: 2 * time.Second, suspect: time.Minute, confirm: time.Minute}
 	checks := x.Role.Checks()
 	played, out := x.searchInTime(t, checks[slices.IndexFunc(checks, func(c parts.Check) bool { return c.Name == "volume" })])
