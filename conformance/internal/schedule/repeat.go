@@ -99,7 +99,7 @@ func (m *Machine) repeated(j *job, res result.CaseResult) {
 	// shown may be that crash. A claim that was reached alone has had a second check, before its repeats.
 	mayBeOfCrash := outcome.Moved && !j.claimedAlone && j.claimedAt != nil && m.now.Restarts > j.claimedAt.restarts
 	if mayBeOfCrash {
-		j.withdrawn = fmt.Sprintf("%s only before the target died and was restarted: %s", j.claim.Verdict, j.claim.Reason)
+		j.withdrawn = fmt.Sprintf("%s before the target died, and not confirmed since its restart: %s", j.claim.Verdict, j.claim.Reason)
 	}
 	switch {
 	case mayBeOfCrash && j.isAlone():
