@@ -12,7 +12,7 @@ import (
 
 func TestGrowthThatProvesNothingIsNoPassBesideTrafficWithoutGrowth(t *testing.T) {
 	testtier.Long(t)
-	c := DedupeContract{Capacity: 8, Retention: 5 * time.Millisecond}
+	c := DedupeContract{Capacity: 8, Retention: 10 * time.Millisecond, VirtualTime: true}
 	x := patient(t, c.tester(func(t testing.TB) DedupeTable { return newTable(t, "applies only its expiry", c) }))
 	if got := outcome(t, x, "bounded"); !strings.Contains(got, "expire too soon") {
 		t.Errorf("got %q", got)
@@ -39,16 +39,16 @@ func (h *holdingTable) Claim(scope, id string) (bool, error) {
 
 func TestOneDoublingOfTheHeapIsToldFromALeak(t *testing.T) {
 	testtier.Long(t)
-	const room = 1 << 20
 	for name, row := range map[string]struct {
-		// more is the growth beyond the room that the table takes early on. at is the share of the ordinary rounds that has been played.
+		room float64 // that the table takes early on, in bytes
+		// more is the later growth, in multiples of room. at is the share of the ordinary rounds that has been played.
 		more func(at float64) float64
 		want string
 	}{
-		"doubles at the end":        {func(at float64) float64 { return room * min(1, math.Floor(at/0.9)) }, "pass"},
-		"doubles little by little":  {func(at float64) float64 { return room * min(1, at) }, "pass"},
-		"leaks little":              {func(at float64) float64 { return room * 0.8 * at }, parts.Grows.ID},
-		"leaks little into a table": {func(at float64) float64 { return room * 0.6 * math.Exp2(math.Floor(math.Log2(at/0.9))) }, parts.Grows.ID},
+		"doubles at the end":         {1e6, func(at float64) float64 { return min(1, math.Floor(at/0.9)) }, "pass"},
+		"doubles little by little":   {1e6, func(at float64) float64 { return min(1, at) }, "pass"},
+		"leaks two bytes for a key":  {0.37e6, func(at float64) float64 { return 0.8 * at }, parts.Grows.ID},
+		"leaks into a growing table": {1e6, func(at float64) float64 { return 0.6 * math.Exp2(math.Floor(math.Log2(at/0.9))) }, parts.Grows.ID},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := DedupeContract{Capacity: 8}
@@ -57,7 +57,7 @@ func TestOneDoublingOfTheHeapIsToldFromALeak(t *testing.T) {
 				if perRound == 0 || float64(claims) < 3*perRound {
 					return 0
 				}
-				return room + int(row.more(float64(claims)/(120*perRound)))
+				return int(row.room * (1 + row.more(float64(claims)/(120*perRound))))
 			}
 			x := patient(t, c.tester(func(t testing.TB) DedupeTable { return &holdingTable{DedupeTable: newTable(t, "", c), size: size} }))
 			perRound = float64(max(25, min(1100, x.Volume()/60)))

@@ -108,7 +108,7 @@ func (s *session) flood(step Step, t traffic) {
 	}
 	keeps := f.keeps != nil && f.keeps(f.units())
 	last := min(mostRounds, max(2*firstRounds, min(mostUnits, maxBytes/max(1, s.Role.bound(s.Contract).bytesEach))/f.perRound))
-	for f.dropSteady(); f.ok() && f.rounds < last && (keeps || len(f.gauges) > 0) && !f.atCeiling(); f.dropSteady() {
+	for f.dropSteady(f.units()); f.ok() && f.rounds < last && (keeps || len(f.gauges) > 0) && !f.atCeiling(); f.dropSteady(f.units()) {
 		f.play(min(last, f.rounds+firstRounds))
 	}
 	f.conclude(keeps)
@@ -194,8 +194,8 @@ func (f *flood) read() {
 	})
 }
 
-func (f *flood) dropSteady() {
-	f.gauges = slices.DeleteFunc(f.gauges, func(g *gauge) bool { return !g.grows(f.units()) })
+func (f *flood) dropSteady(units int) {
+	f.gauges = slices.DeleteFunc(f.gauges, func(g *gauge) bool { return !g.grows(units) })
 }
 
 func (f *flood) dropSettled() {
@@ -208,7 +208,9 @@ func (f *flood) mayHaveDoubledOnce() bool {
 
 // outlastDoubling plays on while one doubling explains the growth. After it a bounded table settles, and a leak goes on.
 func (f *flood) outlastDoubling() {
-	for last := furtherTimes * f.rounds; f.ok() && f.rounds < last && f.mayHaveDoubledOnce() && !f.atCeiling(); f.dropSteady() {
+	// Growth that has counted so far shall not become too little because more rounds are played.
+	units, last := f.units(), furtherTimes*f.rounds
+	for ; f.ok() && f.rounds < last && f.mayHaveDoubledOnce() && !f.atCeiling(); f.dropSteady(units) {
 		growth := f.growth(f.gauges[0])
 		if f.play(f.rounds + firstRounds); errors.Is(f.undecided, ErrTooSlow) {
 			f.endInDoubt(growth + ", and the time ran out before that could be told from a table that makes room once")
@@ -231,7 +233,7 @@ func (f *flood) conclude(keeps bool) {
 	if !f.advances() && f.Role != Queues && (keeps || len(f.gauges) > 0) && f.ok() {
 		time.Sleep(time.Second) // for a store that trims in the background
 		f.play(f.rounds + 1)
-		f.dropSteady()
+		f.dropSteady(f.units())
 	}
 	f.dropSettled()
 	stillKeeps := keeps && f.keeps(f.units())
