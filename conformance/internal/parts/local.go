@@ -53,9 +53,15 @@ func (l *Local) Play(t *testing.T, steps []Step, limits Limits) Outcome {
 		limits.Deadline = limits.Deadline.Add(l.Sleeps(steps))
 		began := time.Now()
 		_, out := l.run(t, steps, limits, purpose{control: control})
-		if f := out.Failure; f != nil && f.Fault == Grows && f.doubtful && growsAtRest(time.Since(began)) {
+		f, took := out.Failure, time.Since(began)
+		if f == nil || f.Fault != Grows || !f.doubtful {
+			return out
+		}
+		if growsAtRest(took) {
 			return Outcome{Calls: out.Calls, doubt: "the process grows without the part too, as beside a parallel test"}
 		}
+		// The growth has to come again, and a flood may have taken most of the check's time.
+		limits.Deadline = limits.Deadline.Add(2 * took)
 		return out
 	})
 }
