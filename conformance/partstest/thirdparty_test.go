@@ -24,6 +24,20 @@ func TestThirdParties(t *testing.T) {
 	runModule(t, "../lab/parts", "go.mod", defects)
 }
 
+// slowLeak is the check of a part that gets ever slower as it leaks, so that a busy machine runs out of time before the leak is proven.
+const slowLeak = "^TestPionJitterBuffer$/^bounded$"
+
+func TestALeakThatSlowsItsPartIsNoPass(t *testing.T) {
+	testtier.Long(t)
+	out, _ := exec.Command("go", "test", "-C", "../lab/parts", "-count", "1", "-v", "-run", slowLeak).CombinedOutput()
+	switch text := string(out); {
+	case strings.Contains(text, "--- SKIP: TestPionJitterBuffer/bounded"):
+		t.Skipf("the machine is too busy to prove the leak:\n%s", text)
+	case !strings.Contains(text, "--- FAIL: TestPionJitterBuffer/bounded") || !strings.Contains(text, partlaw.Bounded):
+		t.Errorf("want a failure of %s:\n%s", partlaw.Bounded, text)
+	}
+}
+
 func TestReleasesWithABugAndTheirFixes(t *testing.T) {
 	testtier.Long(t)
 	t.Run("bugs", func(t *testing.T) {
@@ -47,7 +61,7 @@ func runModule(t *testing.T, dir, modfile string, defects map[string][]string) {
 	law := regexp.MustCompile(`PARTS-[A-Z]+-\d+`)
 	for name := range strings.FieldsSeq(string(names)) {
 		t.Run(name, func(t *testing.T) {
-			out, err := exec.Command(binary, "-test.run", "^"+name+"$").CombinedOutput()
+			out, err := exec.Command(binary, "-test.run", "^"+name+"$", "-test.skip", slowLeak).CombinedOutput()
 			if (err != nil) != (defects[name] != nil) || !slices.Equal(law.FindAllString(string(out), -1), defects[name]) {
 				t.Errorf("%v, want the defects %v:\n%s", err, defects[name], out)
 			}

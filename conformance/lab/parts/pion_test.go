@@ -41,3 +41,16 @@ func TestPionDirectly(t *testing.T) {
 		t.Errorf("a late duplicate no longer comes out after the wrap-around: %q", released)
 	}
 }
+
+func TestPionKeepsEveryLateDuplicate(t *testing.T) {
+	const copies = 5000
+	j := newJitter(t).(jitter)
+	for range copies {
+		must(j.Push(0, "late duplicate"))
+	}
+	for kept := range copies {
+		if _, err := j.buffer.PopAtSequence(0); err != nil {
+			t.Fatalf("only %d of %d copies are kept: %v", kept, copies, err)
+		}
+	}
+}
