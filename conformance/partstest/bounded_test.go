@@ -4,6 +4,7 @@ import (
 	"math"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/assay/assay/conformance/internal/parts"
@@ -37,6 +38,9 @@ func (h *holdingTable) Claim(scope, id string) (bool, error) {
 	return h.DedupeTable.Claim(scope, id)
 }
 
+// ordinaryRounds is how long a flood is played before it asks whether one doubling explains the growth.
+const ordinaryRounds = 120
+
 func TestOneDoublingOfTheHeapIsToldFromALeak(t *testing.T) {
 	testtier.Long(t)
 	for name, row := range map[string]struct {
@@ -57,13 +61,43 @@ func TestOneDoublingOfTheHeapIsToldFromALeak(t *testing.T) {
 				if perRound == 0 || float64(claims) < 3*perRound {
 					return 0
 				}
-				return int(row.room * (1 + row.more(float64(claims)/(120*perRound))))
+				return int(row.room * (1 + row.more(float64(claims)/(ordinaryRounds*perRound))))
 			}
 			x := patient(t, c.tester(func(t testing.TB) DedupeTable { return &holdingTable{DedupeTable: newTable(t, "", c), size: size} }))
-			perRound = float64(max(25, min(1100, x.Volume()/60)))
+			for steps := range x.sequences(checkNamed(x, "bounded")) {
+				perRound = float64(steps[0].N)
+			}
 			if got := outcome(t, x, "bounded"); got != row.want {
 				t.Errorf("got %q, want %q", got, row.want)
 			}
 		})
 	}
+}
+
+// A slowStarter takes most of a check's time for its first claim.
+type slowStarter struct {
+	DedupeTable
+	started bool
+}
+
+func (s *slowStarter) Claim(scope, id string) (bool, error) {
+	if !s.started {
+		s.started = true
+		time.Sleep(testBudget.search * 2 / 3)
+	}
+	return s.DedupeTable.Claim(scope, id)
+}
+
+func TestALeakIsConfirmedAlthoughItsFloodTookMostOfTheTime(t *testing.T) {
+	testtier.Long(t)
+	synctest.Test(t, func(t *testing.T) {
+		c := DedupeContract{Capacity: 8}
+		x := c.tester(func(t testing.TB) DedupeTable {
+			return &slowStarter{DedupeTable: &holdingTable{DedupeTable: newTable(t, "", c), size: func(claims int) int { return 64 * claims }}}
+		})
+		x.budget.suspect = x.budget.confirm
+		if got := outcome(t, x, "bounded"); got != parts.Grows.ID {
+			t.Errorf("got %q", got)
+		}
+	})
 }

@@ -44,10 +44,14 @@ func overHTTP(t *testing.T, ttl, delay time.Duration) func(testing.TB) DedupeTab
 	}
 }
 
+func checkNamed(x *tester, name string) parts.Check {
+	checks := x.Role.Checks()
+	return checks[slices.IndexFunc(checks, func(c parts.Check) bool { return c.Name == name })]
+}
+
 // outcome returns the id of a check's failure, why it does not pass, or "pass".
 func outcome(t *testing.T, x *tester, name string) string {
-	checks := x.Role.Checks()
-	check := checks[slices.IndexFunc(checks, func(c parts.Check) bool { return c.Name == name })]
+	check := checkNamed(x, name)
 	if why := check.Inapplicable(x.Contract); why != "" {
 		return why
 	}

@@ -88,8 +88,9 @@ func (x *tester) report(t *testing.T, out parts.Outcome) string {
 		return x.describe(t, x.shrink(t, out.Failure))
 	case errors.Is(out.Undecided, parts.ErrTooSlow):
 		t.Skipf("not finished: out of time after %d calls, all of them right", out.Calls)
-	case errors.Is(out.Undecided, parts.ErrSlowIO), errors.Is(out.Undecided, parts.ErrNotAgain),
-		x.Role != parts.Queues && errors.Is(out.Undecided, parts.ErrOnMutexes):
+	case out.Doubt() != nil:
+		t.Skipf("not decided in %d calls: %v", out.Calls, out.Undecided)
+	case errors.Is(out.Undecided, parts.ErrSlowIO), x.Role != parts.Queues && errors.Is(out.Undecided, parts.ErrOnMutexes):
 		t.Skip("not tested:", out.Undecided)
 	case out.Undecided != nil:
 		return "cannot be tested, which is no verdict on the part: " + out.Undecided.Error()

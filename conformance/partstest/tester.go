@@ -220,7 +220,9 @@ func (x *tester) conclude(t *testing.T, check parts.Check, out parts.Outcome) {
 	switch {
 	case errors.Is(out.Undecided, parts.ErrTooSlow):
 		t.Skipf("not finished: out of time after %d calls, all of them right", out.Calls)
-	case errors.Is(out.Undecided, parts.ErrNotAgain), check.Concurrent() && errors.Is(out.Undecided, parts.ErrOnMutexes):
+	case out.Doubt() != nil:
+		t.Skipf("not decided in %d calls: %v", out.Calls, out.Undecided)
+	case check.Concurrent() && errors.Is(out.Undecided, parts.ErrOnMutexes):
 		t.Skip("not tested:", out.Undecided)
 	case out.Undecided != nil:
 		t.Fatal("cannot be tested, which is no verdict on the part:", out.Undecided)

@@ -187,8 +187,7 @@ func TestACheckThatIsCutDownSaysSo(t *testing.T) {
 		return &slowingTable{DedupeTable: newTable(t, "", c)}
 	})
 	x.budget = budget{search: 2 * time.Second, suspect: time.Minute, confirm: time.Minute}
-	checks := x.Role.Checks()
-	played, out := x.searchInTime(t, checks[slices.IndexFunc(checks, func(c parts.Check) bool { return c.Name == "volume" })])
+	played, out := x.searchInTime(t, checkNamed(x, "volume"))
 	if out.Failure != nil || out.Undecided != nil || !strings.Contains(played.Title, "cut down to") {
 		t.Errorf("%s: %+v", played.Title, out)
 	}

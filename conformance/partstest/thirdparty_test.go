@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/assay/assay/conformance/internal/parts"
 	"github.com/assay/assay/model/partlaw"
 	"github.com/assay/assay/spec/testtier"
 )
@@ -31,7 +32,7 @@ func TestALeakThatSlowsItsPartIsNoPass(t *testing.T) {
 	testtier.Long(t)
 	out, _ := exec.Command("go", "test", "-C", "../lab/parts", "-count", "1", "-v", "-run", slowLeak).CombinedOutput()
 	switch text := string(out); {
-	case strings.Contains(text, "--- SKIP: TestPionJitterBuffer/bounded"):
+	case strings.Contains(text, "--- SKIP: TestPionJitterBuffer/bounded") && strings.Contains(text, parts.ErrTooSlow.Error()):
 		t.Skipf("the machine is too busy to prove the leak:\n%s", text)
 	case !strings.Contains(text, "--- FAIL: TestPionJitterBuffer/bounded") || !strings.Contains(text, partlaw.Bounded):
 		t.Errorf("want a failure of %s:\n%s", partlaw.Bounded, text)

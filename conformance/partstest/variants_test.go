@@ -46,6 +46,10 @@ func firstFailure(t *testing.T, x *tester, sequences int, skip string) *parts.Fa
 			continue
 		}
 		out := x.search(t, check, check.Sequences(x.Contract, rand.New(rand.NewPCG(1, 1)), sequences))
+		if doubt := out.Doubt(); doubt != nil && doubt.OfContract {
+			t.Logf("%s: %v", check.Name, doubt)
+			continue
+		}
 		if out.Undecided != nil {
 			t.Fatalf("%s: %v", check.Name, out.Undecided)
 		}

@@ -213,7 +213,7 @@ func (f *flood) outlastDoubling() {
 	for ; f.ok() && f.rounds < last && f.mayHaveDoubledOnce() && !f.atCeiling(); f.dropSteady(units) {
 		growth := f.growth(f.gauges[0])
 		if f.play(f.rounds + firstRounds); errors.Is(f.undecided, ErrTooSlow) {
-			f.endInDoubt(growth + ", and the time ran out before that could be told from a table that makes room once")
+			f.endInDoubt(growth + ", and the check ran out of time before that could be told from a table that makes room once")
 		}
 	}
 	f.dropSettled()
@@ -256,13 +256,13 @@ func (f *flood) conclude(keeps bool) {
 		seen = f.unlessSwept(seen, keeps)
 	}
 	switch {
-	case !f.ok(), f.unexpired && seen == "" && (f.unreached != "" || f.keeps == nil && f.size.readings == nil):
+	case !f.ok(), f.unexpired && seen == "" && f.keeps == nil && f.size.readings == nil:
 	case seen == "":
 		f.reached[partlaw.Bounded] = true
 	case mayBeAStep:
 		f.endInDoubt(seen + ", which a table that makes room once may do too")
 	case f.first != nil && f.first.unseenTimers:
-		f.endInDoubt(seen + ", but it has a goroutine that may clean up later. State a time, so that the test can let it pass")
+		f.doubtContract(seen + ", but it has a goroutine that may clean up later. State a time, so that the test can let it pass")
 	default:
 		f.fail(Grows.With(fmt.Sprintf("about as much after %d rounds of these calls as after one", f.rounds), seen))
 		f.failure.doubtful = doubtful

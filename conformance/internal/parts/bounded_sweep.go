@@ -34,7 +34,7 @@ func (f *flood) unlessSwept(seen string, byAnswers bool) string {
 		}
 	}
 	if waited <= lazyPause {
-		f.endInDoubt(fmt.Sprintf("%s, but they expire too soon to wait for a sweep: state a time of %v or more", seen, lazyPause))
+		f.doubtContract(fmt.Sprintf("%s, but they expire too soon to wait for a sweep: state a time of %v or more", seen, lazyPause))
 		return ""
 	}
 	return seen + ", as long as they have not expired"

@@ -58,7 +58,7 @@ func (l *Local) Play(t *testing.T, steps []Step, limits Limits) Outcome {
 			return out
 		}
 		if growsAtRest(took) {
-			return Outcome{Calls: out.Calls, doubt: "the process grows without the part too, as beside a parallel test"}
+			return Outcome{Calls: out.Calls, Undecided: &Doubt{Seen: "the process grows without the part too, as beside a parallel test"}}
 		}
 		// The growth has to come again, and a flood may have taken most of the check's time.
 		limits.Deadline = limits.Deadline.Add(2 * took)

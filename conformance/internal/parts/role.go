@@ -149,8 +149,6 @@ func (k Check) Missed(c Contract, out Outcome) string {
 	switch {
 	case k.Timed && c.Unfollowed:
 		return c.ClockAdvice()
-	case out.doubt != "":
-		return out.doubt
 	case k.Late(c, out):
 		return "no call came in the second half of the stated time"
 	case !out.Reached[k.Laws[0]] || k.mark != "" && !out.Reached[k.mark]:
@@ -195,7 +193,7 @@ func (k Check) Sequences(c Contract, random *rand.Rand, n int) iter.Seq[[]Step] 
 	}
 }
 
-// Search plays sequences of the check until one fails or is undecided. Random ones also end when they have made the volume of calls.
+// Search plays sequences of the check until one fails or cannot be played. Random ones also end when they have made the volume of calls.
 func (k Check) Search(c Contract, sequences iter.Seq[[]Step], play func([]Step) Outcome) Outcome {
 	total := Outcome{Reached: partlaw.Reached{}}
 	for steps := range sequences {
@@ -205,23 +203,26 @@ func (k Check) Search(c Contract, sequences iter.Seq[[]Step], play func([]Step) 
 		}
 		total.Calls += out.Calls
 		total.unreached = cmp.Or(out.unreached, total.unreached)
-		total.doubt = cmp.Or(total.doubt, out.doubt)
 		if k.Drawn() && total.Sequences > 0 && errors.Is(out.Undecided, ErrTooSlow) {
 			break
 		}
 		total.Sequences++
-		switch {
-		// A failure that did not come again leaves the check undecided, unless a later script shows one that does.
-		case errors.Is(out.Undecided, ErrNotAgain) && !k.Drawn():
-			total.Undecided = out.Undecided
-		// "Out of time" says that all calls were right, which is untrue after such a failure or a doubt.
-		case errors.Is(out.Undecided, ErrTooSlow) && (total.Undecided != nil || total.doubt != ""):
+		switch earlier := total.Doubt(); {
+		// The search goes on, since a later sequence may prove a fault. A doubt about the contract must not hide one about the part.
+		case out.Doubt() != nil:
+			if earlier == nil || earlier.OfContract {
+				total.Undecided = out.Undecided
+			}
+		// "Out of time" alone says that all calls were right, which is untrue after a doubt.
+		case earlier != nil && errors.Is(out.Undecided, ErrTooSlow):
+			total.Undecided = &Doubt{Seen: earlier.Seen + "; the rest of the check ran out of time"}
 			return total
 		case out.Failure != nil || out.Undecided != nil:
 			total.Failure, total.Undecided = out.Failure, out.Undecided
 			return total
-		case k.Drawn() && total.Calls > c.Volume():
-			return total
+		}
+		if k.Drawn() && total.Calls > c.Volume() {
+			break
 		}
 	}
 	return total

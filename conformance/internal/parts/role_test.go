@@ -1,7 +1,6 @@
 package parts
 
 import (
-	"errors"
 	"slices"
 	"testing"
 
@@ -16,25 +15,23 @@ func TestADoubtHidesNoLaterFailureAndIsNoPass(t *testing.T) {
 			return outcomes[played-1]
 		})
 	}
-	doubt := Outcome{Undecided: ErrNotAgain}
-	if out := search(doubt, Outcome{Failure: new(Failure)}); out.Failure == nil || out.Undecided != nil {
+	ofPart, ofContract := Outcome{Undecided: &Doubt{Seen: "it grows"}}, Outcome{Undecided: &Doubt{Seen: "state a time", OfContract: true}}
+	if out := search(ofPart, Outcome{Failure: new(Failure)}); out.Failure == nil || out.Undecided != nil {
 		t.Errorf("before a failure: %+v", out)
 	}
-	if out := search(doubt, Outcome{}); !errors.Is(out.Undecided, ErrNotAgain) {
-		t.Errorf("before a pass: %+v", out)
-	}
-	if out := search(doubt, Outcome{Undecided: ErrTooSlow}); !errors.Is(out.Undecided, ErrNotAgain) || errors.Is(out.Undecided, ErrTooSlow) {
-		t.Errorf("before the time ran out: %+v", out)
-	}
-
-	growth, passed := Outcome{doubt: "it grows"}, Outcome{Reached: partlaw.Reached{partlaw.Bounded: true}}
-	if out := search(growth, Outcome{Failure: new(Failure)}); out.Failure == nil {
-		t.Errorf("growth before a failure: %+v", out)
-	}
-	bounded := Check{Laws: []string{partlaw.Bounded}}
-	for _, out := range []Outcome{search(growth, passed), search(passed, growth), search(growth, Outcome{Undecided: ErrTooSlow})} {
-		if out.Undecided != nil || bounded.Missed(Contract{}, out) != growth.doubt {
-			t.Errorf("the growth is not the reason: %+v", out)
+	passed, late := Outcome{Reached: partlaw.Reached{partlaw.Bounded: true}}, Outcome{Undecided: ErrTooSlow}
+	for name, row := range map[string]struct {
+		got  Outcome
+		want *Doubt
+	}{
+		"before a pass":                 {search(ofContract, passed), ofContract.Doubt()},
+		"after a pass":                  {search(passed, ofPart), ofPart.Doubt()},
+		"before a doubt about the part": {search(ofContract, ofPart), ofPart.Doubt()},
+		"after a doubt about the part":  {search(ofPart, ofContract), ofPart.Doubt()},
+		"before the time runs out":      {search(ofContract, late), &Doubt{Seen: "state a time; the rest of the check ran out of time"}},
+	} {
+		if got := row.got.Doubt(); got == nil || *got != *row.want {
+			t.Errorf("%s: %#v, want %#v", name, got, row.want)
 		}
 	}
 }

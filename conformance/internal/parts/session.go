@@ -55,7 +55,6 @@ type Outcome struct {
 	Stuck            bool // patience ran out, so that more of it may give another outcome
 
 	unreached    string   // why the sequence has tested less than it was meant to
-	doubt        string   // what may be a fault. Unlike unreached, no other sequence makes up for it
 	suspect      *Failure // holds unless the part refuses the same calls alone
 	refusesAlone bool     // what a control has found
 }
@@ -77,7 +76,6 @@ type session struct {
 	unlisted           int    // calls that are not among the printed ones
 
 	unreached string // if not empty, the sequence has ended early, as at a legal refusal
-	doubt     string
 	failure   *Failure
 	undecided error
 	suspect   *Failure
@@ -124,14 +122,15 @@ func (s *session) play() Outcome {
 	s.reached[partlaw.CallReturns] = s.begun > 0
 	return Outcome{
 		Failure: s.failure, Undecided: s.undecided, Reached: s.reached, Sequences: 1, Calls: s.begun + s.unlisted + len(slices.Concat(s.threads...)),
-		unreached: s.unreached, doubt: s.doubt, suspect: s.suspect, refusesAlone: s.refusesAlone,
+		unreached: s.unreached, suspect: s.suspect, refusesAlone: s.refusesAlone,
 	}
 }
 
 func (s *session) ok() bool { return s.failure == nil && s.undecided == nil && s.unreached == "" }
 
-// endInDoubt ends the sequence with something that is no proof of a fault, and that rules out a pass.
-func (s *session) endInDoubt(seen string) { s.unreached, s.doubt = seen, seen }
+func (s *session) endInDoubt(seen string) { s.undecided = &Doubt{Seen: seen} }
+
+func (s *session) doubtContract(seen string) { s.undecided = &Doubt{Seen: seen, OfContract: true} }
 
 // A judge hands a call and its result to a model.
 type judge func(Call, Result) *partlaw.Violation
@@ -232,19 +231,4 @@ func (s *session) failureOf(v *partlaw.Violation) *Failure {
 func (s *session) refused(r Result) *partlaw.Violation {
 	s.wrong = "err != nil"
 	return Errs.With("no error", fmt.Sprintf("%.200q", r.Error))
-}
-
-// ErrNotAgain leaves a sequence undecided.
-var ErrNotAgain = errors.New("a failure that rests on real time or on the size of the heap did not come again")
-
-// confirmed plays a sequence, and again if its failure is doubtful.
-func confirmed(play func(control bool) Outcome) Outcome {
-	out := withControl(play)
-	if out.Failure == nil || !out.Failure.doubtful {
-		return out
-	}
-	if again := withControl(play); again.Failure == nil || again.Failure.ID != out.Failure.ID {
-		out.Failure, out.Undecided = nil, fmt.Errorf("%w: %s", ErrNotAgain, out.Failure.Headline)
-	}
-	return out
 }

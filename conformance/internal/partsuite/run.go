@@ -51,6 +51,9 @@ func (c *checkRun) run() {
 		c.report(c.shrink(out.Failure))
 	case errors.Is(out.Undecided, parts.ErrTooSlow):
 		t.OutOfTime("out of time after %d calls, all of them right", out.Calls)
+	case out.Doubt() != nil && out.Doubt().OfContract:
+		t.Untested(c.check.Laws...)
+		c.untested("not decided: " + out.Doubt().Seen)
 	case out.Undecided != nil:
 		t.Inconclusive("%v", out.Undecided)
 	case c.check.Late(c.part.Contract, out):

@@ -198,6 +198,23 @@ class Table:
 serve("own", {"dedupe-table": (Table, {"survivesKill": True})})
 `
 
+const tableWithASize = `
+from assay_parts import serve
+class Table:
+    def __init__(self):
+        self.now, self.ends = 0, {}
+    def claim(self, *key):
+        first = key not in self.ends
+        self.ends.setdefault(key, self.now + 10)
+        return first
+    def advance(self, ms):
+        self.now += ms
+        self.ends = {key: end for key, end in self.ends.items() if end > self.now}
+    def size(self):
+        %s
+serve("own", {"dedupe-table": (Table, {"retentionMs": 10, "forgetsAfterMs": 10, "virtualTime": True, %s})})
+`
+
 const topicsInNode = `
 import { serveParts } from './assay-parts.mjs';
 function topic() {
@@ -236,6 +253,9 @@ func TestVerdictsOnProgramsOfTheirOwn(t *testing.T) {
 		"pauses while it is tried": {"python3", tableThatPausesOnce, "expiry", conformance.Pass},
 		"writes each line":         {"python3", fmt.Sprintf(tableInAFile, 1), "kill", conformance.Pass},
 		"writes when it closes":    {"python3", fmt.Sprintf(tableInAFile, 4096), "kill", conformance.Fail},
+		"tells its size":           {"python3", fmt.Sprintf(tableWithASize, "return len(self.ends)", ""), "bounded", conformance.Pass},
+		"cannot tell its size":     {"python3", fmt.Sprintf(tableWithASize, "raise OSError('the store is down')", ""), "bounded", conformance.Inconclusive},
+		"expires before a sweep":   {"python3", fmt.Sprintf(tableWithASize, "return len(self.ends)", `"capacity": 8`), "bounded", conformance.Unsupported},
 		"wakes its readers":        {"node", fmt.Sprintf(topicsInNode, "s.wake();", "name"), "wake-up", conformance.Pass},
 		"wakes nobody":             {"node", fmt.Sprintf(topicsInNode, "", "name"), "wake-up", conformance.Fail},
 		"keeps topics apart":       {"node", fmt.Sprintf(topicsInNode, "", "name"), "topics", conformance.Pass},
