@@ -27,8 +27,11 @@ func confirmed(play func(control bool) Outcome) Outcome {
 		return out
 	}
 	again := withControl(play)
-	if again.Failure != nil && again.Failure.ID == out.Failure.ID {
+	switch f := again.Failure; {
+	case f != nil && f.ID == out.Failure.ID:
 		return out
+	case f != nil && !f.doubtful:
+		return again
 	}
 	why := "did not come again"
 	if again.Undecided != nil {
