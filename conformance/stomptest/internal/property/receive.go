@@ -21,7 +21,7 @@ func (d *dialogue) await(c int, id string, within time.Duration) bool {
 	}
 }
 
-// extended returns the deadline of a wait. A target that is still sending gets more time, but not without end.
+// extended returns the deadline of a wait. A target that is still sending frames gets more time, but not without end.
 func (d *dialogue) extended(began time.Time, within time.Duration) time.Time {
 	if d.reads.Latest.After(began) {
 		// An answer may stand behind a whole queue that a slow target delivers.

@@ -1,6 +1,7 @@
 package record
 
 import (
+	"bytes"
 	"time"
 
 	"github.com/assay/assay/conformance"
@@ -36,12 +37,17 @@ const (
 // Reads is a [Sink] that counts what has been read.
 type Reads struct {
 	Octets int
+	// Latest is when more than heart-beats last came. A broker that makes a producer wait goes on beating, which is no progress.
 	Latest time.Time
 }
 
 // Take counts a read.
 func (r *Reads) Take(e Event) {
-	if e.Kind == Read {
-		r.Octets, r.Latest = r.Octets+len(e.Data), e.At
+	if e.Kind != Read {
+		return
+	}
+	r.Octets += len(e.Data)
+	if len(bytes.TrimLeft(e.Data, "\r\n")) > 0 {
+		r.Latest = e.At
 	}
 }
