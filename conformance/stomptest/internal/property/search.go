@@ -180,8 +180,8 @@ func (x *search) tally(o outcome, r *rand.Rand) {
 		x.lost++
 	case o.ended:
 		x.ended++
-	case o.over != "":
-		x.early[o.over]++
+	case o.over != "", o.res.OutOfTime:
+		x.early[cmp.Or(o.over, o.res.Reason)]++
 	}
 	if !o.ended && len(o.found) > 0 {
 		x.departed++
