@@ -186,6 +186,7 @@ func TestWhatAVendorDocumentsIsNoFindingAndNothingRemains(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		v := newVendor("")
 		cfg := conformance.Config{Target: v.target(t), Sessions: testtier.Pick(300, 2000), Seed: testtier.Seed()}
+		t.Log("seed", cfg.Seed)
 		cfg.Profile.Deadlines.Case = conformance.Duration(10 * time.Minute) // all sessions are in one round
 		res, defects := withSettings(t, Suite(), cfg, "{fuzz,varied}/{settings,features}")
 		if len(defects) > 0 || res.Footer.Counts[conformance.Pass] != 3 {

@@ -335,7 +335,7 @@ func TestFuzzingAcquitsLegalVariants(t *testing.T) {
 					t.Errorf("%s is %s", c.ID, suitetest.Told(c))
 				}
 			}
-			t.Log(res.Footer.Counts)
+			t.Log("seed", cfg.Seed, res.Footer.Counts)
 			if res.Footer.Counts[conformance.Pass] < 10 {
 				t.Error("too little was judged")
 			}

@@ -38,7 +38,7 @@ func fuzzUntilFound(t *testing.T, cfg conformance.Config, only ...string) []repo
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Log(report.Explored(*res.Footer.Search))
+	t.Log("seed", cfg.Seed, report.Explored(*res.Footer.Search))
 	return report.Join(nil, res).Summary().Targets[0].Defects
 }
 
