@@ -35,6 +35,9 @@ type Case struct {
 // CaseOf returns the case of a context.
 func CaseOf(ctx context.Context) Case { return from[Case](ctx) }
 
+// Within reports whether a context is that of a case, the probe or a health check, or stems from one.
+func Within(ctx context.Context) bool { return ctx.Value(key[Case]{}) != nil }
+
 // Limits are what the user allows a run.
 type Limits struct {
 	AllowRemote bool
