@@ -65,3 +65,21 @@ func TestWordsOfASuiteAreMadeAndClearedForEachCase(t *testing.T) {
 		t.Error(diff)
 	}
 }
+
+func TestManyFindingsOfOneKindHideNoOther(t *testing.T) {
+	const law = "STOMP-FRAME-001"
+	res, err := judge(t, Config{}, does("many", func(t *T) {
+		for range 3 * maxRepeated {
+			t.Loose(Break{Law: law, Reason: "it is tidy", Symptom: Symptom{Kind: SymptomTrimmed}})
+		}
+		for range 2 {
+			t.Broken(Break{Law: law, Reason: "it arrives", Symptom: Symptom{Kind: SymptomMissing}})
+		}
+	}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if found := res.Cases[0].Findings; len(found) != maxRepeated+1 || found[maxRepeated].Kind != SymptomMissing {
+		t.Errorf("%d findings, and the last is %+v", len(found), found[len(found)-1])
+	}
+}

@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// maxFindings bounds the findings kept of one case.
-const maxFindings = 40
+// maxRepeated is the number of findings, or of notes, beyond which a case keeps only the first of each kind.
+const maxRepeated = 40
 
 // findings are what one attempt has found, and the verdict that follows from it. They are safe for concurrent use.
 type findings struct {
@@ -44,6 +44,18 @@ func (f *findings) has(matches func(Finding) bool) bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return slices.ContainsFunc(f.list, matches)
+}
+
+// add keeps a finding, unless there are many and one of its kind is among them. The lock is held.
+func (f *findings) add(found Finding) {
+	// A headline may quote what was seen, so that no two are alike.
+	sameKind := func(other Finding) bool {
+		return other.Law == found.Law && other.Verdict == found.Verdict && other.Check == found.Check && other.Key() == found.Key() &&
+			(found.Check != "" || other.Reason == found.Reason)
+	}
+	if len(f.list) < maxRepeated || !slices.ContainsFunc(f.list, sameKind) {
+		f.list = append(f.list, found)
+	}
 }
 
 // worsen lowers the verdict, if v is worse than what it is. The lock is held.

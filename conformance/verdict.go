@@ -106,12 +106,10 @@ func (t *T) keep(b Break, v Verdict) {
 		if b.Symptom == (Symptom{}) && v.Deviation() {
 			b.Symptom = f.onFailure
 		}
-		if len(f.list) < maxFindings {
-			f.list = append(f.list, Finding{
-				Law: b.Law, Level: string(law.Level), Verdict: v, Step: f.step, Check: checkID(b), Reason: b.Reason,
-				Expected: clip(b.Expected), Seen: clip(b.Seen), Timed: b.Timed, Monitored: b.Monitored || t.inst.Case.Monitored, Symptom: t.symptomOf(b, v),
-			})
-		}
+		f.add(Finding{
+			Law: b.Law, Level: string(law.Level), Verdict: v, Step: f.step, Check: checkID(b), Reason: b.Reason,
+			Expected: clip(b.Expected), Seen: clip(b.Seen), Timed: b.Timed, Monitored: b.Monitored || t.inst.Case.Monitored, Symptom: t.symptomOf(b, v),
+		})
 		f.worsen(v, b.Reason)
 	})
 }
@@ -169,7 +167,7 @@ func (t *T) worse(v Verdict, format string, args ...any) {
 // Note records an observation that does not affect the verdict.
 func (t *T) Note(key, format string, args ...any) {
 	t.found.update(func(f *findings) {
-		if len(f.notes) < maxFindings {
+		if len(f.notes) < maxRepeated || !slices.ContainsFunc(f.notes, func(n Note) bool { return n.Key == key }) {
 			f.notes = append(f.notes, Note{Key: key, Value: clip(fmt.Sprintf(format, args...))})
 		}
 	})
