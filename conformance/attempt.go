@@ -20,6 +20,8 @@ type attempt struct {
 	number   int              // among the attempts of the case
 	// rest says that the case only waits from now on; nil: it is a trial or a session of a generator, which does not stay to listen.
 	rest func()
+	// listens says that it may go on listening for an answer that it has missed.
+	listens bool
 }
 
 // play runs an attempt, and runs it again if this process has stood still meanwhile.
@@ -51,13 +53,21 @@ func outlasting(t Timing, scale float64) Timing {
 
 // voiding returns the stall that voids a result; 0 if there is none.
 func (e *environment) voiding(ctx context.Context, res CaseResult, fault *FaultError, tolerated time.Duration) time.Duration {
-	if fault != nil || ctx.Err() != nil || res.Clocked.IsZero() {
+	if fault != nil || ctx.Err() != nil || res.Clocked.IsZero() || hasWrongBytes(res) {
 		return 0
 	}
 	if stalled := e.stalls.Since(res.Clocked); stalled >= tolerated {
 		return stalled
 	}
 	return 0
+}
+
+// hasWrongBytes reports whether an attempt has begun with a finding that no timing can cause.
+func hasWrongBytes(res CaseResult) bool {
+	f, found := confirm.FirstDeviation(res)
+	return found && !f.Timed && slices.Contains([]SymptomKind{
+		SymptomChanged, SymptomTrimmed, SymptomCutAtNUL, SymptomEscapedTwice, SymptomNotEscaped, SymptomRecoded, SymptomWrongLength, SymptomMalformed,
+	}, f.Kind)
 }
 
 // share runs an attempt through the suite's Share.

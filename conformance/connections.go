@@ -156,14 +156,20 @@ func (c *connections) answered(asked, at time.Time) {
 	c.env.throttle.Answered(asked, slow)
 }
 
-// closeAllBut closes the connections, except one that may be nil, and reports whether there were any.
-func (c *connections) closeAllBut(kept *Conn) (connected bool) {
+// noteCloses returns the connections, after noting whether the target has ended one.
+func (c *connections) noteCloses() []*Conn {
 	c.mu.Lock()
 	all := c.all
 	c.mu.Unlock()
 	if slices.ContainsFunc(all, (*Conn).endedByTarget) {
 		c.SawClose()
 	}
+	return all
+}
+
+// closeAllBut closes the connections, except one that may be nil, and reports whether there were any.
+func (c *connections) closeAllBut(kept *Conn) (connected bool) {
+	all := c.noteCloses()
 	for _, conn := range all {
 		if conn != kept {
 			conn.Close()

@@ -35,11 +35,17 @@ type message struct {
 
 // drive runs a machine to its end. Each action but a record gets a goroutine.
 func (d *driver) drive(ctx context.Context, m *schedule.Machine, perform performer) {
+	defer func() {
+		for _, in := range d.instances {
+			d.overdue.stop(in.ID()) // of a job that has given up
+		}
+	}()
 	messages := make(chan message)
 	tasks := m.Start(d.situation(ctx, d.withHealth(message{})))
 	for {
 		for _, task := range tasks {
 			if final, isFinal := task.Action.(schedule.Record); isFinal {
+				d.overdue.stop(final.Result.ID)
 				d.confirmed.add(final.Causes)
 				d.record(final.Result)
 				continue
@@ -84,6 +90,8 @@ func (d *driver) perform(ctx context.Context, task schedule.Task, rested func())
 		return d.play(ctx, a, rested)
 	case schedule.Check:
 		return d.check(ctx, d.instances[task.Case], a)
+	case schedule.Listen:
+		return schedule.Listened{Lost: d.overdue.isLost(ctx, d.instances[task.Case].ID())}
 	case schedule.Idle:
 		return schedule.Idled{Died: d.health.DiesWhenIdle(ctx)}
 	case schedule.Blame:
@@ -114,7 +122,7 @@ func (d *driver) play(ctx context.Context, a schedule.Play, rested func()) sched
 	if !d.health.Going(ctx) {
 		return schedule.Played{}
 	}
-	one := attempt{in: d.instance(a), patience: a.Patience, number: a.Number}
+	one := attempt{in: d.instance(a), patience: a.Patience, number: a.Number, listens: a.Listens}
 	if a.Part == schedule.ForVerdict {
 		one.rest = rested
 	}

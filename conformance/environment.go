@@ -35,6 +35,7 @@ type environment struct {
 	shared    syncmap.Map   // by the generators
 	made      atomic.Uint64 // how many Ts; attempts may repeat their number, names must not
 	health    liveness.Monitor
+	overdue   overdue
 	suite     *Suite
 	cases     caseList
 	timing    Timing // as the probe has measured it

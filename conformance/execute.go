@@ -45,9 +45,11 @@ func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
 	}()
 	t.awaitEnd(done, cancel)
 	reused := t.children.reused()
-	connected := t.release(fault != nil)
+	listening := fault == nil && t.listenOn()
+	connected := listening || t.release(fault != nil)
 	fault = cmp.Or(fault, t.trials.fault.Load())
 	res := t.result(fault)
+	res.Listening = listening
 	res.Drew, res.Origin, res.Reused = t.drew, origin{t.inst, t.shown.explain, t.shown.crash}, reused
 	res.Unreached, res.DialError, res.ClosedByTarget = t.connections.unreached, t.connections.dialError, t.connections.sawClose.Load()
 	// What generates or lasts is too long to be played again, and has its sessions as trials. An adapter's time is no real time.
@@ -55,6 +57,21 @@ func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
 		res.Clocked = began
 	}
 	return res, fault
+}
+
+// listenOn hands the connections of a case that has missed an answer to the run's [overdue], and reports whether it has.
+func (t *T) listenOn() bool {
+	restsOnSilence := t.Verdict().Deviation() || t.pace.unanswered.Load()
+	if !t.pace.listens || t.pace.arrives == nil || !restsOnSilence || t.ctx.Err() != nil || t.connections.isLoad.Load() || t.env.suite.Clients || t.children.adapted != nil {
+		return false
+	}
+	t.connections.noteCloses()
+	within := confirm.ForSlowMachine.Of(t.env.timing).Reply
+	t.env.overdue.listen(t.ctx, t.inst.ID(), within, t.pace.arrives, func() {
+		t.connections.closeAllBut(nil)
+		t.connections.closeListeners()
+	})
+	return true
 }
 
 // release closes the connections of a case that has ended, and ends its processes or passes them on. It reports whether the case has

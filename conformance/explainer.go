@@ -20,7 +20,7 @@ type explainer struct {
 // no short exchange repeats it.
 func explainable(res CaseResult) bool {
 	from := originOf(res)
-	return from.explain != nil && from.Case.Lasts == 0 && !res.OutOfTime && res.Verdict.Deviation()
+	return from.explain != nil && from.Case.Lasts == 0 && !res.OutOfTime && res.Unconfirmed == "" && res.Verdict.Deviation()
 }
 
 // explained returns res with the explanations that its case offers.

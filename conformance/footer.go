@@ -14,7 +14,7 @@ import (
 // finish completes the result with its footer and its exit status. output is that of the process whose failure was noticed last, and
 // faults are those of Assay.
 func (r *recorder) finish(ctx context.Context, remains string, output []string, faults []error) (*Result, error) {
-	unconfirmed := slices.ContainsFunc(r.result.Cases, func(c CaseResult) bool { return c.Unconfirmed != "" })
+	unconfirmed := slices.ContainsFunc(r.result.Cases, isLeftUnconfirmed)
 	if (r.unfinished > 0 || unconfirmed) && r.tooLateToBegin() && r.health.Going(ctx) {
 		r.health.Stop(fmt.Sprintf("its time limit of %v was reached", r.cfg.TimeLimit))
 	}
@@ -66,6 +66,9 @@ func (r *recorder) finish(ctx context.Context, remains string, output []string, 
 	}
 	return &r.result, errors.Join(faults...)
 }
+
+// isLeftUnconfirmed reports whether the end of the run has kept a finding from being repeated.
+func isLeftUnconfirmed(c CaseResult) bool { return c.Unconfirmed != "" && !c.Intermittent }
 
 // unspoken returns the versions that the selection or the profile asks for and that could not be judged.
 func (r *recorder) unspoken() (versions []string) {

@@ -1,6 +1,7 @@
 package conformance
 
 import (
+	"context"
 	"sync/atomic"
 	"time"
 
@@ -13,9 +14,11 @@ type pace struct {
 	timing   Timing
 	patience confirm.Patience // that timing has
 	rest     func()           // nil: the case does not stay
+	listens  bool             // see [schedule.Play]
 	stalls   *stall.Detector
 
 	unrepeatable bool
+	arrives      func(context.Context) bool // nil: no answer is overdue
 	unanswered   atomic.Bool
 }
 
@@ -35,6 +38,8 @@ func (p *pace) Rest() {
 }
 
 func (p *pace) Unanswered() { p.unanswered.Store(true) }
+
+func (p *pace) Overdue(arrives func(context.Context) bool) { p.arrives = arrives }
 
 func (p *pace) Stalled(since time.Time) time.Duration { return p.stalls.Since(since) }
 

@@ -45,7 +45,7 @@ func newT(ctx context.Context, env *environment, a attempt) *T {
 	}
 	t := &T{
 		env: env, inst: inst, attempt: a.number, serial: env.made.Add(1), record: transcript.New(), rand: rand.New(source),
-		pace:   pace{timing: a.timing, patience: a.patience, stalls: env.stalls},
+		pace:   pace{timing: a.timing, patience: a.patience, listens: a.listens && !inst.Case.Alone, stalls: env.stalls},
 		found:  findings{verdict: Pass},
 		shown:  exhibits{laws: env.laws, masker: env.masker},
 		server: server{env: env},

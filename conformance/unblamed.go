@@ -82,7 +82,7 @@ func (p *player) unblamed(cases []CaseResult) (own []CaseResult) {
 	for _, seen := range p.testeeCrashes {
 		// A campaign does not record a round whose findings it has already.
 		i := slices.IndexFunc(cases, func(c CaseResult) bool { return c.ID == seen.ID })
-		if i < 0 || cases[i].Verdict == Fail || cases[i].Unconfirmed != "" {
+		if i < 0 || cases[i].Verdict == Fail || isLeftUnconfirmed(cases[i]) {
 			reported[seen.Findings[0].Crash] = true
 		}
 	}

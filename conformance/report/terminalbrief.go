@@ -37,7 +37,7 @@ func (p *terminal) brief(t *Target) {
 			p.line(short(n.Key+": "+n.Value, maxHint))
 		}
 	}
-	told := []string{"idle stream", "replay buffer", "subscriber queue", "new streams", "replay", "feed", "an id above the newest", "too slow", "leak"}
+	told := []string{"idle stream", "replay buffer", "subscriber queue", "new streams", "replay", "feed", "an id above the newest", "too slow", "leak", "unconfirmed"}
 	printed := map[conformance.Note]bool{}
 	for _, c := range t.Cases {
 		for _, n := range c.Notes {
@@ -291,7 +291,7 @@ func (p *terminal) undecided(t *Target) {
 	}
 }
 
-// unconfirmed lists what a run that ended early has seen once.
+// unconfirmed lists what was seen once, and could not be repeated.
 func (p *terminal) unconfirmed(t *Target) {
 	list := slices.DeleteFunc(t.Reasons(conformance.Inconclusive), func(r Reason) bool { return r.Cases[0].Unconfirmed == "" || r.Cases[0].Excuse != nil })
 	for _, r := range list[:min(len(list), briefInAll)] {

@@ -76,7 +76,7 @@ type CaseResult struct {
 	Timing string `json:"timing,omitempty"`
 	// OutOfTime says that the case is inconclusive because Assay ran out of time, which says nothing about the target.
 	OutOfTime bool `json:"out_of_time,omitempty"`
-	// Unconfirmed is the verdict that the case had once, if the end of the run kept it from being repeated.
+	// Unconfirmed is the verdict that the case had once, if no repeat has shown it again or the run ended first.
 	Unconfirmed Verdict  `json:"unconfirmed,omitempty"`
 	Attempts    int      `json:"attempts,omitempty"`
 	Millis      float64  `json:"ms"`

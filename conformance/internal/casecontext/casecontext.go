@@ -63,6 +63,11 @@ type Pace interface {
 	// Unanswered says that the case is about to end undecided because an answer has not come. That is a trait of the target only if
 	// the answer stays away with ten times the reply deadline too. A case that ends as unsupported is repeated, and so is a probe.
 	Unanswered()
+	// Overdue says that a wait for an answer has run out, and that the verdict may rest on it. If the attempt does not pass, the runner
+	// may keep its connections open and call arrives once the case has ended, with a context that ends after ten reply deadlines.
+	// arrives reads on, and reports whether the answer has come after all, or can no longer be told from a loss. If it reports false, no
+	// repeat makes the case pass. It must not use the case's T. A later call replaces an earlier one.
+	Overdue(arrives func(context.Context) bool)
 	// Stalled returns the longest time for which this process has stood still since then.
 	Stalled(since time.Time) time.Duration
 	// Unrepeatable keeps a stall from voiding the attempt or trial, whose function cannot be called twice or sees to stalls itself.

@@ -16,6 +16,8 @@ type State struct {
 	InWatch        bool     // it is a law in a watch
 	CutShort       bool     // it has failed, and ran out of time before its last check
 	Unanswered     bool     // it is undecided because an answer did not come by its deadline
+	Listening      bool     // its connections stay open for that answer
+	LostAnswer     bool     // that answer has never come, although the repeats got theirs
 	Intermittent   bool     // its finding did not come again, and no deadline explains that
 	NeedsTime      bool     // it showed only with longer deadlines, and so has to be confirmed with them
 	WornOut        bool     // it is a generator whose sessions worked only at first

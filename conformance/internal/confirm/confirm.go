@@ -1,7 +1,6 @@
 package confirm
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -41,6 +40,8 @@ func Moved(first, last result.CaseResult, change string) result.CaseResult {
 		last.Timing, last.Reason, last.OutOfTime = "sensitive", "verdict moved: "+change+lateHint(first), true
 	case last.OutOfTime:
 		last.Timing, last.Reason = "", fmt.Sprintf("%s at first, and the repeat ran out of time: %s", first.Verdict, last.Reason)
+	case !Suspicious(last):
+		return Keeping(last, first, "not reproducible ("+change+"): ")
 	default:
 		last.Timing, last.Reason, last.Intermittent = "", "not reproducible: "+change, true
 	}
@@ -69,11 +70,7 @@ func Left(res result.CaseResult, opening string) result.CaseResult {
 	if Unsure(res) {
 		return Interrupted(res)
 	}
-	if i := slices.IndexFunc(res.Findings, func(f result.Finding) bool { return f.Verdict == res.Verdict }); i >= 0 {
-		res.Reason = cmp.Or(res.Findings[i].Headline, res.Reason)
-	}
-	res.Verdict, res.Unconfirmed, res.Reason = result.Inconclusive, res.Verdict, opening+res.Reason
-	return res
+	return unconfirmed(res, opening)
 }
 
 // Interrupted returns c as a case that the end of the run kept from being judged.

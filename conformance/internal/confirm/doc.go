@@ -9,5 +9,5 @@
 //   - Anything else that is undecided gets twice the deadlines, except that of a close.
 //
 // Once two cases have confirmed one cause, further cases with that cause are not repeated. A missed deadline that does not recur in three
-// repeats was a pause of the target.
+// repeats was a pause of the target, unless the answer is known never to have come.
 package confirm

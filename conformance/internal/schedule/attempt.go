@@ -34,6 +34,7 @@ func (m *Machine) play(j *job, with confirm.Patience, number int) {
 	}
 	j.latest = attempt{patience: with, number: number, setbacks: m.now.Setbacks}
 	a := Play{Case: j.Case, Patience: with, Number: number, Watched: j.isAlone() && m.rules.Blames}
+	a.Listens = j.Role == plan.Judged && !j.Once && !j.blame.sought && !with.Utmost() && j.seen.missed == nil
 	switch {
 	case j.Role == plan.Prelude:
 		a.Part = ForPrelude
@@ -75,6 +76,7 @@ func (m *Machine) played(j *job, e Played) {
 		m.conclude(j, res)
 		return
 	}
+	j.seen.note(res)
 	if with, needed := m.secondLook(j, res); needed {
 		m.play(j, with, 2)
 		j.latest.second = j.state == playing

@@ -22,6 +22,11 @@ const controlAttempts = 2
 // and may still pass its health check. A baseline would excuse all of those cases, so it takes an undecided result only after a control.
 func (m *Machine) conclude(j *job, res result.CaseResult) {
 	j.final = res
+	if j.seen.mayHideLoss(res) {
+		m.rest(j)
+		m.order(j, listening, Listen{})
+		return
+	}
 	if j.company == alone {
 		m.timeouts++
 		if !res.OutOfTime {
@@ -88,10 +93,11 @@ func (m *Machine) explained(j *job, res result.CaseResult) {
 }
 
 func (m *Machine) record(j *job, res result.CaseResult, causes []confirm.Cause) {
+	res = j.seen.keptIn(res)
 	if m.rules.Accept && res.Verdict == result.Pass && res.Attempts == 1 && len(res.Transcript) > 0 && !j.Once && !j.Last {
 		m.controls = append(slices.Clip(m.controls), control{j.Case, res.Millis})
 	}
-	if j.withdrawn != "" && !confirm.Accuses(res) {
+	if j.withdrawn != "" && !confirm.Accuses(res) && res.Unconfirmed == "" {
 		res.Notes = append(slices.Clip(res.Notes), result.Note{Key: "restart", Value: j.withdrawn})
 	}
 	m.recorded[j.Case] = true

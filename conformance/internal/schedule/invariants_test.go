@@ -11,14 +11,15 @@ import (
 
 // The invariants of a run.
 const (
-	oneResult    = "one result"
-	ends         = "ends"
-	confirmed    = "confirmed"
-	soundPasses  = "sound"
-	blameIsAlone = "blame"
-	earnedPass   = "earned pass"
-	nothingLost  = "nothing lost"
-	staysAlone   = "stays alone"
+	oneResult      = "one result"
+	ends           = "ends"
+	confirmed      = "confirmed"
+	soundPasses    = "sound"
+	blameIsAlone   = "blame"
+	earnedPass     = "earned pass"
+	nothingLost    = "nothing lost"
+	nothingDropped = "nothing dropped"
+	staysAlone     = "stays alone"
 )
 
 // mostTasks is more than any case needs in a scope.
@@ -55,7 +56,7 @@ func (s scope) Invariants() []model.Invariant[world] {
 			return h.result.verdict != result.Fail || s.target != sound && s.target != slow
 		}),
 		ofEachCase(blameIsAlone, "a case is blamed only for a death when it ran alone, and after a restart only if it is the cause", func(_ world, i int, h history) bool {
-			isCause := i == 0 && (s.target == killed || s.target == diesLate)
+			isCause := i == 0 && (s.target == killed || s.target == erratic || s.target == diesLate)
 			return !h.result.blamed || h.diedAlone && (isCause || !s.restartable)
 		}),
 		ofEachCase(earnedPass, "an interrupt or a death never turns into a pass", func(_ world, _ int, h history) bool {
@@ -69,6 +70,13 @@ func (s scope) Invariants() []model.Invariant[world] {
 				return i > 0 || h.result.blamed
 			}
 			return s.target != broken || h.result.verdict == result.Fail
+		}),
+		ofEachCase(nothingDropped, "a wrong answer is shown in the result, and a case with a lost answer does not pass", func(_ world, i int, h history) bool {
+			// A case that is tried beside others, although it needs the target to itself, has no right to its answers there.
+			if h.records == 0 || s.cases[i].Idles || s.cases[i].HasBefore {
+				return true
+			}
+			return (h.wrongAnswers == 0 || h.result.wrong) && (!h.lostAnswer || h.result.verdict != result.Pass)
 		}),
 		{Law: staysAlone, Title: "no more cases run than may, and none beside one that needs the target to itself", Holds: func(w world) error {
 			needsTarget := func(p pending) bool { c := s.cases[p.Case]; return c.Alone && !c.Idles || c.Final }

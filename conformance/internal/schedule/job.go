@@ -17,6 +17,7 @@ const (
 	comparing                // experiments that may show its fault to be one that other cases have confirmed
 	idling                   // the control of a death: does the target die without it?
 	blaming                  // the finding for that death
+	listening                // an answer that an earlier attempt has missed
 	controlling              // the control of a doubt: does a case that has passed still pass?
 	explaining               // the experiments for its final result
 	narrowing                // a group of suspects; see Trace
@@ -52,6 +53,7 @@ type job struct {
 
 	// latest is its latest attempt.
 	latest attempt
+	seen   seen
 
 	// claim is the result that has to be confirmed, or that has to be reached again in a smaller company.
 	claim result.CaseResult

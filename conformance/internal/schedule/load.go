@@ -65,6 +65,9 @@ func (m *Machine) secondLook(j *job, res result.CaseResult) (with confirm.Patien
 		return confirm.ForDoubt, res.Reused || res.Unanswered || behind || contradicts
 	case confirm.Suspicious(res) || j.Once:
 		return confirm.Usual, false
+	// A silence is the target's choice only if it comes again.
+	case res.Unanswered:
+		return confirm.ForDoubt, true
 	// On a slow machine a case may skip its last checks. The baseline has to list their findings too, or a faster machine would call them new.
 	case m.rules.Accept && res.UntestedLaws != nil && behind:
 		return confirm.ForSlowMachine, true

@@ -98,6 +98,8 @@ func (m *Machine) handle(j *job, e Event) {
 		m.played(j, e)
 	case Checked:
 		m.checked(j, e.Death)
+	case Listened:
+		m.listened(j, e.Lost)
 	case Idled:
 		m.idled(j, e.Died)
 	case Blamed:

@@ -13,7 +13,7 @@ import (
 	"github.com/assay/assay/spec/testtier"
 )
 
-var kinds = []kind{sound, slow, flaky, broken, killed, diesLate, hung, shortLife}
+var kinds = []kind{sound, slow, flaky, lossy, erratic, broken, killed, diesLate, hung, shortLife}
 
 var (
 	plain    = plan.Case{}
@@ -33,7 +33,7 @@ func smallRuns() (all []scope) {
 	for _, target := range kinds {
 		for _, restartable := range []bool{false, true} {
 			base := scope{target: target, restartable: restartable, mayEnd: true}
-			if !slices.Contains([]kind{killed, diesLate, hung, shortLife}, target) && restartable {
+			if !slices.Contains([]kind{killed, erratic, diesLate, hung, shortLife}, target) && restartable {
 				continue
 			}
 			if target == sound {
@@ -125,6 +125,8 @@ func TestEveryInvariantCanFail(t *testing.T) {
 		breaks("takes-a-close-for-a-pass", earnedPass, scope{target: hung, cases: twoCases, parallel: 2}),
 		breaks("keeps-an-unchecked-pass", earnedPass, scope{target: hung, cases: twoCases, parallel: 1, mayEnd: true}),
 		breaks("traces-the-wrong-half", nothingLost, scope{target: diesLate, cases: twoCases, parallel: 2, restartable: true}),
+		breaks("forgets-a-wrong-answer", nothingDropped, scope{target: erratic, cases: twoCases, parallel: 2, restartable: true}),
+		breaks("takes-a-loss-for-a-pause", nothingDropped, scope{target: lossy, cases: twoCases, parallel: 2}),
 		breaks("ignores-the-limit", staysAlone, scope{target: sound, cases: slices.Repeat(twoCases, 2), parallel: 2}),
 	}
 	for _, invariant := range (scope{}).Invariants() {

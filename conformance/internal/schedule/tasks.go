@@ -73,6 +73,8 @@ type Play struct {
 	Number   int // among the attempts of the case
 	// Watched says that a check follows if the target is silent. No other may run before that, since its restart would hide the death.
 	Watched bool
+	// Listens says that an attempt which misses an answer may go on listening for it, until [Listen] or [Record].
+	Listens bool
 	// Steps, if not nil, are played in place of generated ones.
 	Steps json.RawMessage
 	// ToCome, for a case that comes last, are the cases whose findings it has to find again although the baseline lists them.
@@ -125,6 +127,12 @@ type Death struct {
 	// Details are for [Blame].
 	Details any
 }
+
+// Listen waits for the answer that an attempt is still listening for. [Listened] answers it.
+type Listen struct{}
+
+// Listened says whether that answer has stayed away for longer than a pause lasts, on a connection that is still open.
+type Listened struct{ Lost bool }
 
 // Idle leaves the restarted target alone for longer than the last process has lived. [Idled] answers it.
 type Idle struct{}
@@ -181,6 +189,7 @@ type Record struct {
 
 func (Play) action()      {}
 func (Check) action()     {}
+func (Listen) action()    {}
 func (Idle) action()      {}
 func (Blame) action()     {}
 func (Explain) action()   {}
@@ -192,6 +201,7 @@ func (Record) action()    {}
 func (Played) event()      {}
 func (Rested) event()      {}
 func (Checked) event()     {}
+func (Listened) event()    {}
 func (Idled) event()       {}
 func (Blamed) event()      {}
 func (Explained) event()   {}

@@ -19,6 +19,8 @@ const (
 	sound     kind = "sound"       // but it may pause for less than the utmost patience, and so may Assay
 	slow      kind = "slow"        // it answers only within the utmost patience
 	flaky     kind = "flaky"       // it gives each case one wrong answer at most
+	lossy     kind = "lossy"       // it withholds one answer of each case at most, for good
+	erratic   kind = "erratic"     // it is flaky, and dies during case 0
 	broken    kind = "broken"      // it gives every case the same wrong answer
 	killed    kind = "killed"      // it dies during case 0
 	diesLate  kind = "dying late"  // it dies a while after case 0
@@ -66,7 +68,8 @@ type pending struct {
 
 type history struct {
 	tasks, records int
-	wrongAnswers   int  // of a live target
+	wrongAnswers   int // of a live target
+	lostAnswer     bool
 	diedAlone      bool // the target has died when the case ran alone
 	result         outcome
 }
@@ -76,6 +79,7 @@ type outcome struct {
 	verdict result.Verdict
 	reason  string
 	blamed  bool
+	wrong   bool // it shows a wrong answer
 	shared  bool // another case's confirmation stands for it
 }
 
@@ -91,6 +95,7 @@ func (m move) String() string { return fmt.Sprint(m.task, " ", m.what) }
 const (
 	passes        = "passes"
 	missesAnswer  = "misses an answer"
+	losesAnswer   = "loses an answer"
 	answersWrong  = "answers wrongly"
 	stoodStill    = "Assay stood still"
 	closedByDeath = "passes since the dying target closes"
@@ -155,14 +160,17 @@ func (s scope) answers(w world, p pending) (ways []string) {
 		return []string{interrupted}
 	case p.cut || w.down:
 		return []string{missesAnswer, closedByDeath}
-	case (s.target == killed || s.target == shortLife) && play.Case == 0:
+	case (s.target == killed || s.target == shortLife || s.target == erratic) && play.Case == 0:
 		return []string{"kills"}
 	case s.target == slow && !play.Patience.Utmost():
 		return []string{missesAnswer}
 	case s.target == broken:
 		return []string{answersWrong}
-	case s.target == flaky && w.history[play.Case].wrongAnswers == 0:
+	case play.Part == ForControl:
+	case (s.target == flaky || s.target == erratic) && w.history[play.Case].wrongAnswers == 0:
 		ways = append(ways, answersWrong)
+	case s.target == lossy && play.Listens && !w.history[play.Case].lostAnswer:
+		ways = append(ways, losesAnswer)
 	}
 	if w.pauses > 0 && !play.Patience.Utmost() {
 		ways = append(ways, missesAnswer, stoodStill)
@@ -256,6 +264,7 @@ func (s scope) take(w *world, tasks []Task) {
 func outcomeOf(res result.CaseResult) outcome {
 	return outcome{
 		verdict: res.Verdict, reason: res.Reason, shared: slices.ContainsFunc(res.Notes, func(n result.Note) bool { return n.Key == "confirmation" }),
+		wrong:  slices.ContainsFunc(res.Findings, func(f result.Finding) bool { return f.Headline == answersWrong }),
 		blamed: slices.ContainsFunc(res.Findings, func(f result.Finding) bool { return f.Law == deathLaw }),
 	}
 }
@@ -270,6 +279,8 @@ func (s scope) answer(w *world, p pending, what string) Event {
 			return Checked{}
 		}
 		return Checked{Death: s.check(w, p.Case, a.Wait)}
+	case Listen:
+		return Listened{Lost: w.history[p.Case].lostAnswer}
 	case Idle:
 		if s.target == shortLife && !w.now.ended() {
 			w.now.Dead = "the target dies by itself"
@@ -306,8 +317,13 @@ func (s scope) play(w *world, p pending, a Play, what string) result.CaseResult 
 	switch what {
 	case missesAnswer:
 		fail(true)
+		res.Listening = a.Listens
+	case losesAnswer:
+		fail(true)
+		res.Listening, w.history[a.Case].lostAnswer = true, true
 	case answersWrong:
 		fail(false)
+		res.Findings[0].Kind = result.SymptomChanged
 		w.history[a.Case].wrongAnswers++
 	case stoodStill:
 		res.Verdict, res.OutOfTime = result.Inconclusive, true

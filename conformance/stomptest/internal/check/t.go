@@ -42,6 +42,7 @@ func asCase(run func(*T), shared bool) func(context.Context, *conformance.T) {
 				Generated: s.Generated, Varied: s.Varied(), Shared: shared,
 			})
 		}()
+		defer s.ReportOverdue()
 		defer s.doubtSilence()
 		defer reportMonitored(s)
 		run(s)

@@ -30,6 +30,9 @@ func (p *Conn) Await(match Match, within time.Duration) (o Reply) {
 		}
 		return !o.Timed
 	})
+	if o.Timed {
+		p.noteOverdue(match, within)
+	}
 	if o.Frame != nil && o.Frame.Command == "CONNECTED" {
 		p.liveHistory(o.Frame)
 	}

@@ -23,6 +23,7 @@ type Client struct {
 	varying    *varied     // nil: the case is played as it is written
 	pauseCheck *pauseCheck // only in the probe
 	markers    *markers
+	overdue    []overdueAnswer
 	forMarkers string // empty: a fresh topic
 	asWritten  bool
 	heldUp     bool      // flow control has ended the case

@@ -231,10 +231,12 @@ func (p *Conn) Pull(deadline time.Time) bool {
 		p.Client.Settings.Received(p.Socket, f)
 		if p.traffic != nil && isAside(f) {
 			p.traffic.receivedAside(f)
+			p.noteArrival(f)
 			continue
 		}
 		if !p.isKnownCopy(f) {
 			p.Inbox = append(p.Inbox, p.Client.AsTheCaseSees(f))
+			p.noteArrival(p.Inbox[len(p.Inbox)-1])
 		}
 		p.traffic.received(f)
 		if f.Command == "ERROR" && p.Erred.IsZero() {

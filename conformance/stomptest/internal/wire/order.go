@@ -131,8 +131,15 @@ func (s *Client) roundTrips(conns []*Conn) bool {
 		p.writeAside(NewFrame("SEND", "destination", sink, "receipt", id).Carrying(id))
 		p.traffic.caughtUp = p.traffic.volume
 	}
-	deadline := time.Now().Add(s.Patience())
-	return !slices.ContainsFunc(conns, func(p *Conn) bool { return !p.answered(id, deadline) })
+	within := s.Patience()
+	deadline := time.Now().Add(within)
+	for _, p := range conns {
+		if !p.answered(id, deadline) {
+			p.noteOverdue(Is("RECEIPT", "receipt-id", id), within)
+			return false
+		}
+	}
+	return true
 }
 
 // CatchUp returns when the target has dealt with what the other connections have sent, and all that it has sent to the waiting ones has

@@ -67,3 +67,13 @@
   file: conformance/internal/schedule/machine.go
   find: "return max(1, m.now.Limit)"
   replace: "return len(m.jobs)"
+
+- name: forgets-a-wrong-answer
+  file: conformance/internal/schedule/conclude.go
+  find: "res = j.seen.keptIn(res)"
+  replace: ""
+
+- name: takes-a-loss-for-a-pause
+  file: conformance/internal/schedule/seen.go
+  find: "if lost {"
+  replace: "if false {"
