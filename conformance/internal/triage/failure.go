@@ -103,12 +103,37 @@ func (f *Failure[I, F, E]) Triage() (r Result[F]) {
 	for _, need := range r.Needs {
 		r.Conditions = append(r.Conditions, earn(need.Needs())...)
 	}
+	if r.Needs != nil && !f.FailsSteadily() {
+		r.Conditions = Unnamed(r.Conditions)
+	}
 	return r
+}
+
+// steadyPlays is how often an input has to fail, and its control to pass, before a headline names what tells them apart. A fault that
+// comes by count or chance, whatever the input, hardly ever does that.
+const steadyPlays = 4
+
+// playsOf returns steadyPlays, or fewer for an input that is heavy.
+func (f *Failure[I, F, E]) playsOf(input I) int {
+	if f.Heavy != nil && f.Heavy(input) {
+		return min(max(1, f.Plays), 2)
+	}
+	return steadyPlays
+}
+
+// FailsSteadily plays the least input until it has been played as often as a control, and reports whether it has failed each time.
+func (f *Failure[I, F, E]) FailsSteadily() bool {
+	for range f.playsOf(f.Input) - max(1, f.Plays) {
+		if f.inHaste(f.Input) != Fails {
+			return false
+		}
+	}
+	return true
 }
 
 // Contrast plays a control that lacks some needs of the failing input, and returns those as conditions if it passes.
 func (f *Failure[I, F, E]) Contrast(control I, needs ...Need) []Condition {
-	return Compare(Fails, f.inHaste(control), needs...)
+	return Compare(Fails, Repeated(func() Outcome { return f.inHaste(control) }), needs...)
 }
 
 // frequency plays an input without haste, and so many more times if it may be a race.
@@ -173,7 +198,7 @@ func (f *Failure[I, F, E]) shrink(s *Shrinker[I], shows Frequency) (suspects []F
 // earned returns the suspects without which the least input passes. What was needed early in the shrinking may no longer be, and a race
 // would be blamed on whichever feature was there when it showed.
 func (f *Failure[I, F, E]) earned(suspects []F, s *Shrinker[I]) (needs []F) {
-	repeats := min(max(1, f.Plays), 2)
+	repeats := f.playsOf(f.Input)
 	passed := make([]bool, repeats*len(suspects))
 	SideBySide(len(passed), min(f.AtOnce, RacyPlays), func(i int) {
 		suspect := suspects[i/repeats]

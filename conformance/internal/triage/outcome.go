@@ -35,6 +35,16 @@ func If(fails bool) Outcome {
 	return Passes
 }
 
+// Repeated plays a control until it does not pass, or has passed so often that a fault which comes by count or chance would have shown.
+func Repeated(control func() Outcome) Outcome {
+	for range steadyPlays {
+		if outcome := control(); outcome != Passes {
+			return outcome
+		}
+	}
+	return Passes
+}
+
 // Simplest plays samples, which are ordered from the plainest on, and returns the first that fails. control is what the samples before
 // it show, or all of them if none fails: Passes if one has passed and none was undecided, and else Undecided. play is told that too.
 func Simplest[S any](samples []S, play func(sample S, control Outcome) Outcome) (failing S, found bool, control Outcome) {

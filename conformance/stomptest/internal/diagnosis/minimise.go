@@ -97,7 +97,7 @@ func (m *minimiser) minimise(command string) *diagnosis {
 			m.Least = failure.Input
 			d.needs, d.earned = worthNaming(learnt.Needs, m.Least, d.Step.Command), learnt.Conditions
 			m.blameEarlierFrame(d)
-			d.narrow, d.heldBack = m.sparesItsClass(d), m.comesBehindAnother()
+			d.narrow, d.heldBack = m.sparesItsClass(d), m.comesBehindAnother() && failure.FailsSteadily()
 			return d
 		}
 	}
@@ -115,8 +115,10 @@ func (m *minimiser) comesBehindAnother() bool {
 	sc.Steps = append(slices.Clip(sc.Steps), scenario.Step{
 		Line: sc.Steps[len(sc.Steps)-1].Line + 1, Of: target.Of, Frame: literalFrame(further), Packing: scenario.Packing{Version: target.Packing.Version},
 	})
-	seen, _ := experiment(m.T, &sc, judge.Undelivered, m.wait)
-	return seen.delivered
+	return triage.Repeated(func() triage.Outcome {
+		seen, _ := experiment(m.T, &sc, judge.Undelivered, m.wait)
+		return triage.If(!seen.delivered)
+	}) == triage.Passes
 }
 
 // dropSteps reports whether the anomaly came at all.
