@@ -22,6 +22,12 @@ func probeNames(s *wire.Client) (queue, topic *trial) {
 		s.Recycle()
 		probeReceipts(s, traits.ReceiptCommands...)
 		queue, topic = tryDestinations(s)
+		if queue.lacks() || topic.lacks() {
+			s.Recycle()
+			if q, t := tryDestinations(s); queue.lacks() && !q.lacks() || topic.lacks() && !t.lacks() {
+				queue, topic = q, t
+			}
+		}
 		for _, t := range []*trial{queue, topic} {
 			if t.conns != nil && t.late == 0 {
 				failures++
@@ -72,12 +78,7 @@ func probeBehaviour(s *wire.Client, watch *judge.Watch, caps *conformance.Capabi
 		probeReceipts(s, "SEND", "SUBSCRIBE", "UNSUBSCRIBE")
 	}
 	for _, experiment := range append([]sessionExperiment{probeOrder, probeLoopback, probeAcks, probeNack, probeAckOf10, probeByteStream}, further...) {
-		s.Recycle()
-		if sender, receiver := s.TrySession("probe-sender"), s.TrySession("probe-receiver"); sender != nil && receiver != nil {
-			experiment(s, sender, receiver)
-			sender.Close()
-			receiver.Close()
-		}
+		experiment.playUntilSure(s)
 	}
 	if missing := slices.Sorted(maps.Keys(s.Known.Unreceipted)); len(missing) > 0 {
 		s.Known.Note("receipts", "none for %s", strings.Join(missing, ", "))
@@ -111,8 +112,17 @@ func confirmedInVain(s *wire.Client, t *trial, field string, spell func(name str
 		"if it has none, list %s under unsupported", spell("NAME"), field, t.option)
 }
 
-// probeReceipts asks on a connection for each command, so that all unanswered ones share a deadline.
+// probeReceipts asks for the receipts of commands, and once more if a single one has stayed away, as on a connection that stands still.
 func probeReceipts(s *wire.Client, commands ...string) {
+	askForReceipts(s, commands)
+	silent := slices.DeleteFunc(slices.Clone(commands), func(c string) bool { return !s.Known.Unreceipted[c] || s.Known.Refused[c] != "" })
+	if len(silent) == 1 {
+		askForReceipts(s, silent)
+	}
+}
+
+// askForReceipts asks on a connection for each command, so that all unanswered ones share a deadline.
+func askForReceipts(s *wire.Client, commands []string) {
 	asked := map[string]*wire.Conn{}
 	for _, command := range commands {
 		// Ids that no other connection uses, which is a case's to try.
@@ -247,6 +257,14 @@ func (t *trial) count() {
 	}
 }
 
+// lacks reports whether a destination that delivers has done less than a queue or a topic does. One lost message would look the same.
+func (t *trial) lacks() bool {
+	if t.option == traits.Topics {
+		return t.late == 1
+	}
+	return t.late > 0 && (t.late != 1 || t.early != 1)
+}
+
 // undecided reports whether a first message may still come, or a topic's copy for its other subscriber.
 func (t *trial) undecided() bool {
 	listening := 0
@@ -277,10 +295,10 @@ func adopt(b *traits.Behaviour, queue, topic *trial) bool {
 		b.Note("form", "every message is delivered twice, so other cases ignore the second copy")
 	}
 	b.NoQueueNames, b.NoTopicNames, b.Retains, b.TopicsRetain = queue.late == 0, topic.late == 0, queue.early+topic.early > 0, topic.early > 0
-	if queue.late != 1 || queue.early != 1 {
+	if queue.late == 0 || queue.lacks() {
 		b.Absent[traits.Queues] = cmp.Or(b.Absent[traits.Queues], queue.String())
 	}
-	if topic.late < 2 {
+	if topic.late == 0 || topic.lacks() {
 		b.Absent[traits.Topics] = cmp.Or(b.Absent[traits.Topics], topic.String())
 	}
 	return true

@@ -3,6 +3,7 @@ package probe
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -42,6 +43,27 @@ func Sessions(ctx context.Context, t *conformance.T) conformance.Capabilities {
 // A sessionExperiment is a part of the probe that needs two sessions.
 type sessionExperiment func(s *wire.Client, sender, receiver *wire.Conn)
 
+// playUntilSure plays the experiment, and plays it again if it has found something missing. That makes cases unsupported, and one lost
+// message or one connection that stands still looks the same.
+func (experiment sessionExperiment) playUntilSure(s *wire.Client) {
+	before := s.Known
+	before.Absent, before.Unreceipted, before.Notes = maps.Clone(before.Absent), maps.Clone(before.Unreceipted), slices.Clone(before.Notes)
+	experiment.play(s)
+	if len(s.Known.Absent) > len(before.Absent) || len(s.Known.Unreceipted) > len(before.Unreceipted) {
+		s.Known = before
+		experiment.play(s)
+	}
+}
+
+func (experiment sessionExperiment) play(s *wire.Client) {
+	s.Recycle()
+	if sender, receiver := s.TrySession("probe-sender"), s.TrySession("probe-receiver"); sender != nil && receiver != nil {
+		experiment(s, sender, receiver)
+		sender.Close()
+		receiver.Close()
+	}
+}
+
 func run(s *wire.Client, further ...sessionExperiment) conformance.Capabilities {
 	caps := conformance.Capabilities{Missing: map[string]string{}, Settings: map[string]string{}}
 	s.Known.Paced, s.Known.Probing = s.Section().Paced, true
@@ -73,16 +95,15 @@ func Versions(s *wire.Client, caps *conformance.Capabilities) {
 	host, connected := probeHost(s, caps)
 	caps.Settings["host"], caps.Software, caps.Versions = host, connected.Get("server"), []string{}
 	for _, v := range traits.AllVersions {
-		p := s.Open("probe-" + v)
-		start := time.Now()
-		p.Send(s.ConnectFrame(v))
-		o := p.Await(wire.Is("CONNECTED"), s.Timing().Reply)
-		p.Close()
+		o, took := offer(s, "probe-"+v, v)
+		if o.Timed {
+			o, took = offer(s, "probe-"+v, v) // only a refusal says at once that a version is missing
+		}
 		if o.Frame == nil {
 			continue
 		}
 		// The first session of a target can be slow for reasons that never come again.
-		caps.RTT = min(caps.RTT, time.Since(start))
+		caps.RTT = min(caps.RTT, took)
 		if cmp.Or(o.Frame.Get("version"), "1.0") != v {
 			continue
 		}
@@ -134,17 +155,22 @@ func tryHosts(s *wire.Client) (last wire.Reply, took time.Duration) {
 		hosts = append(hosts, "/", "localhost")
 	}
 	for _, host := range hosts {
-		p := s.Open("probe")
-		start := time.Now()
 		s.Known.Host = host
-		p.Send(s.ConnectFrame("1.0,1.1,1.2"))
-		last = p.Await(wire.Is("CONNECTED"), s.Timing().Reply)
-		p.Close()
-		if took = time.Since(start); last.Frame != nil || last.Timed {
+		if last, took = offer(s, "probe", "1.0,1.1,1.2"); last.Frame != nil || last.Timed {
 			break
 		}
 	}
 	return last, took
+}
+
+// offer returns the answer to a CONNECT with those versions, and how long it took.
+func offer(s *wire.Client, name, versions string) (wire.Reply, time.Duration) {
+	p := s.Open(name)
+	defer p.Close()
+	start := time.Now()
+	p.Send(s.ConnectFrame(versions))
+	o := p.Await(wire.Is("CONNECTED"), s.Timing().Reply)
+	return o, time.Since(start)
 }
 
 // refused returns what to look at when no session was opened.
