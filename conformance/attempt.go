@@ -28,6 +28,7 @@ type attempt struct {
 func (e *environment) play(ctx context.Context, a attempt) (res CaseResult, fault *FaultError) {
 	timing := a.timing
 	err := stall.Repeat(timing.Quiet, func(scale float64, tolerated time.Duration) time.Duration {
+		originOf(res).late.stop() // of the play that is void
 		a.timing = outlasting(timing, scale)
 		res, fault = e.share(ctx, a)
 		// A stall adds to a measured delay, however long the windows are.
@@ -53,7 +54,7 @@ func outlasting(t Timing, scale float64) Timing {
 
 // voiding returns the stall that voids a result; 0 if there is none.
 func (e *environment) voiding(ctx context.Context, res CaseResult, fault *FaultError, tolerated time.Duration) time.Duration {
-	if fault != nil || ctx.Err() != nil || res.Clocked.IsZero() || hasWrongBytes(res) {
+	if fault != nil || ctx.Err() != nil || res.Clocked.IsZero() || beginsWithCertainFinding(res) {
 		return 0
 	}
 	if stalled := e.stalls.Since(res.Clocked); stalled >= tolerated {
@@ -62,12 +63,10 @@ func (e *environment) voiding(ctx context.Context, res CaseResult, fault *FaultE
 	return 0
 }
 
-// hasWrongBytes reports whether an attempt has begun with a finding that no timing can cause.
-func hasWrongBytes(res CaseResult) bool {
+// beginsWithCertainFinding reports whether an attempt has begun with a finding that no timing can cause.
+func beginsWithCertainFinding(res CaseResult) bool {
 	f, found := confirm.FirstDeviation(res)
-	return found && !f.Timed && slices.Contains([]SymptomKind{
-		SymptomChanged, SymptomTrimmed, SymptomCutAtNUL, SymptomEscapedTwice, SymptomNotEscaped, SymptomRecoded, SymptomWrongLength, SymptomMalformed,
-	}, f.Kind)
+	return found && confirm.IsCertain(f)
 }
 
 // share runs an attempt through the suite's Share.

@@ -63,7 +63,7 @@ func (e *environment) planOptions() plan.Options {
 // scheduleCases returns instances as the schedule sees them.
 func (e *environment) scheduleCases(instances ...Instance) (cases []schedule.Case) {
 	for _, in := range instances {
-		cases = append(cases, schedule.Case{Blank: blank(in, "", ""), Options: in.Case.Needs.Options, Listed: e.isListed(in)})
+		cases = append(cases, schedule.Case{Blank: blank(in, "", ""), Options: in.Case.Needs.Options, Listed: e.isListed(in.ID())})
 	}
 	return cases
 }
@@ -80,9 +80,9 @@ func (e *environment) scheduleRules() schedule.Rules {
 	}
 }
 
-func (e *environment) isListed(in Instance) bool {
+func (e *environment) isListed(id string) bool {
 	return e.cfg.Baseline != nil && slices.ContainsFunc(e.cfg.Baseline.Entries, func(entry BaselineEntry) bool {
-		return entry.Case == in.ID() || entry.Case == spec.Display(in.ID())
+		return entry.Case == id || entry.Case == spec.Display(id)
 	})
 }
 

@@ -156,6 +156,17 @@ func (c *connections) answered(asked, at time.Time) {
 	c.env.throttle.Answered(asked, slow)
 }
 
+func (c *connections) countOpen() (n int) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, conn := range c.all {
+		if !conn.reader.Closed() {
+			n++
+		}
+	}
+	return n
+}
+
 // noteCloses returns the connections, after noting whether the target has ended one.
 func (c *connections) noteCloses() []*Conn {
 	c.mu.Lock()

@@ -20,6 +20,7 @@ type driver struct {
 	record func(CaseResult)
 	// crashKey is that of the crash which the machine traces; empty: any death.
 	crashKey string
+	late     lateWaits
 }
 
 // A performer carries out one action, and returns its answer. It may report that an attempt rests.
@@ -35,17 +36,13 @@ type message struct {
 
 // drive runs a machine to its end. Each action but a record gets a goroutine.
 func (d *driver) drive(ctx context.Context, m *schedule.Machine, perform performer) {
-	defer func() {
-		for _, in := range d.instances {
-			d.overdue.stop(in.ID()) // of a job that has given up
-		}
-	}()
+	defer d.late.stop("")
 	messages := make(chan message)
 	tasks := m.Start(d.situation(ctx, d.withHealth(message{})))
 	for {
 		for _, task := range tasks {
 			if final, isFinal := task.Action.(schedule.Record); isFinal {
-				d.overdue.stop(final.Result.ID)
+				d.late.stop(final.Result.ID)
 				d.confirmed.add(final.Causes)
 				d.record(final.Result)
 				continue
@@ -91,7 +88,7 @@ func (d *driver) perform(ctx context.Context, task schedule.Task, rested func())
 	case schedule.Check:
 		return d.check(ctx, d.instances[task.Case], a)
 	case schedule.Listen:
-		return schedule.Listened{Lost: d.overdue.isLost(ctx, d.instances[task.Case].ID())}
+		return schedule.Listened{Lost: originOf(a.Missed).late.isLost(ctx)}
 	case schedule.Idle:
 		return schedule.Idled{Died: d.health.DiesWhenIdle(ctx)}
 	case schedule.Blame:
@@ -122,12 +119,15 @@ func (d *driver) play(ctx context.Context, a schedule.Play, rested func()) sched
 	if !d.health.Going(ctx) {
 		return schedule.Played{}
 	}
-	one := attempt{in: d.instance(a), patience: a.Patience, number: a.Number, listens: a.Listens}
+	one := attempt{in: d.instance(a), patience: a.Patience, number: a.Number}
+	// What needs the target to itself may leave it no room for a repeat.
+	one.listens = a.Listens && (!one.in.Case.Alone || one.in.Case.Last)
 	if a.Part == schedule.ForVerdict {
 		one.rest = rested
 	}
 	began := time.Now()
 	res, fault := d.player.attempt(ctx, one)
+	d.late.add(res)
 	if a.Part == schedule.ForVerdict {
 		d.target.observe(ctx, res, began, a.Watched)
 	}

@@ -2,7 +2,6 @@ package conformance
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"reflect"
 	"slices"
@@ -11,7 +10,6 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/internal/campaign"
-	"github.com/assay/assay/conformance/internal/confirm"
 	"github.com/assay/assay/conformance/internal/dial"
 	"github.com/assay/assay/conformance/internal/filelock"
 	"github.com/assay/assay/conformance/internal/gauge"
@@ -35,7 +33,6 @@ type environment struct {
 	shared    syncmap.Map   // by the generators
 	made      atomic.Uint64 // how many Ts; attempts may repeat their number, names must not
 	health    liveness.Monitor
-	overdue   overdue
 	suite     *Suite
 	cases     caseList
 	timing    Timing // as the probe has measured it
@@ -229,21 +226,4 @@ func (e *environment) maskedOutput(text string) []string {
 		text = e.maskOutput(text)
 	}
 	return splitLines(e.masker.NewExchange().Text(text))
-}
-
-var errTimeLimit = errors.New("the time limit was reached first")
-
-// limited returns the context of the cases, which ends with [Config.TimeLimit].
-func (e *environment) limited(ctx context.Context) (context.Context, context.CancelFunc) {
-	if e.cfg.TimeLimit == 0 || e.cfg.For > 0 {
-		return ctx, func() {}
-	}
-	return context.WithDeadlineCause(ctx, e.started.Add(e.cfg.TimeLimit), errTimeLimit)
-}
-
-// tooLateToBegin reports whether the time that is left belongs to confirming what has been found. A quarter of the time is kept for that,
-// and no more than a missing answer needs.
-func (e *environment) tooLateToBegin() bool {
-	limit := e.cfg.TimeLimit
-	return limit > 0 && time.Since(e.started) > limit-min(limit/4, confirm.ForSlowMachine.Of(e.timing).Reply)
 }

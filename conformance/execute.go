@@ -11,6 +11,7 @@ import (
 
 	"github.com/assay/assay/conformance/internal/confirm"
 	"github.com/assay/assay/conformance/internal/evidence"
+	"github.com/assay/assay/conformance/internal/liveness"
 )
 
 // A FaultError reports a bug in Assay or in a suite, such as a panic in a case. It is never a verdict on the target.
@@ -45,12 +46,13 @@ func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
 	}()
 	t.awaitEnd(done, cancel)
 	reused := t.children.reused()
-	listening := fault == nil && t.listenOn()
-	connected := listening || t.release(fault != nil)
+	t.trials.late.stop("")
+	late := t.listenOn(fault != nil)
+	connected := late != nil || t.release(fault != nil)
 	fault = cmp.Or(fault, t.trials.fault.Load())
 	res := t.result(fault)
-	res.Listening = listening
-	res.Drew, res.Origin, res.Reused = t.drew, origin{t.inst, t.shown.explain, t.shown.crash}, reused
+	res.Listening = late != nil
+	res.Drew, res.Origin, res.Reused = t.drew, origin{t.inst, t.shown.explain, t.shown.crash, late}, reused
 	res.Unreached, res.DialError, res.ClosedByTarget = t.connections.unreached, t.connections.dialError, t.connections.sawClose.Load()
 	// What generates or lasts is too long to be played again, and has its sessions as trials. An adapter's time is no real time.
 	if c := t.inst.Case; !c.Explores && c.Lasts == 0 && !t.pace.unrepeatable && (connected || confirm.Suspicious(res)) {
@@ -59,19 +61,20 @@ func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
 	return res, fault
 }
 
-// listenOn hands the connections of a case that has missed an answer to the run's [overdue], and reports whether it has.
-func (t *T) listenOn() bool {
+// listenOn keeps the connections of a case that has missed an answer open. It returns nil if it leaves them to release.
+func (t *T) listenOn(faulted bool) *lateWait {
 	restsOnSilence := t.Verdict().Deviation() || t.pace.unanswered.Load()
-	if !t.pace.listens || t.pace.arrives == nil || !restsOnSilence || t.ctx.Err() != nil || t.connections.isLoad.Load() || t.env.suite.Clients || t.children.adapted != nil {
-		return false
+	if !t.pace.listens || t.pace.arrives == nil || !restsOnSilence || faulted || t.ctx.Err() != nil {
+		return nil
+	}
+	if t.env.suite.Clients || t.children.adapted != nil || t.connections.countOpen() >= manyConnections {
+		return nil // the repeats need the processes, or the room
 	}
 	t.connections.noteCloses()
-	within := confirm.ForSlowMachine.Of(t.env.timing).Reply
-	t.env.overdue.listen(t.ctx, t.inst.ID(), within, t.pace.arrives, func() {
+	return waitLate(t.ctx, confirm.ForSlowMachine.Of(t.env.timing).Reply, t.pace.arrives, func() {
 		t.connections.closeAllBut(nil)
 		t.connections.closeListeners()
 	})
-	return true
 }
 
 // release closes the connections of a case that has ended, and ends its processes or passes them on. It reports whether the case has
@@ -118,6 +121,8 @@ func (t *T) result(fault *FaultError) CaseResult {
 	case t.connections.denied.Load() != nil:
 		r.Verdict, r.Reason, r.Findings, r.OutOfTime = Inconclusive, (*t.connections.denied.Load()).Error(), nil, true
 		r.Denied = true
+	case context.Cause(t.ctx) == liveness.ErrUnanswered && r.Verdict != Fail:
+		r.Verdict, r.Reason, r.Unanswered = Inconclusive, liveness.ErrUnanswered.Error(), true
 	case r.Verdict == Fail:
 		if overdue || t.found.outOfTime {
 			r.CutShort, r.UntestedLaws = true, t.inst.Case.Laws

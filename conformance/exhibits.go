@@ -13,14 +13,15 @@ type exhibits struct {
 	laws   *spec.Catalogue
 	masker *mask.Masker
 
-	timeline []Sample
-	sweeps   []Sweep
-	support  *result.Support
-	minimal  map[string][]Record
-	repros   map[string]*Repro
-	played   any
-	output   string        // of a process that the case has seen fail
-	crash    *crash.Report // of the testee or the adapter
+	timeline     []Sample
+	sweeps       []Sweep
+	support      *result.Support
+	minimal      map[string][]Record
+	repros       map[string]*Repro
+	played       any
+	leftToOthers string
+	output       string        // of a process that the case has seen fail
+	crash        *crash.Report // of the testee or the adapter
 
 	explain   func(*T, Finding) Explanation
 	reproduce repro.Maker // for the finding that is being explained
@@ -37,6 +38,8 @@ func (x *exhibits) SetOutput(output string) { x.output = output }
 
 func (x *exhibits) Reproduce(maker repro.Maker) { x.reproduce = maker }
 
+func (x *exhibits) LeaveToOthers(headline string) { x.leftToOthers = headline }
+
 func (x *exhibits) Attach(headline string, program *Repro) {
 	if x.repros == nil {
 		x.repros = map[string]*Repro{}
@@ -47,6 +50,7 @@ func (x *exhibits) Attach(headline string, program *Repro) {
 // addTo puts the exhibits into the result of their attempt.
 func (x *exhibits) addTo(res *CaseResult) {
 	res.Timeline, res.Sweeps, res.Minimal, res.Repros, res.Played = x.timeline, x.sweeps, x.minimal, x.repros, x.played
+	res.LeftToOthers = x.leftToOthers
 	if res.Verdict.Decided() {
 		res.Support = x.support
 	}

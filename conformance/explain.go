@@ -40,6 +40,7 @@ type origin struct {
 	Instance
 	explain func(*T, Finding) Explanation
 	crash   *crash.Report // of its testee or adapter
+	late    *lateWait     // nil: it does not listen on
 }
 
 func originOf(res CaseResult) origin {

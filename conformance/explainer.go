@@ -28,6 +28,12 @@ func (x *explainer) explained(ctx context.Context, res CaseResult) CaseResult {
 	if !explainable(res) || x.health.HangsForGood() {
 		return res
 	}
+	// Where the target can be restarted, an experiment may be meant to hang it.
+	if x.cfg.Revive == nil {
+		var done func()
+		ctx, done = x.health.WhileAnswering(ctx)
+		defer done()
+	}
 	from := originOf(res)
 	c := *from.Case
 	c.Explores = true // for its longer deadline

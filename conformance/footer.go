@@ -33,7 +33,7 @@ func (r *recorder) finish(ctx context.Context, remains string, output []string, 
 	if r.health.WearsOut() && !r.health.WearIsDefect() && r.health.Dead() != r.health.Wear() {
 		f.Wear = r.health.Wear() + "; Assay restarted it ahead of that"
 	}
-	if ctx.Err() != nil {
+	if isInterrupted(ctx) {
 		f.Stopped, f.Exit = "interrupted", ExitInconclusive
 	} else if f.Stopped != "" && !r.quotes(output) {
 		f.Output = output

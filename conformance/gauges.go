@@ -104,9 +104,13 @@ func (e *environment) readInitialGauges(ctx context.Context) (err error) {
 }
 
 // spare returns the time that a campaign has for the first rounds of the group leak; 0 in any other run.
-func (cfg Config) spare(since time.Time) time.Duration {
-	if cfg.For == 0 {
+func (e *environment) spare() time.Duration {
+	if e.cfg.For == 0 {
 		return 0
 	}
-	return max(cfg.For/20, (cfg.For-time.Since(since))/2)
+	spare := max(e.cfg.For/20, (e.cfg.For-time.Since(e.started))/2)
+	if end := e.bound().Shrinking; !end.IsZero() {
+		return max(time.Millisecond, min(spare, time.Until(end)/2)) // growth that shows there has to be confirmed
+	}
+	return spare
 }

@@ -18,6 +18,8 @@ type pace struct {
 	stalls   *stall.Detector
 
 	unrepeatable bool
+	trialsListen atomic.Bool
+	listened     atomic.Bool                // the case has waited for the late answer of a trial
 	arrives      func(context.Context) bool // nil: no answer is overdue
 	unanswered   atomic.Bool
 }
@@ -40,6 +42,18 @@ func (p *pace) Rest() {
 func (p *pace) Unanswered() { p.unanswered.Store(true) }
 
 func (p *pace) Overdue(arrives func(context.Context) bool) { p.arrives = arrives }
+
+func (p *pace) ListenAfterTrials() (stop func()) {
+	p.trialsListen.Store(true)
+	return func() { p.trialsListen.Store(false) }
+}
+
+func (p *pace) Lost(ctx context.Context, trial CaseResult) bool {
+	if trial.Listening {
+		p.listened.Store(true)
+	}
+	return originOf(trial).late.isLost(ctx)
+}
 
 func (p *pace) Stalled(since time.Time) time.Duration { return p.stalls.Since(since) }
 

@@ -28,6 +28,8 @@ func (p *player) attempt(ctx context.Context, a attempt) (CaseResult, *FaultErro
 	defer p.health.Use(ctx)()
 	defer p.markRunning(a.in.ID())()
 	end := p.health.Suspects.Begin(a.in.ID())
+	ctx, done := p.health.WhileAnswering(ctx)
+	defer done()
 	res, fault := p.play(ctx, a)
 	end(outcomeOf(res))
 	p.noteFault(fault)
@@ -109,6 +111,8 @@ func (p *player) cleanUp(ctx context.Context, probed bool) (remains string) {
 		return ""
 	}
 	in := Instance{Case: &Case{ID: p.suite.Name + "/cleanup", Run: func(ctx context.Context, t *T) { remains = p.suite.Cleanup(ctx, t) }}}
-	p.performAside(context.WithoutCancel(ctx), in, p.timing)
+	ctx, cancel := endingAt(context.WithoutCancel(ctx), p.bound().Run)
+	defer cancel()
+	p.performAside(ctx, in, p.timing)
 	return clip(p.masker.Text(remains))
 }

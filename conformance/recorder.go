@@ -120,7 +120,6 @@ func lawTexts(laws []spec.Law) (texts []LawText) {
 
 // record counts and writes one final result.
 func (r *recorder) record(res CaseResult) {
-	res.Origin = nil // it holds on to all that the case read
 	if res.Unfinished && r.tooLateToBegin() {
 		res.Reason = errTimeLimit.Error()
 	}
@@ -128,6 +127,8 @@ func (r *recorder) record(res CaseResult) {
 		res.Verdict, res.BlockedBy, res.OutOfTime = Blocked, r.processID(liveness.WearsOutName), false
 		res.Reason = res.BlockedBy + ": " + res.Reason
 	}
+	res.BarsBaseline = res.Verdict == Inconclusive && res.Unanswered && r.cfg.For == 0 && !r.isListed(res.ID)
+	res.Origin = nil // it holds on to all that the case read
 	res.InWatch = r.watch != nil
 	res.Command = r.cfg.commandLine(Selection{Only: []string{campaign.WithoutRound(res.ID)}})
 	if res.InWatch || res.OfRun || len(r.cases.all) == 1 && r.cases.all[0].Case.Lasts > 0 {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"fmt"
 	"time"
 
 	"github.com/assay/assay/conformance/internal/campaign"
@@ -22,7 +23,7 @@ type rounds struct {
 
 func (r *runner) campaign(ctx context.Context, generators []plan.Generator) {
 	cfg := campaign.Config{
-		For: r.cfg.For, Parallel: r.cfg.Parallel, Patience: r.timing.Case, Corpus: r.corpus, Coverage: &r.coverage, Health: &r.health,
+		For: r.cfg.For, Bound: r.bound(), Parallel: r.cfg.Parallel, Patience: r.timing.Case, Corpus: r.corpus, Coverage: &r.coverage, Health: &r.health,
 		BlameCrashes: r.suite.Death != "", Reported: &r.reported, Independent: r.suite.Clients,
 	}
 	if r.cfg.Out != "" {
@@ -51,6 +52,9 @@ func (r rounds) instance(round campaign.Round) Instance {
 func (r rounds) Attempt(ctx context.Context, round campaign.Round, n int) (CaseResult, bool) {
 	res, fault := r.player.attempt(ctx, attempt{in: r.instance(round), number: n})
 	r.unexplained.add(round.Generator, res.Notes)
+	if res.Unfinished && context.Cause(ctx) == errTimeLimit {
+		r.health.Stop(fmt.Sprintf("%s had not ended %v after the time for the search", campaign.WithoutRound(res.ID), r.bound().Overtime))
+	}
 	return res, fault == nil
 }
 

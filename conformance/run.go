@@ -62,6 +62,8 @@ func Run(ctx context.Context, suite *Suite, cfg Config) (*Result, error) {
 		return nil, err
 	}
 	defer closeResult()
+	ctx, cancel := endingAt(ctx, r.bound().Run)
+	defer cancel()
 	failed, probed := r.probe(ctx)
 	r.recorder.header(ctx, probed)
 	if probed {
@@ -111,6 +113,7 @@ func (r *runner) judge(ctx context.Context) {
 	}
 	limited, cancel := r.limited(ctx)
 	defer cancel()
+	defer r.health.WatchSilences(limited)()
 	d := &driver{runner: r, instances: r.cases.all, record: r.recorder.record}
 	d.drive(limited, schedule.New(r.scheduleRules(), r.scheduleCases(r.cases.all...), plan.Phases(cases, options)), d.perform)
 }

@@ -27,6 +27,8 @@ func (s *server) Meter() *gauge.Meter { return s.env.meter }
 
 func (s *server) Restarts() int { return s.env.health.Restarts() }
 
+func (s *server) Overdue() { s.env.health.Overdue() }
+
 func (s *server) Restart() bool { return s.env.restart != nil && s.env.restart() }
 
 func (s *server) MaskOutput(hide func(string) string) { s.env.maskOutput = hide }

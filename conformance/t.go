@@ -11,6 +11,7 @@ import (
 	"github.com/assay/assay/conformance/internal/transcript"
 
 	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/confirm"
 )
 
 // T is passed to a case to reach the target and report findings. Every wait has a deadline, traffic is recorded in the transcript, and
@@ -45,7 +46,7 @@ func newT(ctx context.Context, env *environment, a attempt) *T {
 	}
 	t := &T{
 		env: env, inst: inst, attempt: a.number, serial: env.made.Add(1), record: transcript.New(), rand: rand.New(source),
-		pace:   pace{timing: a.timing, patience: a.patience, listens: a.listens && !inst.Case.Alone, stalls: env.stalls},
+		pace:   pace{timing: a.timing, patience: a.patience, listens: a.listens, stalls: env.stalls},
 		found:  findings{verdict: Pass},
 		shown:  exhibits{laws: env.laws, masker: env.masker},
 		server: server{env: env},
@@ -54,12 +55,12 @@ func newT(ctx context.Context, env *environment, a attempt) *T {
 	if !inst.Case.Explores && !inst.Case.Alone {
 		t.pace.rest = a.rest
 	}
-	expected := env.cfg.Accept || env.cfg.replay != nil || env.cfg.Baseline.Holds(inst.ID()) || env.isListed(inst)
+	expected := env.cfg.Accept || env.cfg.replay != nil || env.cfg.Baseline.Holds(inst.ID()) || env.isListed(inst.ID())
 	ctx = casecontext.With(ctx, casecontext.Case{ID: inst.ID(), Laws: inst.Case.Laws, Monitored: inst.Case.Monitored, Expected: expected})
-	ctx = casecontext.With(ctx, casecontext.Limits{AllowRemote: env.cfg.AllowRemote, TimeLimit: env.cfg.TimeLimit, Spare: env.cfg.spare(env.started)})
+	ctx = casecontext.With(ctx, casecontext.Limits{AllowRemote: env.cfg.AllowRemote, TimeLimit: env.cfg.TimeLimit, Spare: env.spare()})
 	ctx = casecontext.With(ctx, casecontext.Search{
 		Coverage: &env.coverage, Corpus: env.corpus, Shared: &env.shared, Until: t.until(), End: inst.Case.end, Earlier: inst.Case.earlier,
-		Listed: env.listed, Words: env.dictionary, Parallel: env.cfg.Parallel,
+		Bound: env.bound(), Listed: env.listed, Words: env.dictionary, Parallel: env.cfg.Parallel,
 	})
 	ctx = casecontext.With[casecontext.Pace](ctx, &t.pace)
 	ctx = casecontext.With[casecontext.Connections](ctx, &t.connections)
@@ -101,6 +102,9 @@ func (t *T) Timing() Timing { return t.pace.timing }
 // Deadline returns the time limit of the whole case.
 func (t *T) Deadline() time.Duration {
 	more := t.inst.Case.Lasts + t.inst.Case.Waits
+	if t.pace.listened.Load() {
+		more += confirm.ForSlowMachine.Of(t.env.timing).Reply
+	}
 	if t.inst.Case.Explores {
 		return ExploreFactor*t.pace.timing.Case + more
 	}

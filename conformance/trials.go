@@ -9,9 +9,13 @@ import (
 // trials are what the trials of an attempt leave to its own result.
 type trials struct {
 	fault    atomic.Pointer[FaultError]
+	late     lateWaits
 	timedOut atomic.Bool              // a doubt of the case is then put down to that
 	output   atomic.Pointer[[]string] // of a process that kept one from being judged
 }
+
+// maxListeningTrials bounds the connections that stay open, on a target that fails many trials.
+const maxListeningTrials = 4
 
 // Try runs a trial: it calls run with a new T and returns the result, without affecting the case's own. It calls run again if this
 // process has stood still meanwhile. It is safe for concurrent use.
@@ -34,7 +38,9 @@ func (t *T) try(ctx context.Context, in Instance) CaseResult {
 	t.children.turn.Started() // the trial may have to wait for it
 	c := *in.Case
 	c.earlier, in.Case = t.inst.Case.earlier, &c
-	res, fault := t.env.play(ctx, attempt{in: in, timing: t.pace.timing, patience: t.pace.patience, number: t.attempt})
+	listens := t.pace.trialsListen.Load() && !t.pace.Patient() && t.trials.late.count() < maxListeningTrials
+	res, fault := t.env.play(ctx, attempt{in: in, timing: t.pace.timing, patience: t.pace.patience, number: t.attempt, listens: listens})
+	t.trials.late.add(res)
 	if fault != nil {
 		t.trials.fault.Store(fault)
 	}

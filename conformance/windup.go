@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/assay/assay/conformance/internal/confirm"
 	"github.com/assay/assay/conformance/internal/evidence"
 	"github.com/assay/assay/conformance/internal/plan"
 	"github.com/assay/assay/conformance/internal/schedule"
@@ -72,6 +73,21 @@ func (r *runner) recordUnblamed() {
 	}
 }
 
+// doubtUnreported takes back the verdicts of the cases that have left a defect to others, if none of those has found one. A baseline
+// with entries may list it for a case that has not run.
+func (r *runner) doubtUnreported() {
+	cases := slices.Clone(r.recorder.result.Cases)
+	if b := r.cfg.Baseline; r.cfg.For > 0 || slices.ContainsFunc(cases, confirm.Accuses) || b != nil && len(b.Entries) > 0 {
+		return
+	}
+	for _, res := range cases {
+		if res.LeftToOthers != "" && !res.Verdict.Deviation() {
+			res.Verdict, res.Reason, res.Unanswered = Inconclusive, "it has met a defect that no other case reports: "+res.LeftToOthers, true
+			r.recorder.amend(res)
+		}
+	}
+}
+
 // finish checks the target a last time, and completes the result.
 func (r *runner) finish(ctx context.Context, remains string) (*Result, error) {
 	// Where no case can be blamed for a death, none may have noticed it. A client is started anew for each case.
@@ -82,5 +98,6 @@ func (r *runner) finish(ctx context.Context, remains string) (*Result, error) {
 	}
 	r.health.CheckAtEnd(ctx)
 	r.recordUnblamed()
+	r.doubtUnreported()
 	return r.recorder.finish(ctx, remains, r.target.keptOutput(), r.player.faults)
 }

@@ -15,8 +15,8 @@ func (r *Result) UnfitForBaseline() string {
 	case !slices.ContainsFunc(r.Cases, func(c CaseResult) bool { return c.Verdict.Decided() }) && len(r.Header.Selection) == 0:
 		return "the run decided nothing"
 	}
-	if i := slices.IndexFunc(r.Cases, func(c CaseResult) bool { return c.LostAnswer }); i >= 0 {
-		return r.Cases[i].ID + " is undecided: " + r.Cases[i].Reason
+	if i := slices.IndexFunc(r.Cases, func(c CaseResult) bool { return c.BarsBaseline }); i >= 0 {
+		return r.Cases[i].ID + " is undecided (" + r.Cases[i].Reason + "); leave it out with --skip if it stays so"
 	}
 	return ""
 }

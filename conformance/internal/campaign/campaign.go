@@ -15,6 +15,7 @@ import (
 type Config struct {
 	Generators []Generator
 	For        time.Duration
+	Bound      Bound
 	Parallel   int
 	// Patience bounds the shrinking of a crash and the time between two cleanups.
 	Patience time.Duration
@@ -108,10 +109,11 @@ const wholeRounds = time.Second
 
 // end returns when the search is over. Time that goes to findings does not count, up to a limit: a target may crash in every round.
 func (c *campaign[R]) end() time.Time {
+	most := max(c.For, 4*c.Patience)
 	if len(c.Health.Crashes.All()) > 0 {
-		return c.Coverage.after(c.For, c.opening+c.For/2)
+		most = c.For / 2
 	}
-	return c.Coverage.after(c.For, c.opening+max(c.For, 4*c.Patience))
+	return Earlier(c.Coverage.after(c.For, c.opening+most), c.Bound.Search)
 }
 
 // playInStep plays one round of every generator at a time, and checks the target's health after each. Those that need the target to

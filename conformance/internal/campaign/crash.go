@@ -121,6 +121,9 @@ func (c *campaign[R]) awaitCrash(ctx context.Context) {
 func (c *campaign[R]) playEachAlone(ctx context.Context, rounds []*round[R]) (diedAgain bool) {
 	before := c.Health.Restarts()
 	for _, o := range rounds {
+		if c.Bound.isLate() {
+			break
+		}
 		if o.of.Endless {
 			// Its round would not come as far a second time.
 			o.Steps = c.runner.Describe(o.res).CrashSteps()
@@ -153,7 +156,7 @@ func (c *campaign[R]) shrinkCrash(ctx context.Context, o *round[R], key string, 
 		return false
 	}
 	if least != nil {
-		shrink.Minimise(least, time.Now().Add(min(c.Patience, c.Health.Triggers.Left(key))), kills)
+		shrink.Minimise(least, Earlier(time.Now().Add(min(c.Patience, c.Health.Triggers.Left(key))), c.Bound.Shrinking), kills)
 	}
 	// The last try may still take effect, and must not be blamed on the next round.
 	if alive, why := c.Health.Survives(ctx, c.Health.Suspects.Settled()); !alive {

@@ -10,6 +10,7 @@ import (
 	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/conformance/internal/repro"
 	"github.com/assay/assay/conformance/internal/transport"
+	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/spec"
 )
 
@@ -68,6 +69,10 @@ type Pace interface {
 	// arrives reads on, and reports whether the answer has come after all, or can no longer be told from a loss. If it reports false, no
 	// repeat makes the case pass. It must not use the case's T. A later call replaces an earlier one.
 	Overdue(arrives func(context.Context) bool)
+	// ListenAfterTrials has the first few trials that are overdue go on listening, among those that begin before stop is called.
+	ListenAfterTrials() (stop func())
+	// Lost waits for the overdue answer of such a trial, and reports whether it has stayed away, so that no pause explains the trial.
+	Lost(ctx context.Context, trial result.CaseResult) bool
 	// Stalled returns the longest time for which this process has stood still since then.
 	Stalled(since time.Time) time.Duration
 	// Unrepeatable keeps a stall from voiding the attempt or trial, whose function cannot be called twice or sees to stalls itself.
@@ -104,6 +109,8 @@ type Evidence interface {
 	// Reproduce, called while a finding is explained, offers the way to a program that shows it. The runner takes it up if it writes a
 	// report and has no program for that headline yet.
 	Reproduce(repro.Maker)
+	// LeaveToOthers says that the case has seen a defect which it is not about. It is undecided if the run ends without any defect.
+	LeaveToOthers(headline string)
 	// Attach gives the findings with a headline the program that shows them, for a case that has found it by itself.
 	Attach(headline string, program *repro.Repro)
 }

@@ -24,6 +24,8 @@ type Search struct {
 	Until time.Time
 	// End is when a campaign that has an Until is over, so that a session which is still under way is not worth the wait.
 	End time.Time
+	// Bound has the latest times of a campaign.
+	Bound campaign.Bound
 	// Earlier is set for the cases that come last.
 	Earlier Earlier
 	// Listed reports whether the baseline of a campaign excuses a finding, whatever it turns out to need.
@@ -39,7 +41,7 @@ func (s Search) ShrinkUntil(f result.Finding, usually time.Duration) time.Time {
 	if !s.Until.IsZero() && s.Listed(f) {
 		usually = min(usually/2, time.Until(s.End))
 	}
-	return time.Now().Add(usually)
+	return campaign.Earlier(time.Now().Add(usually), s.Bound.Shrinking)
 }
 
 // TooLateFor reports whether a finding is listed, and the search is over.

@@ -18,6 +18,9 @@ type Server interface {
 	// Survival is called before the experiments of an explanation, and survived after them. survived reports whether the same process
 	// still answers, and restarts a dead one. If Assay cannot restart the target, it always reports true.
 	Survival() (survived func() bool)
+	// Overdue says that an answer has not come by its deadline. The runner then checks the target's health beside the running cases, and
+	// ends them if it has stopped answering. It is for a suite whose health check disturbs no case.
+	Overdue()
 	// Restart brings back a target that has died, and reports whether it has done so. Only a probe may call it.
 	Restart() bool
 	// MaskOutput has the target's output pass through hide too, for secrets that the suite learns as it runs. Only a probe may call it.

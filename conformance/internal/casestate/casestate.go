@@ -17,12 +17,14 @@ type State struct {
 	CutShort       bool     // it has failed, and ran out of time before its last check
 	Unanswered     bool     // it is undecided because an answer did not come by its deadline
 	Listening      bool     // its connections stay open for that answer
-	LostAnswer     bool     // that answer has never come, although the repeats got theirs
+	BarsBaseline   bool     // it is undecided for a silence that no pause explains, and no baseline lists that
 	Intermittent   bool     // its finding did not come again, and no deadline explains that
 	NeedsTime      bool     // it showed only with longer deadlines, and so has to be confirmed with them
 	WornOut        bool     // it is a generator whose sessions worked only at first
 	Denied         bool     // a connection, since the target would have worn out
 	OfRun          bool     // it is no case of the suite, so that only the whole run repeats it
+
+	LeftToOthers string // the headline of a defect that it has seen, and that other cases are to report
 
 	Provisional bool          // it may yet be dropped
 	Clocked     time.Time     // when it began, if a stall since then voids it

@@ -19,6 +19,14 @@ func FirstDeviation(res result.CaseResult) (f result.Finding, found bool) {
 	return res.Findings[i], true
 }
 
+// IsCertain reports whether a finding is about what has arrived, so that it is wrong at any speed of the target or of Assay.
+func IsCertain(f result.Finding) bool {
+	return !f.Timed && slices.Contains([]result.SymptomKind{
+		result.SymptomChanged, result.SymptomTrimmed, result.SymptomCutAtNUL, result.SymptomEscapedTwice, result.SymptomNotEscaped,
+		result.SymptomRecoded, result.SymptomWrongLength, result.SymptomMalformed, result.SymptomDuplicate, result.SymptomReordered,
+	}, f.Kind)
+}
+
 // Shows reports whether a result has the finding that an earlier attempt began with.
 func Shows(res, earlier result.CaseResult) bool {
 	first, found := FirstDeviation(earlier)

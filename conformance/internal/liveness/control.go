@@ -38,6 +38,7 @@ func (m *Monitor) Started() {
 	m.life.answered.Store(false)
 	m.wear.opened.Store(0)
 	m.Heard()
+	m.silence.forget()
 }
 
 // Answered notes that the present process has passed a probe or a health check.

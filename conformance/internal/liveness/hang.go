@@ -52,10 +52,11 @@ func (m *Monitor) silentSince(asked time.Time) time.Time {
 // Doubt notes that a connection of a case has got no answer at all.
 func (m *Monitor) Doubt() { m.hang.doubt.Store(true) }
 
-// mayHang reports whether a hang of the present process could be proven in the time that ctx leaves. One that has never answered may
-// still be starting.
-func (m *Monitor) mayHang(ctx context.Context) bool {
-	if deadline, limited := ctx.Deadline(); limited && time.Until(deadline) < (hangReplies+2*Patience)*m.Reply {
+// mayHang reports whether a hang of the present process, which has been silent since then, could be proven in the time that ctx leaves.
+// One that has never answered may still be starting.
+func (m *Monitor) mayHang(ctx context.Context, since time.Time) bool {
+	needed := max(hangReplies*m.Reply-time.Since(since), (leastHangChecks*Patience+1)*m.Reply)
+	if deadline, limited := ctx.Deadline(); limited && time.Until(deadline) < needed {
 		return false
 	}
 	return m.Unanswered != nil && m.life.answered.Load() && !m.WearsOut()
@@ -73,7 +74,7 @@ func (m *Monitor) hangs(ctx context.Context, asked time.Time, suspected bool) (h
 		return hangs && ctx.Err() == nil
 	}
 	if !suspected || m.Hang() == nil {
-		if !m.mayHang(ctx) {
+		if !m.mayHang(ctx, began) {
 			return false, ""
 		}
 		for range leastHangChecks {

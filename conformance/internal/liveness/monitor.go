@@ -59,6 +59,7 @@ type Monitor struct {
 	life       life
 	wear       wear
 	hang       hang
+	silence    silence
 }
 
 // A Defect is a way to die that experiments have shown, and that no case is to blame for.
@@ -99,7 +100,7 @@ func (m *Monitor) Answers(ctx context.Context) (alive bool, why string) {
 	if m.Ping == nil {
 		return true, ""
 	}
-	asked := time.Now()
+	asked := time.Now().Add(-m.silence.lasted(m.Reply))
 	defer func() {
 		if !alive {
 			m.life.ended(asked)
@@ -119,11 +120,11 @@ func (m *Monitor) Answers(ctx context.Context) (alive bool, why string) {
 	}
 	// After a pause a target is quick again, though it may have given up on the connection that has waited. One that has worn out
 	// stays slow, and nothing could be judged on it until it is restarted.
-	if ask(Patience, 3) && m.Restart == nil || ask(1, 4) || ask(1, 5) {
+	if !m.isLongSilent() && ask(Patience, 3) && m.Restart == nil || ask(1, 4) || ask(1, 5) {
 		return true, ""
 	}
 	// What has looked like a hang may have been a long pause.
-	if hangs, _ := m.hangs(ctx, asked, true); !hangs && (ctx.Err() != nil || m.Restart == nil && m.mayHang(ctx) && ask(1, 6)) {
+	if hangs, _ := m.hangs(ctx, asked, true); !hangs && (ctx.Err() != nil || m.Restart == nil && m.mayHang(ctx, asked) && ask(1, 6)) {
 		return true, ""
 	}
 	return false, why
@@ -188,11 +189,16 @@ func (m *Monitor) check(ctx context.Context) bool {
 func (m *Monitor) CheckAtEnd(ctx context.Context) {
 	if m.Suspects.Settling > 0 && m.Going(ctx) {
 		if alive, why := m.Survives(ctx, m.Suspects.Settled()); !alive {
-			// A crash or a hang gets a result of its own, and has kept no case from being judged.
-			if _, report := m.Crashes.Collect(m.Suspects.IDs()); report == nil && !m.hang.present.Load() || !m.NamesSuspects {
+			// A crash or a hang gets a result of its own, and has kept no case from being judged. Without restarts, though, a baseline
+			// could excuse the hang only if it always came after the last case.
+			excusable := m.hang.present.Load() && m.Restart != nil
+			if _, report := m.Crashes.Collect(m.Suspects.IDs()); report == nil && !excusable || !m.NamesSuspects {
 				m.Stop(m.Unconfirmed(why))
 			}
 		}
+	}
+	if m.Dead() == "" && ctx.Err() != nil && m.latestCheckWaited() {
+		m.Stop(m.Unconfirmed("its last health check was left waiting"))
 	}
 	if m.Dead() == "" && !m.Blamed.Load() {
 		m.Stop(m.undecided)

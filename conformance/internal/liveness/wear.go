@@ -93,7 +93,11 @@ func (m *Monitor) ping(ctx context.Context, scale float64, attempt int) (alive b
 		m.wear.inUse.Lock()
 		defer m.wear.inUse.Unlock()
 	}
-	return m.Ping(ctx, scale, attempt)
+	began, end := time.Now(), m.silence.check(m.Reply)
+	alive, why = m.Ping(ctx, scale, attempt)
+	// A check that was cut short shows nothing new.
+	end(!alive && (time.Since(began) >= m.Reply || ctx.Err() != nil && m.latestCheckWaited()))
+	return alive, why
 }
 
 // WearsOutName is the name of the [Defect] of a target that wears out.

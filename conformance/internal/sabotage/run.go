@@ -3,6 +3,7 @@ package sabotage
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"sync"
 	"testing"
@@ -18,18 +19,21 @@ import (
 type Run struct {
 	*conformance.Result
 	Fault Fault
-	Took  time.Duration
+	// Took is the time of the whole run, and Lasted that from the beginning of the fault on.
+	Took, Lasted time.Duration
 
 	accept     bool
 	tookEffect bool
 	// missed has, by case, a unit that was spoiled while an attempt of that case was waiting.
 	missed map[string]Unit
+	// longest has the time of the longest attempt of each case.
+	longest map[string]time.Duration
 }
 
 // Run runs a suite, in a test under [virtual.Test], on a target that is reached through the saboteur.
 func (s *Saboteur) Run(t testing.TB, suite *conformance.Suite, cfg conformance.Config) *Run {
 	t.Helper()
-	run := &Run{Fault: s.fault, accept: cfg.Accept, missed: map[string]Unit{}}
+	run := &Run{Fault: s.fault, accept: cfg.Accept, missed: map[string]Unit{}, longest: map[string]time.Duration{}}
 	ctx := virtual.Context(t)
 	ctx = network.With(ctx, notingNetwork{network.From(ctx), &s.dialled})
 	// A run that would never end has to fail the test, and not hang it.
@@ -41,6 +45,9 @@ func (s *Saboteur) Run(t testing.TB, suite *conformance.Suite, cfg conformance.C
 		t.Fatalf("%v: %v", s.fault, err)
 	}
 	run.Result, run.Took, run.tookEffect = res, time.Since(began), s.TookEffect()
+	if s.hasBegun() {
+		run.Lasted = time.Since(s.began)
+	}
 	return run
 }
 
@@ -58,16 +65,23 @@ func (r *Run) following(suite *conformance.Suite) *conformance.Suite {
 		if casecontext.Within(ctx) {
 			return share(ctx, caps, c, start) // a trial
 		}
-		a := &attempt{}
+		a, began := &attempt{}, time.Now()
 		res := share(withAttempt(ctx, func() *attempt { return a }), caps, c, start)
+		mu.Lock()
+		defer mu.Unlock()
+		r.longest[res.ID] = max(r.longest[res.ID], time.Since(began))
 		if unit, found := a.missed(); found {
-			mu.Lock()
-			defer mu.Unlock()
 			r.missed[res.ID] = unit
 		}
 		return res
 	}
 	return &followed
+}
+
+// OnlyAwaited is for a suite whose cases get frames that they are not about. It forgives a case a unit unless it has taken at least
+// wait longer than in the calm run.
+func (r *Run) OnlyAwaited(calm *Run, wait time.Duration) {
+	maps.DeleteFunc(r.missed, func(id string, _ Unit) bool { return r.longest[id] < calm.longest[id]+wait })
 }
 
 // Check fails the test for each breach of the rules. calm is the same run without a fault, and bound is how long this one may take.
@@ -89,7 +103,7 @@ func (r *Run) Breaches(calm *Run, bound time.Duration) (breaches []string) {
 	writesBaseline := r.accept && r.UnfitForBaseline() == ""
 	switch {
 	case !matters:
-	case !r.accept && r.Footer.Exit == conformance.ExitHeld:
+	case !r.accept && r.Footer.Exit == conformance.ExitHeld && r.Footer.Counts[conformance.Lax] == 0:
 		add("the run exits with 0")
 	case writesBaseline && r.Fault.Kind.isTotal():
 		add("a baseline is written of a target that has stopped working")
@@ -97,10 +111,10 @@ func (r *Run) Breaches(calm *Run, bound time.Duration) (breaches []string) {
 		add("a baseline is written that lists no finding")
 	}
 	for _, c := range r.Cases {
-		if unit, spoiled := r.missed[c.ID]; spoiled && (c.Verdict == conformance.Pass || c.Verdict == conformance.Info) {
+		if unit, spoiled := r.missed[c.ID]; spoiled && (c.Verdict == conformance.Pass || c.Verdict == conformance.Info) && !r.losesOften() {
 			add("%s is %s without having got %q", c.ID, c.Verdict, unit.Bytes[:min(len(unit.Bytes), 120)])
 		}
-		if c.Verdict == conformance.Unsupported && !c.Applies && calm.decides(c.ID) {
+		if c.Verdict == conformance.Unsupported && !c.Applies && calm.decides(c.ID) && !r.losesOften() {
 			add("%s is unsupported, although the target has what it needs: %s", c.ID, c.Reason)
 		}
 		for _, f := range c.Findings {
@@ -111,6 +125,9 @@ func (r *Run) Breaches(calm *Run, bound time.Duration) (breaches []string) {
 	}
 	return breaches
 }
+
+// losesOften reports whether the same message may be lost in every repeat. Nothing tells that from a target's choice not to deliver it.
+func (r *Run) losesOften() bool { return r.Fault.Kind == Drop && r.Fault.Every <= 20 }
 
 func hasFinding(c conformance.CaseResult) bool {
 	return c.Verdict.Deviation() && slices.ContainsFunc(c.Findings, func(f conformance.Finding) bool { return f.Verdict.Deviation() })

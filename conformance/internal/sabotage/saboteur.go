@@ -50,6 +50,7 @@ type Saboteur struct {
 	dialled dialled
 
 	mu       sync.Mutex
+	began    time.Time
 	units    int
 	messages int // since the fault has begun
 	spoiled  int
@@ -80,6 +81,7 @@ func (s *Saboteur) spoils(role Role, frozen bool) (spoils bool) {
 		return frozen || s.hasBegun() && s.fault.Kind.isTotal()
 	}
 	if s.units++; s.units == s.fault.From {
+		s.began = time.Now()
 		close(s.begun)
 	}
 	switch {

@@ -97,9 +97,10 @@ func (m *Machine) played(j *job, e Played) {
 }
 
 // mayBeOfDeath reports whether a result stands only if the target is alive after it. A case that expects the target to close a
-// connection also passes if the target has just died.
+// connection also passes if the target has just died, and a dead target lacks every feature.
 func (m *Machine) mayBeOfDeath(res result.CaseResult) bool {
-	return m.rules.Blames && (confirm.Suspicious(res) || res.ClosedByTarget && m.rules.DiesLate) || res.Attempts > 1 && confirm.Silent(res)
+	absence := res.Verdict == result.Unsupported || res.Unanswered
+	return m.rules.Blames && (confirm.Suspicious(res) || (absence || res.ClosedByTarget) && m.rules.DiesLate) || res.Attempts > 1 && confirm.Silent(res)
 }
 
 // mayHaveKilled reports whether the attempt of a job that runs alone is followed by a check.

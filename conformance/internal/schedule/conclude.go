@@ -24,7 +24,7 @@ func (m *Machine) conclude(j *job, res result.CaseResult) {
 	j.final = res
 	if j.seen.mayHideLoss(res) {
 		m.rest(j)
-		m.order(j, listening, Listen{})
+		m.order(j, listening, Listen{Missed: *j.seen.missed})
 		return
 	}
 	if j.company == alone {

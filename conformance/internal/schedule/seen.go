@@ -40,7 +40,7 @@ func (m *Machine) listened(j *job, lost bool) {
 	j.seen.missed = nil
 	if lost {
 		res = confirm.Keeping(res, missed, "an answer never came, and the repeats got theirs: ")
-		res.LostAnswer = res.Verdict == result.Inconclusive
+		res.Unanswered = true
 	}
 	m.conclude(j, res)
 }

@@ -129,7 +129,7 @@ type Death struct {
 }
 
 // Listen waits for the answer that an attempt is still listening for. [Listened] answers it.
-type Listen struct{}
+type Listen struct{ Missed result.CaseResult }
 
 // Listened says whether that answer has stayed away for longer than a pause lasts, on a connection that is still open.
 type Listened struct{ Lost bool }

@@ -137,6 +137,7 @@ func (s *search) playRound() []outcome {
 		count = s.t.Sessions(100 * inputsPerRound)
 		defer time.AfterFunc(max(time.Until(s.shared.End), s.t.Timing().Reply/2), cancel).Stop()
 	}
+	defer casecontext.PaceOf(ctx).ListenAfterTrials()()
 	var (
 		wg       sync.WaitGroup
 		outcomes []*outcome

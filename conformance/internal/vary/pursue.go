@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/confirm"
 	"github.com/assay/assay/conformance/internal/triage"
 )
 
@@ -66,7 +68,7 @@ func (s *search) pursue(o outcome) (reported bool) {
 	release(found.Needs, explained)
 	if !explained {
 		s.retire(o.ID) // what it finds comes and goes
-		return false
+		return found.Shows != triage.Always && s.reportUnsteady(o, first)
 	}
 	least.Needs = slices.Concat(found.Conditions, least.Needs)
 	if found.Unfinished {
@@ -81,6 +83,20 @@ func (s *search) pursue(o outcome) (reported bool) {
 		return false
 	}
 	s.report(least, finding)
+	return true
+}
+
+// reportUnsteady reports a finding that has not come in every repeat, unless a delay could explain it.
+func (s *search) reportUnsteady(o outcome, f conformance.Finding) (reported bool) {
+	o.Needs = triage.Select(nil, []triage.Need{{Family: "chance"}})
+	if named := s.conditioned(f, o.Needs); s.t.Reported(named.Law, named.Reason) || s.sample && triage.FoundEarlier(s.t, f, nil) {
+		return false
+	}
+	if ctx := s.t.Context(); !confirm.IsCertain(f) && !casecontext.PaceOf(ctx).Lost(ctx, o.CaseResult) {
+		return false
+	}
+	f.Timed = false // no repeat may put it down to a pause
+	s.report(o, f)
 	return true
 }
 

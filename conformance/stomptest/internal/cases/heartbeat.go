@@ -132,6 +132,7 @@ func heartBeatCases() []conformance.Case {
 				lived := at.Sub(from)
 				switch {
 				case ending == conformance.Open:
+					p.Barrier() // a connection that stands still stays open too
 					s.Note("silent client", "kept for over %.1f intervals", float64(time.Since(from))/float64(n))
 				case lived < n-n/10:
 					s.Stopped(conformance.Break{

@@ -34,7 +34,8 @@ func Responds(_ context.Context, t *conformance.T) {
 	}
 	// Without an ACK the subscription takes nothing away.
 	subscriber.Send(wire.NewFrame("SUBSCRIBE", "id", "responds", "destination", s.SyncSink(), "ack", "client", "receipt", "responds"))
-	if sender.Barrier().Timed && subscriber.Await(wire.AnyFrame, s.Timing().Quiet).Timed {
+	answersSubscribe := func(f *wire.Frame) bool { return f.Command == "MESSAGE" || f.Get("receipt-id") == "responds" }
+	if sender.Barrier().Timed && subscriber.Await(answersSubscribe, s.Timing().Quiet).Timed {
 		s.Inconclusive("it opens sessions, and answers neither SEND nor SUBSCRIBE")
 	}
 }

@@ -46,4 +46,9 @@ func (s *T) doubtSilence() {
 		casecontext.PaceOf(s.Context()).Unanswered()
 		s.Inconclusive("a connection gave no receipt within %v, so what did not arrive on it may only be late", s.Timing().Reply)
 	}
+	// A session that has fallen silent has not accepted an invalid frame, and has not refused it either.
+	if s.LeftUnconfirmed() && s.Verdict() == conformance.Pass && !s.Generated {
+		casecontext.PaceOf(s.Context()).Unanswered()
+		s.Inconclusive("a frame got no RECEIPT and no ERROR within %v, and its connection stayed open", s.Timing().Reply)
+	}
 }

@@ -38,7 +38,10 @@ const mostSilences, mostOutages = 3, 3
 const BrokerDown = "the broker was down when the setting was tried"
 
 // Unanswered is why a setting is not used on a broker that may only have been slow.
-const Unanswered = "the broker gives no answer to it"
+const Unanswered = "the broker neither confirms nor refuses a frame"
+
+// Undelivered is why a setting is not used on a broker that has accepted it.
+const Undelivered = "the broker delivers nothing"
 
 type acceptanceKey struct{ version, setting string }
 
@@ -76,7 +79,8 @@ func WhyUnusable(s *wire.Client, version string, one scenario.Setting) string {
 	a := casecontext.Shared[acceptance](s.Context(), acceptanceKey{version, one.Text})
 	a.playing.Lock()
 	defer a.playing.Unlock()
-	if a.certain || a.silences > 0 && time.Since(a.tried) < 5*s.Profile().Timing().Reply {
+	recent := a.silences > 0 && time.Since(a.tried) < 5*s.Profile().Timing().Reply
+	if a.certain || recent && !casecontext.PaceOf(s.Context()).Patient() {
 		return a.why
 	}
 	try := func(play func(*wire.Client)) {
@@ -160,7 +164,7 @@ func tryAlone(s *wire.Client, one scenario.Setting) (why string, certain bool) {
 	case o.Frame == nil:
 		return "the broker refuses it: " + o.Objection(), true
 	case !delivered:
-		return "the broker delivers nothing with it", false
+		return Undelivered, false
 	}
 	return "", true
 }

@@ -113,7 +113,10 @@ func (x *search) playAtTheEnd() {
 	age := check.NewT(x.t).Age()
 	x.t.Note("age", "%s", describeAge(age))
 	var unjudged []string
-	for i, o := range x.playEach(sessions) {
+	stopListening := casecontext.PaceOf(x.t.Context()).ListenAfterTrials()
+	outcomes := x.playEach(sessions)
+	stopListening()
+	for i, o := range outcomes {
 		s := sessions[i]
 		want := agedFailure{Session: s.name, Age: age}
 		for _, f := range o.found {
@@ -124,6 +127,12 @@ func (x *search) playAtTheEnd() {
 		}
 		if want.Headlines != nil {
 			if x.failsAged(s, want) {
+				return
+			}
+			if f := o.found[0]; !triage.FoundEarlier(x.t, f, nil) && x.isCertain(f, o) {
+				x.t.Steps(want)
+				f.Timed = false // no repeat may put it down to a pause
+				x.t.Adopt(o.res, counterexample{Racy: true}.name(f))
 				return
 			}
 			x.t.Note("not in every play of "+s.name, "%s", strings.Join(want.Headlines, "; "))

@@ -179,7 +179,7 @@ func (d *dialogue) close() {
 	d.closeVisitors()
 	for c, p := range d.peers {
 		if p != nil {
-			p.Close()
+			p.CloseAtEnd()
 			p.TakeRefusal() // one that came behind a finding, or behind the end, belongs to no sequence
 			d.peers[c] = nil
 		}

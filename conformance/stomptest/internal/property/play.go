@@ -185,6 +185,11 @@ func (d *dialogue) report() {
 	if f == nil || d.s.SettingsMatter() != "" {
 		return
 	}
+	for _, p := range d.peers {
+		if p != nil && f.timed && !d.s.Hasty {
+			p.ExpectLate()
+		}
+	}
 	d.s.Step()
 	b := conformance.Break{Law: f.law, Reason: f.reason, Expected: f.expected, Seen: f.seen, Timed: f.timed, Symptom: f.symptom}
 	if f.loose {

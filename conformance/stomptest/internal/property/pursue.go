@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/confirm"
 	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/stomptest/internal/judge"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
@@ -103,10 +105,11 @@ func (x *search) failureOf(o outcome) *failure {
 
 // pursue shrinks the first failure of a session, and reports it unless it has turned out to be known or a delay.
 func (x *search) pursue(o outcome) (reported bool) {
+	seen := o
 	o = x.withoutNeedlessSettings(x.steadier(o))
 	if x.settings != nil && !sendsSettings(o.moves) {
 		if x.sample {
-			x.t.Note("shows without settings too", "%s", o.found[0].Base())
+			x.leaveToOthers("shows without settings too", o.found[0])
 			return false
 		}
 		// It is then like any failure of the other generators, which need not shrink it again.
@@ -131,9 +134,13 @@ func (x *search) pursue(o outcome) (reported bool) {
 	steady := learnt.Shows == triage.Always && !x.shared.TooLateFor(finding)
 	// An intermittent failure is dropped if it blames framing, which rests on a single control. One that never came again is dropped if a
 	// delay or a reused destination could explain it.
-	if learnt.Shows != triage.Always && (!f.Races || f.Evidence.ofFraming) || learnt.Shows == triage.Never && (f.Timed || o.reused) {
+	doubtful := learnt.Shows != triage.Always && (!f.Races || f.Evidence.ofFraming) || learnt.Shows == triage.Never && (f.Timed || o.reused)
+	if doubtful && (x.once || f.Evidence.ofFraming || !x.isCertain(finding, seen)) {
 		release(nil, false)
 		return false
+	}
+	if doubtful {
+		finding.Timed = false // no repeat may put it down to a pause
 	}
 	if x.once && len(learnt.Needs) == 0 {
 		// The same messages fail without a slow subscriber. Other generators find what that needs.
@@ -151,16 +158,16 @@ func (x *search) pursue(o outcome) (reported bool) {
 	}
 	release(needs, true)
 	var ofSettings []triage.Condition
-	if x.settings != nil && (x.sample || sendsSettings(f.Input)) {
+	if x.settings != nil && learnt.Shows != triage.Never && (x.sample || sendsSettings(f.Input)) {
 		if ofSettings = x.settingsNeeded(f, learnt); ofSettings == nil {
-			x.t.Note("not seen to need a setting", "%s", finding.Base())
+			x.leaveToOthers("not seen to need a setting", finding)
 			return false
 		}
 	}
 	if x.refusesInterpreted(f, steady) {
 		return false
 	}
-	found := counterexample{Moves: f.Input, Law: finding.Law, Base: finding.Base(), Racy: !steady, Timed: finding.Timed}
+	found := counterexample{Moves: f.Input, Law: finding.Law, Base: finding.Base(), Racy: !steady, Timed: f.Timed}
 	if steady {
 		found.Needs = x.conditionsOf(f, learnt, needs)
 	} else if learnt.Shows == triage.Sometimes {
@@ -184,6 +191,18 @@ func (x *search) pursue(o outcome) (reported bool) {
 	}
 	x.report(found, f.Evidence.res, finding)
 	return true
+}
+
+// leaveToOthers notes a failure that is not the subject of this case.
+func (x *search) leaveToOthers(why string, f conformance.Finding) {
+	x.t.Note(why, "%s", f.Base())
+	casecontext.EvidenceOf(x.t.Context()).LeaveToOthers(f.Base())
+}
+
+// isCertain reports whether a finding of a session stands by itself: neither a delay nor a reused destination can explain it.
+func (x *search) isCertain(f conformance.Finding, o outcome) bool {
+	ctx := x.t.Context()
+	return !o.reused && confirm.IsCertain(f) || f.Timed && casecontext.PaceOf(ctx).Lost(ctx, o.res)
 }
 
 // conditionsOf returns those of a steady failure that are worth naming.

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -23,6 +24,9 @@ func (d *dialogue) await(c int, id string, within time.Duration) bool {
 
 // extended returns the deadline of a wait. A target that is still sending frames gets more time, but not without end.
 func (d *dialogue) extended(began time.Time, within time.Duration) time.Time {
+	if time.Since(began) > d.s.Timing().Reply {
+		casecontext.ServerOf(d.s.Context()).Overdue()
+	}
 	if d.reads.Latest.After(began) {
 		// An answer may stand behind a whole queue that a slow target delivers.
 		delivering := time.Duration(min(len(d.judge.book.hands), 4*mostMessages)) * d.s.Timing().Quiet / 2

@@ -15,6 +15,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/confirm"
 	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/traits"
 )
@@ -43,6 +44,8 @@ type search struct {
 	early         map[string]int // why sessions ended early
 	recent        [][]move
 	failed        []outcome
+	unanswered    []outcome // that have missed an answer, and have no finding
+	silentSetting string    // that the target has neither served nor refused, and why
 	complete      bool      // every session that was planned has been played
 	pursuing      time.Time // since when
 }
@@ -133,6 +136,7 @@ func (x *search) explore() {
 	if x.whole {
 		x.shared.Coverage.Aim(x.possiblePairs().names()...)
 	}
+	defer casecontext.PaceOf(x.t.Context()).ListenAfterTrials()()
 	var wg sync.WaitGroup
 	reuses := !x.shared.Until.IsZero() && check.NewT(x.t).MakesUpNames()
 	running, unconnected := make(chan struct{}, width), 0
@@ -168,6 +172,9 @@ func (x *search) tally(o outcome, r *rand.Rand) {
 	if o.abandoned && len(o.found) == 0 {
 		x.recent = append(x.recent, o.moves) // it may still have crashed the target
 		return
+	}
+	if o.res.Listening && len(o.found) == 0 && confirm.Unsure(o.res) {
+		x.unanswered = append(x.unanswered, o)
 	}
 	if !o.connected {
 		x.early[o.over]++
@@ -249,6 +256,25 @@ func (x *search) run() {
 	x.conclude()
 }
 
+// doubtSilences ends a sample that has met a silence which is no finding and no pause. A campaign plays such sessions again.
+func (x *search) doubtSilences() {
+	if !x.sample {
+		return
+	}
+	pace := casecontext.PaceOf(x.t.Context())
+	if x.silentSetting != "" {
+		pace.Unanswered()
+		x.t.Inconclusive("%s", x.silentSetting)
+	}
+	for _, o := range x.unanswered {
+		if pace.Lost(x.t.Context(), o.res) {
+			pace.Overdue(func(context.Context) bool { return false })
+			x.t.Adopt(o.res)
+			x.t.Inconclusive("%s", o.whyUnfinished())
+		}
+	}
+}
+
 // conclude gives the verdict of a round that has found nothing new.
 func (x *search) conclude() {
 	x.t.Note("redelivers", "%v", x.redelivers)
@@ -259,6 +285,7 @@ func (x *search) conclude() {
 	for _, reason := range reasons {
 		x.t.Note("ended early", "%d: %s", x.early[reason], reason)
 	}
+	x.doubtSilences()
 	undecided := x.t.Inconclusive
 	if x.sample {
 		undecided = x.t.Unsupported // other cases have said why, or it is no defect

@@ -1,6 +1,7 @@
 package property
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"math/rand/v2"
@@ -79,11 +80,12 @@ func (x *search) findUsableSettings() {
 		if why := unused[setting.Name()]; why != "" {
 			x.t.Note("not used", "%s: %s", setting.Label, why)
 		}
-		if unused[setting.Name()] == probe.Unanswered && x.sample {
-			x.t.Untested(SettingLaw) // a finding that the baseline lists may need this setting
+		if why := unused[setting.Name()]; why == probe.Unanswered || why == probe.Undelivered {
+			x.silentSetting = cmp.Or(x.silentSetting, "with "+setting.Label+", "+why)
 		}
 	}
 	if usable == nil {
+		x.doubtSilences()
 		x.t.Unsupported("no setting can be used; of %s: %s", x.settings[0].Label, unused[x.settings[0].Name()])
 	}
 	x.settings = usable

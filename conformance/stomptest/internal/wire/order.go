@@ -158,7 +158,7 @@ func (s *Client) CatchUp(waiting ...*Conn) (prompt bool) {
 	}
 	answered := s.roundTrips(senders) && s.roundTrips(askable)
 	if len(senders)+len(askable) == 0 && !s.Known.Probing {
-		s.Try(greet) // at least the target as a whole has not stood still
+		answered = s.greets() // at least the target as a whole has not stood still
 	}
 	if !answered {
 		s.unanswered = true
@@ -166,8 +166,15 @@ func (s *Client) CatchUp(waiting ...*Conn) (prompt bool) {
 	return !answered || time.Since(began) < s.Timing().Quiet/2+4*s.Known.PerFrame
 }
 
-// greet opens a session, and gives no verdict.
-func greet(_ context.Context, t *conformance.T) { NewClient(t).TrySession("control") }
+// greets reports whether the target answers a CONNECT in time, if only with a refusal.
+func (s *Client) greets() bool {
+	silent := false
+	s.Try(func(_ context.Context, t *conformance.T) {
+		began := time.Now()
+		silent = NewClient(t).TrySession("control") == nil && time.Since(began) >= t.Timing().Reply
+	})
+	return !silent
+}
 
 // AwaitGreeting waits until the target opens a session, for as long as an answer is only late.
 func AwaitGreeting(t *conformance.T) {

@@ -19,6 +19,20 @@ type overdueAnswer struct {
 func (p *Conn) noteOverdue(match Match, waited time.Duration) {
 	if s := p.Client; p.traffic != nil && waited >= s.Timing().Reply {
 		s.overdue = append(s.overdue, overdueAnswer{conn: p, match: match})
+		casecontext.ServerOf(s.Context()).Overdue()
+	}
+}
+
+// ExpectLate is for a case that has waited in vain without [Conn.Await]. Any frame that the connection still brings counts as its answer.
+func (p *Conn) ExpectLate() {
+	p.noteOverdue(func(f *Frame) bool { return !isAside(f) }, p.Client.Timing().Reply)
+}
+
+// CloseAtEnd is [Conn.Close] for the end of a case. The socket of a client that has missed an answer is left to the runner.
+func (p *Conn) CloseAtEnd() {
+	p.leaving(false)
+	if p.Client.overdue == nil {
+		p.Socket.Close()
 	}
 }
 
@@ -51,11 +65,16 @@ func (s *Client) ReportOverdue() {
 	}
 }
 
-// overdueArrives reads on after the case has ended. A connection that ends may have taken the answer with it, so that counts too.
+// overdueArrives reads on after the case has ended. A connection that the target ends may have taken the answer with it, so that counts
+// too.
 func (s *Client) overdueArrives(ctx context.Context) bool {
 	const turn = 50 * time.Millisecond // no call waits on several connections
-	for ctx.Err() == nil {
-		for _, o := range s.overdue {
+	closedByUs := func(o overdueAnswer) bool {
+		how, _ := o.conn.Socket.Ending()
+		return how == conformance.Ours
+	}
+	for open := slices.DeleteFunc(slices.Clone(s.overdue), closedByUs); len(open) > 0 && ctx.Err() == nil; {
+		for _, o := range open {
 			p := o.conn
 			chunk, ok := p.Socket.Next(ctx, time.Now().Add(turn))
 			if how, _ := p.Socket.Ending(); !ok && how != conformance.Open {

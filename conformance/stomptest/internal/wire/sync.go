@@ -41,7 +41,9 @@ func (p *Conn) Behind(octets string) Reply {
 		return f.Command == "RECEIPT" && (strings.Contains(octets, "\nreceipt:") || f.Get("receipt-id") == id)
 	}
 	if s.Receipts("SEND") {
-		return p.Await(answers, s.Patience())
+		o := p.Await(answers, s.Patience())
+		s.unconfirmed = s.unconfirmed || o.Timed
+		return o
 	}
 	for deadline := time.Now().Add(s.Patience()); time.Now().Before(deadline) && s.Context().Err() == nil; {
 		marker := s.markers.conn.Await(isMarker(id), time.Millisecond).Frame
@@ -100,6 +102,9 @@ func (p *Conn) Barrier() Reply {
 	p.Ends(p.Client.Timing().Quiet / 6)
 	return p.Behind("")
 }
+
+// LeftUnconfirmed reports whether the target has answered bytes of [Conn.Behind] with neither a RECEIPT, nor an ERROR, nor a close.
+func (s *Client) LeftUnconfirmed() bool { return s.unconfirmed }
 
 // Ask sends f and returns whether the target took it: by its receipt where it gives one, otherwise by going on.
 func (p *Conn) Ask(f *Frame) Reply {

@@ -50,8 +50,8 @@
 
 - name: takes-a-close-for-a-pass
   file: conformance/internal/schedule/attempt.go
-  find: " || res.ClosedByTarget && m.rules.DiesLate)"
-  replace: ")"
+  find: "(absence || res.ClosedByTarget)"
+  replace: "absence"
 
 - name: keeps-an-unchecked-pass
   file: conformance/internal/schedule/attempt.go
