@@ -71,7 +71,7 @@ func (t *T) listenOn(faulted bool) *lateWait {
 		return nil // the repeats need the processes, or the room
 	}
 	t.connections.noteCloses()
-	return waitLate(t.ctx, confirm.ForSlowMachine.Of(t.env.timing).Reply, t.pace.arrives, func() {
+	return waitLate(t.ctx, t.env.timing, t.pace.arrives, func() {
 		t.connections.closeAllBut(nil)
 		t.connections.closeListeners()
 	})

@@ -4,40 +4,47 @@ import (
 	"context"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/confirm"
 	"github.com/assay/assay/conformance/internal/longlock"
 )
 
 // A missed deadline that does not recur may have been a pause of the target, or a loss that comes by count or chance. Only the attempt's
 // own connections can tell which: after a pause the answer arrives. So they stay open while the case is repeated.
 
-// A lateWait is that of one attempt or trial which has ended, and goes on listening.
+// A lateWait is that of one attempt or trial which has ended, and goes on listening until it is stopped.
 type lateWait struct {
+	began  time.Time
+	timing Timing
 	cancel context.CancelFunc
 	over   chan struct{}
 	lost   bool // set before over is closed
 }
 
-// waitLate calls arrives in the background, with a context that lasts for so long, and then release.
-func waitLate(ctx context.Context, within time.Duration, arrives func(context.Context) bool, release func()) *lateWait {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), within)
-	w := &lateWait{cancel: cancel, over: make(chan struct{})}
+// waitLate calls arrives in the background, and then release.
+func waitLate(ctx context.Context, timing Timing, arrives func(context.Context) bool, release func()) *lateWait {
+	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	w := &lateWait{began: time.Now(), timing: timing, cancel: cancel, over: make(chan struct{})}
 	go func() {
 		defer close(w.over)
 		defer release()
-		defer cancel()
 		w.lost = !arrives(ctx)
 	}()
 	return w
 }
 
-// isLost waits until the answer has come or its time is over, and reports whether it has stayed away. The end of ctx cuts the wait short,
-// and no pause has been shown then either. A nil wait has lost nothing.
+// isLost is called once the target has been seen to answer again, however long it has paused. It waits for as long as an answer is only
+// late, and reports whether this one has stayed away. The end of ctx cuts that short, and no pause has been shown then either. A nil
+// wait has lost nothing.
 func (w *lateWait) isLost(ctx context.Context) bool {
 	if w == nil {
 		return false
 	}
-	defer context.AfterFunc(ctx, w.cancel)()
-	<-w.over
+	select {
+	case <-w.over:
+	case <-ctx.Done():
+	case <-time.After(max(w.timing.Reply, confirm.ForSlowMachine.Of(w.timing).Reply-time.Since(w.began))):
+	}
+	w.stop()
 	return w.lost
 }
 

@@ -65,7 +65,7 @@ type Pace interface {
 	// the answer stays away with ten times the reply deadline too. A case that ends as unsupported is repeated, and so is a probe.
 	Unanswered()
 	// Overdue says that a wait for an answer has run out, and that the verdict may rest on it. If the attempt does not pass, the runner
-	// may keep its connections open and call arrives once the case has ended, with a context that ends after ten reply deadlines.
+	// may keep its connections open and call arrives once the case has ended, with a context that lasts through the repeats.
 	// arrives reads on, and reports whether the answer has come after all, or can no longer be told from a loss. If it reports false, no
 	// repeat makes the case pass. It must not use the case's T. A later call replaces an earlier one.
 	Overdue(arrives func(context.Context) bool)

@@ -230,7 +230,11 @@ func TestAFaultThatNeedsNoSettingIsNotPutDownToOne(t *testing.T) {
 			res, _ := withSettings(t, Suite(), cfg, "settings/*")
 			tally.Add(res.Cases)
 			for _, c := range res.Cases {
-				if strings.Contains(c.ID, "/settings/") && (c.Verdict == conformance.Fail || c.Verdict == conformance.Lax || c.Verdict == conformance.Inconclusive) {
+				// Those cases do not run here, so one that has met the fault must not pass.
+				if c.LeftToOthers != "" && c.Verdict == conformance.Inconclusive {
+					continue
+				}
+				if strings.Contains(c.ID, "/settings/") && (c.Verdict == conformance.Fail || c.Verdict == conformance.Lax || c.Verdict == conformance.Inconclusive || c.LeftToOthers != "") {
 					t.Error(c.ID, suitetest.Told(c))
 				}
 			}
