@@ -129,10 +129,31 @@ func (c *Conn) CloseWrite() error {
 	return c.stream.CloseWrite()
 }
 
-// Close closes the connection in an orderly way.
-func (c *Conn) Close() { c.reader.End(c.stream.Close) }
+// Close closes the connection in an orderly way. On a WebSocket it first sends a Close frame, and does not wait for the answer.
+func (c *Conn) Close() {
+	if !c.owesCloseFrame() {
+		c.HangUp()
+		return
+	}
+	c.log.Event(transport.EventCloseFrame(transport.NormalClosure))
+	c.reader.End(func() error {
+		err := c.stream.Close()
+		if err != nil {
+			c.log.Event("the Close frame could not be written")
+		}
+		return err
+	})
+}
 
-// Reset closes the connection abruptly.
+// HangUp closes the socket as the end of a process does. It differs from [Conn.Close] only on a WebSocket, which gets no Close frame.
+func (c *Conn) HangUp() {
+	if c.owesCloseFrame() {
+		c.log.Event(transport.EventHangUp)
+	}
+	c.reader.End(func() error { return transport.HangUp(c.stream) })
+}
+
+// Reset ends the connection by a TCP reset.
 func (c *Conn) Reset() {
 	c.log.Event(transport.EventReset)
 	c.reader.End(c.stream.Reset)

@@ -3,7 +3,6 @@ package conformance
 import (
 	"context"
 	"errors"
-	"fmt"
 	"time"
 
 	"github.com/assay/assay/conformance/internal/transport"
@@ -13,6 +12,11 @@ import (
 func (c *Conn) OverWebSocket() bool {
 	_, ok := c.stream.(*transport.WebSocket)
 	return ok
+}
+
+func (c *Conn) owesCloseFrame() bool {
+	s, ok := c.stream.(*transport.WebSocket)
+	return ok && s.OwesClose() && !c.reader.Closed()
 }
 
 // CloseCode returns the status with which the target closed a WebSocket; 0 if it did not.
@@ -70,13 +74,13 @@ func (c *Conn) Ping(ctx context.Context) error {
 	return s.Ping(ctx)
 }
 
-// WriteClose sends a Close frame on a WebSocket that a [Listener] accepted. Reading continues; see [Conn.CloseCode] for the answer.
+// WriteClose sends a Close frame on a WebSocket. Reading continues; see [Conn.CloseCode] for the answer.
 func (c *Conn) WriteClose(code int) error {
 	s, ok := c.stream.(*transport.WebSocket)
 	if !ok {
 		return errors.ErrUnsupported
 	}
-	c.log.Event(fmt.Sprintf("Close frame with status %d sent by us", code))
+	c.log.Event(transport.EventCloseFrame(code))
 	return s.WriteClose(code)
 }
 

@@ -53,7 +53,7 @@ func stepsOf(records []conformance.Record, minimal bool) []Step {
 	for i, r := range records {
 		last := len(steps) - 1
 		switch {
-		case r.Dir == "-" && (r.Text == transport.EventConnected || r.Text == transport.Ours.String() && !minimal):
+		case r.Dir == "-" && (r.Text == transport.EventConnected || transport.IsOrderlyEnd(r.Text) && !minimal):
 		case r.Dir != "-" && r.Octets == 1 && i > 0 && records[i-1].Octets == 1 && records[i-1].Dir == r.Dir && records[i-1].Conn == r.Conn:
 			steps[last].Text += r.Text // byte by byte
 		default:

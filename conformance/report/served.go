@@ -58,6 +58,8 @@ func servingScript(protocol repro.Protocol, d Deviation, h repro.Heading) (strin
 			chunked[r.Conn] = chunked[r.Conn] || repro.AnnouncesChunks(m.Raw)
 		case r.Text == transport.EventHeld:
 			return "", errNoProgram // a script reads all that comes
+		case transport.CloseFrameStatus(r.Text) != 0:
+			m.Kind, m.Status = repro.SentClose, transport.CloseFrameStatus(r.Text)
 		default:
 			m.Kind = servedEvents[r.Text]
 		}
@@ -83,7 +85,8 @@ func withoutIdle(moves []repro.Move) []repro.Move {
 	last := repro.Move{At: moves[len(moves)-1].At + time.Second, Kind: repro.Waited}
 	moves = slices.DeleteFunc(moves, func(m repro.Move) bool { return m.Kind == repro.Waited })
 	for len(moves) > 0 && moves[len(moves)-1].Kind == repro.Closed {
-		moves = moves[:len(moves)-1]
+		closed := moves[len(moves)-1]
+		moves = slices.DeleteFunc(moves[:len(moves)-1], func(m repro.Move) bool { return m.Kind == repro.SentClose && m.Conn == closed.Conn })
 	}
 	return append(moves, last)
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/coder/websocket"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/transport"
 	"github.com/assay/assay/spec/testtier"
 )
 
@@ -141,5 +142,29 @@ func TestAnExcerptHasNoChunkSizes(t *testing.T) {
 	}
 	if want := `HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\na|bc|5\r\nbroken\r\n|end of the body`; strings.Join(got, "|") != want {
 		t.Errorf("%q, want %s", got, want)
+	}
+}
+
+func TestAScriptSendsACloseFrameOnlyWhereItsCaseDid(t *testing.T) {
+	testtier.Slow(t)
+	for event, want := range map[string]websocket.StatusCode{transport.EventCloseFrame(1000): 1000, transport.EventHangUp: -1} {
+		t.Run(event, func(t *testing.T) {
+			t.Parallel()
+			address, output := serving(t, "stomp-client",
+				[3]string{"subject-1", "-", transport.EventConnected},
+				[3]string{"subject-1", "-", event},
+				[3]string{"subject-1", "-", transport.Ours.String()},
+				[3]string{"orders", "-", `{"do":"disconnect","n":2}`},
+			)
+			ws, _, err := websocket.Dial(t.Context(), "ws://"+address, nil)
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer ws.CloseNow()
+			_, _, err = ws.Read(t.Context())
+			if printed := output(); err == nil || websocket.CloseStatus(err) != want {
+				t.Errorf("%v, want status %d:\n%s", err, want, printed)
+			}
+		})
 	}
 }

@@ -174,9 +174,12 @@ func (p *player) step(s Step) bool {
 		return !p.refused(s.Conn)
 	case Close, Reset:
 		p.wait(s.Conn, 0, Expectation{})
-		end, event := c.stream.Close, transport.Ours.String()
+		end, event := func() error { return transport.HangUp(c.stream) }, transport.Ours.String()
 		if s.Do == Reset {
 			end, event = c.stream.Reset, transport.EventReset
+		} else if s.CloseFrame {
+			end = c.stream.Close
+			p.record(s.Conn, "-", transport.EventCloseFrame(transport.NormalClosure))
 		}
 		c.reader.End(end)
 		p.record(s.Conn, "-", event)

@@ -99,7 +99,7 @@ func (r *Repro) python(h Heading, short bool) (string, error) {
 	}
 	s := script{
 		Heading: h.commented(), Example: example, Title: textLiteral(h.Headline),
-		TLS: r.Scheme == "tls" || r.Scheme == "wss" || r.Scheme == "https", SSE: r.Protocol == SSE, WebSocket: r.Scheme == "ws" || r.Scheme == "wss",
+		TLS: r.Scheme == "tls" || r.Scheme == "wss" || r.Scheme == "https", SSE: r.Protocol == SSE, WebSocket: r.OverWebSocket(),
 		Lacks: r.Expect.Match.Lacks != "", Upgrade: literal(r.Upgrade.Raw()),
 	}
 	if host, port, err := net.SplitHostPort(r.Listen); err == nil {
@@ -286,6 +286,9 @@ func (s *script) step(step Step) (known bool) {
 		fallthrough
 	case Close:
 		s.Closes = true
+		if step.CloseFrame {
+			s.line(`with contextlib.suppress(OSError): %s.sock.sendall(b"\x88\x82\0\0\0\0\x03\xe8")  # a Close frame`, c)
+		}
 		s.line("%s.close(%s)", c, seconds(step.Millis))
 	default:
 		return false

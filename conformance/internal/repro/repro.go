@@ -95,6 +95,9 @@ const (
 	Reset   Action = "reset"
 )
 
+// OverWebSocket reports whether the connections of the program are WebSockets.
+func (r *Repro) OverWebSocket() bool { return r.Scheme == "ws" || r.Scheme == "wss" }
+
 // A Step is one thing that a connection does.
 type Step struct {
 	Conn string `json:"conn"`
@@ -102,6 +105,8 @@ type Step struct {
 	Text Text   `json:"text,omitempty"`
 	// Chunk has Send frame its text as a chunk of HTTP.
 	Chunk bool `json:"chunk,omitempty"`
+	// CloseFrame has Close send a WebSocket Close frame first.
+	CloseFrame bool `json:"close_frame,omitempty"`
 	// Match is what Need waits for, and what Send does if it has one.
 	Match Match `json:"match,omitzero"`
 	// Millis is the pause behind a step that waits for nothing.

@@ -28,6 +28,8 @@ type Move struct {
 	Conn string
 	Kind MoveKind
 	Raw  string
+	// Status is that of a WebSocket Close frame.
+	Status int
 }
 
 // A MoveKind says who did what.
@@ -43,6 +45,7 @@ const (
 	Chunked                   // the server wrote Raw as a chunk of HTTP
 	Closed                    // the server
 	WasReset                  // the server
+	SentClose                 // the server wrote a WebSocket Close frame
 )
 
 var errNothingServed = errors.New("the library did not connect, so there is no server to play")
@@ -131,6 +134,8 @@ func (w *serveWriter) move(m Move, pause int64) {
 		w.needFrames(c)
 	case m.Kind == Answered, m.Kind == Chunked:
 		w.send(c, m, pause)
+	case m.Kind == SentClose && w.protocol == STOMP:
+		w.line(`with contextlib.suppress(OSError): %[1]s.sock.sendall(b"\x88\x02\x%02[2]x\x%02[3]x" if %[1]s.ws else b"")  # a Close frame`, c.name, byte(m.Status>>8), byte(m.Status))
 	case m.Kind == WasReset:
 		w.resets = true
 		w.line(`%s.sock.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))  # close by a reset`, c.name)

@@ -56,7 +56,9 @@ func (st Step) Sends(commands ...string) bool {
 }
 
 // Ends reports whether the step ends its connection without a frame.
-func (st Step) Ends() bool { return st.Do == Close || st.Do == Reset || st.Do == Drop }
+func (st Step) Ends() bool {
+	return st.Do == Close || st.Do == HangUp || st.Do == Reset || st.Do == Drop
+}
 
 // Uses returns the captured frames that the step needs.
 func (st Step) Uses() (captures []string) {

@@ -63,6 +63,10 @@ func (w *writer) step(s repro.Step) {
 	case repro.Control:
 		w.control(s.Conn)
 	case repro.Close, repro.Reset:
+		if s.Do == repro.Close && w.OverWebSocket() && !s.CloseFrame {
+			w.add(s.Conn + " hangup")
+			break
+		}
 		w.add(s.Conn + " " + string(s.Do))
 	}
 	switch {

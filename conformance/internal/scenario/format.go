@@ -53,8 +53,8 @@ func (st Step) String() string {
 		return who + " has" + st.expectation()
 	case Wait:
 		return "wait " + st.Time.String()
-	case Open, Sync, Close, Reset, Drop:
-		return who + " " + map[Action]string{Open: "open", Sync: "sync", Close: "close", Reset: "reset", Drop: "drop"}[st.Do]
+	case Open, Sync, Close, HangUp, Reset, Drop:
+		return who + " " + map[Action]string{Open: "open", Sync: "sync", Close: "close", HangUp: "hangup", Reset: "reset", Drop: "drop"}[st.Do]
 	}
 	return st.Source
 }

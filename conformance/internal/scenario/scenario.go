@@ -68,7 +68,8 @@ const (
 	Sync
 	Close
 	Reset
-	Drop // a reset, or DISCONNECT on a broker that is known to overlook a reset
+	Drop   // a reset, or DISCONNECT on a broker that is known to overlook a reset
+	HangUp // Close without the Close frame of a WebSocket
 	Wait
 	Require // a check that is written in Go
 	Control // the same, after a scenario that would pass

@@ -19,7 +19,7 @@ const (
 )
 
 var (
-	actions    = map[string]Action{">": Send, ">>": Send, "<": Expect, "has": Inspect, "open": Open, "sync": Sync, "close": Close, "reset": Reset, "drop": Drop}
+	actions    = map[string]Action{">": Send, ">>": Send, "<": Expect, "has": Inspect, "open": Open, "sync": Sync, "close": Close, "hangup": HangUp, "reset": Reset, "drop": Drop}
 	operators  = slices.Sorted(maps.Keys(actions))
 	identifier = regexp.MustCompile(`^[a-zA-Z][\w-]{0,39}$`)
 	// unspaced finds "a>SEND".
@@ -96,7 +96,7 @@ func (p *parser) action(l *line, st *Step) {
 	case state == unopened:
 		// With a misspelt name, "nothing" would hold.
 		l.unknown(st.Of, "connection that has sent anything", slices.Sorted(maps.Keys(p.conns)))
-	case st.Do == Close || st.Do == Reset || st.Do == Drop:
+	case st.Ends():
 		p.conns[st.Of] = closed
 	}
 	switch st.Do {

@@ -33,7 +33,24 @@ const (
 	EventConnected = "connected"
 	EventReset     = "reset by us"
 	EventHeld      = "held: nothing is read"
+	EventHangUp    = "ended by us without a Close frame"
+
+	closeFrameEvent = "Close frame with status %d sent by us"
 )
+
+// EventCloseFrame returns the event for a WebSocket Close frame that this side sends.
+func EventCloseFrame(status int) string { return fmt.Sprintf(closeFrameEvent, status) }
+
+// IsOrderlyEnd reports whether an event is one of those with which this side ends every connection that it no longer needs.
+func IsOrderlyEnd(event string) bool {
+	return event == Ours.String() || event == EventCloseFrame(NormalClosure)
+}
+
+// CloseFrameStatus returns the status in an event of [EventCloseFrame]; 0 for any other event.
+func CloseFrameStatus(event string) (status int) {
+	_, _ = fmt.Sscanf(event, closeFrameEvent, &status)
+	return status
+}
 
 // A Chunk is what one read brought.
 type Chunk struct {
@@ -160,7 +177,7 @@ func (r *Reader) finish(err error, now time.Time) {
 	r.mu.Unlock()
 	if e == Broken {
 		r.log.Event("broken: " + err.Error())
-	} else if ws, ok := r.stream.(*WebSocket); ok && ws.CloseCode() != 0 {
+	} else if ws, ok := r.stream.(*WebSocket); ok && e == EOF && ws.CloseCode() != 0 {
 		r.log.Event(fmt.Sprintf("%s with WebSocket status %d", e, ws.CloseCode()))
 	} else {
 		r.log.Event(e.String())

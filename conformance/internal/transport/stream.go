@@ -95,8 +95,8 @@ func SetReadBuffer(s io.Writer, bytes int) error {
 type queues struct{ unread, unsent int }
 
 func socketBelow(s io.Writer) net.Conn {
-	if ws, ok := s.(*WebSocket); ok && ws.below != nil {
-		s = ws.below
+	if ws, ok := s.(*WebSocket); ok && ws.accepted {
+		return ws.socket
 	}
 	return socketOf(s)
 }

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/coder/websocket"
@@ -35,7 +34,7 @@ var errNoUpgrade = errors.New("the client did not complete a WebSocket handshake
 
 // upgrade does the server's half of a WebSocket handshake on one connection.
 func upgrade(s peekedStream, choose Chooser) (Stream, error) {
-	below := &peekedConn{peekedStream: s}
+	below := &peekedConn{peekedStream: s, out: &outlet{to: s}}
 	done, gone := make(chan *WebSocket, 1), make(chan struct{})
 	server := &http.Server{
 		ReadHeaderTimeout: upgradePatience,
@@ -54,7 +53,7 @@ func upgrade(s peekedStream, choose Chooser) (Stream, error) {
 				return
 			}
 			c.SetReadLimit(maxMessage)
-			done <- &WebSocket{conn: c, below: below, offered: offered}
+			done <- &WebSocket{conn: c, socket: s.Conn, out: below.out, accepted: true, offered: offered}
 		}),
 	}
 	l := &oneConn{conn: below, closed: make(chan struct{}), addr: s.LocalAddr()}
@@ -80,15 +79,10 @@ func upgrade(s peekedStream, choose Chooser) (Stream, error) {
 // peekedConn is a net.Conn that reads through what was peeked at.
 type peekedConn struct {
 	peekedStream
-	closing atomic.Bool // a Close frame was sent, and nothing may follow it (RFC 6455, section 5.5.1)
+	out *outlet
 }
 
-func (c *peekedConn) Write(p []byte) (int, error) {
-	if c.closing.Load() {
-		return len(p), nil
-	}
-	return c.peekedStream.Write(p)
-}
+func (c *peekedConn) Write(p []byte) (int, error) { return c.out.Write(p) }
 
 // oneConn is a listener with one connection to give.
 type oneConn struct {

@@ -13,14 +13,18 @@ import (
 	"unicode/utf8"
 
 	"github.com/coder/websocket"
+
+	"github.com/assay/assay/conformance/internal/network"
 )
 
 // maxMessage bounds one WebSocket message from a target, in bytes.
 const maxMessage = 32 << 20
 
 func (d *Dialer) dialWebSocket(ctx context.Context) (Stream, error) {
+	h, client := &handshake{transport: d.client.Transport}, *d.client
+	client.Transport = h
 	c, resp, err := websocket.Dial(ctx, d.target.URL.String(), &websocket.DialOptions{
-		Subprotocols: d.subprotocols, HTTPClient: d.client, HTTPHeader: d.header, Host: d.header.Get("Host"),
+		Subprotocols: d.subprotocols, HTTPClient: &client, HTTPHeader: d.header, Host: d.header.Get("Host"),
 		CompressionMode: websocket.CompressionDisabled,
 	})
 	if err != nil && resp != nil && resp.StatusCode != http.StatusSwitchingProtocols {
@@ -33,7 +37,7 @@ func (d *Dialer) dialWebSocket(ctx context.Context) (Stream, error) {
 		return nil, err
 	}
 	c.SetReadLimit(maxMessage)
-	return &WebSocket{conn: c}, nil
+	return &WebSocket{conn: c, socket: h.socket, out: h.out}, nil
 }
 
 func (d *Dialer) remedy(ctx context.Context, status int) string {
@@ -80,13 +84,17 @@ func sameOrigin(next *http.Request, via []*http.Request) error {
 // A WebSocket carries bytes in WebSocket messages. Each Write is one message: text when the bytes
 // are UTF-8, since some peers take nothing else, and binary otherwise.
 type WebSocket struct {
-	conn  *websocket.Conn
-	rest  []byte
-	until time.Time
+	conn   *websocket.Conn
+	socket network.Conn // beneath TLS, if there is any
+	out    *outlet
+	rest   []byte
+	until  time.Time
 
-	below   *peekedConn // of one that was accepted
-	offered []string    // the subprotocols of its handshake
+	accepted bool
+	offered  []string // the subprotocols of an accepted handshake
 
+	writing atomic.Bool // a message is partly written
+	ended   atomic.Bool // a read has failed
 	code    atomic.Int32
 	invalid atomic.Pointer[[]byte]
 }
@@ -99,6 +107,7 @@ func (s *WebSocket) SetWriteDeadline(t time.Time) error {
 func (s *WebSocket) Read(p []byte) (int, error) {
 	for len(s.rest) == 0 {
 		kind, message, err := s.conn.Read(context.Background())
+		s.ended.Store(err != nil)
 		if code := websocket.CloseStatus(err); code != -1 {
 			s.code.Store(int32(code))
 			return 0, io.EOF
@@ -123,38 +132,30 @@ func (s *WebSocket) WriteMessage(p []byte, binary bool) (int, error) {
 	if binary {
 		kind = websocket.MessageBinary
 	}
-	ctx := context.Background()
+	s.writing.Store(true)
+	defer s.writing.Store(false)
+	inTime := func() bool { return true }
 	if !s.until.IsZero() {
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithDeadline(ctx, s.until)
-		defer cancel()
+		// Nothing can follow half a frame. The library's own deadline would close the socket in order, and leave nothing to reset.
+		inTime = time.AfterFunc(time.Until(s.until), func() { _ = s.Reset() }).Stop
 	}
-	if err := s.conn.Write(ctx, kind, p); err != nil {
+	err := s.conn.Write(context.Background(), kind, p)
+	if !inTime() {
+		return 0, fmt.Errorf("WebSocket reset in the middle of a write: %w", context.DeadlineExceeded)
+	}
+	if err != nil {
 		return 0, err
 	}
 	return len(p), nil
 }
 
 func (s *WebSocket) CloseWrite() error { return errors.ErrUnsupported }
-func (s *WebSocket) Reset() error      { return s.conn.CloseNow() }
-func (s *WebSocket) Close() error      { return s.conn.CloseNow() }
 
 // Offered returns the subprotocols that the client of an accepted WebSocket offered.
 func (s *WebSocket) Offered() []string { return s.offered }
 
 // Ping sends a ping and waits for the pong with the same data.
 func (s *WebSocket) Ping(ctx context.Context) error { return s.conn.Ping(ctx) }
-
-// WriteClose sends a Close frame on an accepted WebSocket. The library's own Close would compete with Read for the answer.
-func (s *WebSocket) WriteClose(code int) error {
-	if s.below == nil {
-		return errors.ErrUnsupported
-	}
-	const finalClose = 0x88
-	s.below.closing.Store(true)
-	_, err := s.below.peekedStream.Write([]byte{finalClose, 2, byte(code >> 8), byte(code)})
-	return err
-}
 
 // CloseCode returns the status with which the peer closed; 0 if it did not.
 func (s *WebSocket) CloseCode() int { return int(s.code.Load()) }

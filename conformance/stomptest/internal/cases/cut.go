@@ -91,12 +91,12 @@ func (c *cutting) everywhere() {
 	c.judge(attempts, witness)
 }
 
-// leave ends the connection, in an orderly way for odd n.
+// leave ends the connection, by a reset for even n.
 func leave(p *check.Conn, n int) {
 	if n%2 == 0 {
 		p.Reset()
 	} else {
-		p.Close()
+		p.HangUp()
 	}
 }
 

@@ -79,7 +79,7 @@ func disconnectCases() []conformance.Case {
 					if i%2 == 0 {
 						p.Reset()
 					} else {
-						p.Close()
+						p.HangUp()
 					}
 					body := fmt.Sprintf("after-%d", i)
 					sender.Deliver(place, body)

@@ -95,7 +95,7 @@ func mutations(s *check.T) {
 		if m.Reset {
 			p.Reset()
 		} else {
-			p.Close()
+			p.HangUp()
 		}
 	}
 	s.Connect("after").Ends(s.Timing().Quiet / 3)

@@ -27,7 +27,7 @@ type wayOut struct {
 var waysOut = []wayOut{
 	{"a client closes its connection without DISCONNECT", "", scenario.Close},
 	{"a client resets its connection", "", scenario.Drop},
-	{"a connection ends inside a frame", "SEND\ndestin", scenario.Close},
+	{"a connection ends inside a frame", "SEND\ndestin", scenario.HangUp},
 	{"a connection ends with an invalid frame", "SEND\n\n\x00", scenario.Close},
 }
 

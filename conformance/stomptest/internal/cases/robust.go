@@ -112,7 +112,7 @@ func robustForeignCases() []conformance.Case {
 					}
 					p := stillConnects(s, "mangled", "mangled frames")
 					p.Raw(octets)
-					p.Close()
+					p.HangUp()
 				}
 				serves(s, "mangled frames")
 			}),

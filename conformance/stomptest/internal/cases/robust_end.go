@@ -29,7 +29,7 @@ func robustEndCases() []conformance.Case {
 			Versions: traits.AllVersions,
 			Needs:    conformance.Needs{Options: []string{traits.Delivery, traits.ByteStream}},
 			Alone:    true,
-			Run:      check.Run(func(s *check.T) { leaveInEachState(s, "close", (*check.Conn).Close) }),
+			Run:      check.Run(func(s *check.T) { leaveInEachState(s, "close", (*check.Conn).HangUp) }),
 		},
 		{
 			ID:       "stomp/server/robustness/half-close",
@@ -65,7 +65,7 @@ func robustEndCases() []conformance.Case {
 			Alone:    true,
 			Run: check.Run(func(s *check.T) {
 				r := NewRelay(s)
-				for i, leave := range []func(*check.Conn){(*check.Conn).Reset, (*check.Conn).Close} {
+				for i, leave := range []func(*check.Conn){(*check.Conn).Reset, (*check.Conn).HangUp} {
 					p := s.Connect("a")
 					for n := range 50 {
 						tx := s.Unique("tx")

@@ -150,7 +150,7 @@ func (s endedSession) open(c *driver.T) map[string]driver.Fields {
 		p.Send(wire.NewFrame("ERROR", "message", "shutting down"))
 		p.Close()
 	default:
-		p.Close()
+		p.HangUp()
 	}
 	time.Sleep(moment)
 	return orders

@@ -72,7 +72,7 @@ func (x reuse) end(s *driver.Subscription) {
 	case "disconnect":
 		c.Order("disconnect", driver.Fields{"wait": c.Timing().Quiet}).Survived("")
 	}
-	p.Close()
+	p.HangUp()
 }
 
 // reconnect answers the next CONNECT, and waits until the application knows of its session.

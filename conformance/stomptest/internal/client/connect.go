@@ -195,7 +195,7 @@ func clientConnectCases() []conformance.Case {
 			Run: driver.Run(func(c *driver.T) {
 				p, f, o := c.Dial(nil)
 				c.NeedsOffer(f)
-				p.Close()
+				p.HangUp()
 				fails(c, o, connectsOnClose, "STOMP-CONNECT-018", "without CONNECTED there is no session")
 			}),
 		},

@@ -102,7 +102,7 @@ func clientDeviantLengthCases() []conformance.Case {
 					s := c.Listening()
 					s.Conn.RawString(raw(s, "content-length:"+v+"\n", "abcd"))
 					before := watch(s)
-					s.Conn.Close()
+					s.Conn.HangUp()
 					after := watch(s)
 					for _, e := range append(before.wrong, after.wrong...) {
 						c.Broken(conformance.Break{

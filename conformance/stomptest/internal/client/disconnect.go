@@ -235,7 +235,7 @@ func clientDisconnectCases() []conformance.Case {
 			Laws:     []string{driver.EndLaw},
 			Versions: traits.AllVersions,
 			Needs:    withReceipt,
-			Run:      leavesWhen(func(p *check.Conn, _ *wire.Frame) { p.Close() }),
+			Run:      leavesWhen(func(p *check.Conn, _ *wire.Frame) { p.HangUp() }),
 		},
 		{
 			ID:       "stomp/client/disconnect/reset",

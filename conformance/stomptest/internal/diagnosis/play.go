@@ -68,7 +68,7 @@ func (x *play) takeSteps() bool {
 		}
 		last = p
 		if st.Ends() {
-			map[scenario.Action]func(){scenario.Close: p.Close, scenario.Reset: p.Reset}[st.Do]()
+			map[scenario.Action]func(){scenario.Close: p.Close, scenario.HangUp: p.HangUp, scenario.Reset: p.Reset}[st.Do]()
 			continue
 		}
 		f := record.FrameOf(st.Frame, x.text)

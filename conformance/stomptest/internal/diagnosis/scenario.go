@@ -48,6 +48,8 @@ func inScenario(s record.Step, of string) scenario.Step {
 	switch {
 	case s.Reset:
 		st.Do = scenario.Reset
+	case s.HangsUp:
+		st.Do = scenario.HangUp
 	case s.Leaves:
 		st.Do = scenario.Close
 	case s.Settles != 0:

@@ -112,7 +112,7 @@ func (from source) describe(f *reproduce.Finding, needs []need) {
 	taken, features := from.ledger.Record, from.features(f.Symptom, needs)
 	for i, e := range taken.Entries {
 		n := int(e.Conn) - 1
-		event := reproduce.Event{Conn: n, At: e.At, Version: e.Version, Wrote: e.Wrote, Closes: e.Leaves, Reset: e.Reset}
+		event := reproduce.Event{Conn: n, At: e.At, Version: e.Version, Wrote: e.Wrote, Closes: e.Leaves, Reset: e.Reset, HangsUp: e.HangsUp}
 		if e.Got != nil {
 			event.Got = wholeFrame(e.Got)
 		}

@@ -74,7 +74,7 @@ func Read(r *record.Record, broker *traits.Broker, generated bool) *Ledger {
 		case e.Got != nil:
 			l.received(p, e.Got)
 		case e.Leaves:
-			l.wrote(p, record.Step{Leaves: true, Reset: e.Reset}, i)
+			l.wrote(p, record.Step{Leaves: true, Reset: e.Reset, HangsUp: e.HangsUp}, i)
 		default:
 			for _, st := range p.splitter.Split(e, writer == e.Conn && !p.Conn.WebSocket) {
 				l.wrote(p, st, i)

@@ -142,7 +142,7 @@ func beginLeaving(p *check.Conn, m move) {
 		p.Send(wire.NewFrame("UNSUBSCRIBE", "id", "s0", "receipt", "leaving"))
 	case byCutting:
 		p.RawString("SEND\ndestin")
-		p.Close()
+		p.HangUp()
 	case byClosing:
 		p.Close()
 	default:

@@ -24,6 +24,8 @@ func (r *Record) Excerpt(keep func(*Entry) bool, ends ...ConnID) (records []conf
 			add(e.Conn, "<", e.Got.Raw)
 		case e.Reset:
 			records = append(records, conformance.Record{Conn: r.Conn(e.Conn).Name, Dir: "-", Text: "reset by us"})
+		case e.HangsUp:
+			records = append(records, conformance.Record{Conn: r.Conn(e.Conn).Name, Dir: "-", Text: "ended by us without a Close frame"})
 		case e.Leaves:
 			records = append(records, conformance.Record{Conn: r.Conn(e.Conn).Name, Dir: "-", Text: "closed by us"})
 		default:

@@ -55,6 +55,7 @@ type Entry struct {
 	Wrote         []byte
 	Got           *codec.Frame
 	Leaves, Reset bool
+	HangsUp       bool // it leaves a WebSocket without a Close frame
 }
 
 // A MessageKey tells the messages of a record apart.

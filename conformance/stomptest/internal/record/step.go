@@ -15,7 +15,8 @@ type Step struct {
 	scenario.Packing
 	ID            int
 	Leaves, Reset bool
-	Settles       int // the id of the SEND whose message an ACK or NACK names
+	HangsUp       bool // see [Entry]
+	Settles       int  // the id of the SEND whose message an ACK or NACK names
 }
 
 // A Splitter cuts the writes of one connection into steps.

@@ -72,6 +72,7 @@ func (d *draft) add(part []*unit, i int) {
 		if u.reset {
 			step.Do = repro.Reset
 		}
+		step.CloseFrame = d.OverWebSocket() && !u.reset && !u.hangsUp
 		d.Steps = append(d.Steps, step)
 		return
 	}

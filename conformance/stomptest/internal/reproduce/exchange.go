@@ -17,6 +17,7 @@ type Event struct {
 	Wrote         []byte
 	Got           []byte
 	Closes, Reset bool
+	HangsUp       bool // it closes a WebSocket without a Close frame
 	// Features are those things that the headline names and that the write has.
 	Features []string
 }
@@ -28,6 +29,7 @@ type unit struct {
 	frames        []*codec.Frame
 	features      []string
 	closes, reset bool
+	hangsUp       bool
 	seen          int  // frames that its connection had received before it
 	synchronises  bool // it only asks whether the target has gone on
 }
@@ -83,7 +85,7 @@ func units(events []Event) (all []*unit, got map[int][]string) {
 			got[e.Conn] = append(got[e.Conn], string(e.Got))
 			continue
 		case e.Closes || e.Reset:
-			all = append(all, &unit{conn: e.Conn, closes: true, reset: e.Reset, seen: len(got[e.Conn])})
+			all = append(all, &unit{conn: e.Conn, closes: true, reset: e.Reset, hangsUp: e.HangsUp, seen: len(got[e.Conn])})
 			continue
 		case readers[e.Conn] == nil:
 			readers[e.Conn] = &codec.Reader{}

@@ -94,9 +94,9 @@ func (x *player) do(st *scenario.Step) {
 	case scenario.Sync:
 		p.Sync()
 		p.unsynced = nil
-	case scenario.Close, scenario.Reset, scenario.Drop:
+	case scenario.Close, scenario.HangUp, scenario.Reset, scenario.Drop:
 		x.syncAllBut(nil)
-		map[scenario.Action]func(){scenario.Close: p.Close, scenario.Reset: p.Reset, scenario.Drop: p.Abandon}[st.Do]()
+		map[scenario.Action]func(){scenario.Close: p.Close, scenario.HangUp: p.HangUp, scenario.Reset: p.Reset, scenario.Drop: p.Abandon}[st.Do]()
 		p.closed = true
 	case scenario.Wait:
 		x.syncAllBut(nil)

@@ -177,9 +177,12 @@ func (r *replay) end(p *conn, how scenario.Action) {
 		}
 	}
 	r.await(0, func() bool { return false })
-	if p.closed = true; how == scenario.Close {
+	switch p.closed = true; how {
+	case scenario.Close:
 		p.Close()
-	} else {
+	case scenario.HangUp:
+		p.HangUp()
+	default:
 		p.Reset()
 	}
 }

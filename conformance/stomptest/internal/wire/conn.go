@@ -170,14 +170,20 @@ func (p *Conn) RawString(octets string) { p.Raw([]byte(octets)) }
 
 // Close ends the connection in an orderly way, without DISCONNECT.
 func (p *Conn) Close() {
-	p.leaving(false)
+	p.leaving(record.Entry{})
 	p.Socket.Close()
+}
+
+// HangUp is Close for a peer that vanishes: a WebSocket gets no Close frame.
+func (p *Conn) HangUp() {
+	p.leaving(record.Entry{HangsUp: p.Socket.OverWebSocket()})
+	p.Socket.HangUp()
 }
 
 // CloseAfter writes invalid bytes, gives the target the quiet window to end the connection, and closes it. To the monitor the
 // connection has ended before those bytes, so it judges no answer to them, and goes on judging the other connections.
 func (p *Conn) CloseAfter(invalid string) {
-	p.leaving(false)
+	p.leaving(record.Entry{})
 	p.ignored, p.Client.Lacking = true, true
 	p.write([]byte(invalid))
 	for deadline, open := time.Now().Add(p.Client.Timing().Quiet), true; open && time.Now().Before(deadline); {
@@ -188,7 +194,7 @@ func (p *Conn) CloseAfter(invalid string) {
 
 // Reset ends the connection abruptly.
 func (p *Conn) Reset() {
-	p.leaving(true)
+	p.leaving(record.Entry{Reset: true})
 	p.Socket.Reset()
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/stomptest/internal/record"
 )
 
 // An overdueAnswer is one for which a wait of a whole reply deadline has run out.
@@ -30,7 +31,7 @@ func (p *Conn) ExpectLate() {
 
 // CloseAtEnd is [Conn.Close] for the end of a case. The socket of a client that has missed an answer is left to the runner.
 func (p *Conn) CloseAtEnd() {
-	p.leaving(false)
+	p.leaving(record.Entry{})
 	if p.Client.overdue == nil {
 		p.Socket.Close()
 	}

@@ -153,11 +153,12 @@ func (p *Conn) ReadOn() {
 func (p *Conn) InboxIsFull() bool { return len(p.Inbox) >= maxInbox }
 
 // leaving ends the watch before we close. Whether a refusal of the very last frames has arrived by then is chance.
-func (p *Conn) leaving(reset bool) {
+func (p *Conn) leaving(how record.Entry) {
 	if p.traffic == nil || p.ignored {
 		return
 	}
-	defer p.traffic.journal.add(p, record.Entry{Leaves: true, Reset: reset})
+	how.Leaves = true
+	defer p.traffic.journal.add(p, how)
 	defer p.traffic.tell(record.Event{Kind: record.Left, At: time.Now()})
 	if time.Since(p.traffic.refusals.Active) > p.Client.Timing().Quiet {
 		p.ReadOn()

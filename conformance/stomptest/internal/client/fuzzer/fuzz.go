@@ -10,6 +10,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/transport"
 	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/traits"
@@ -267,7 +268,7 @@ func essence(records []conformance.Record) (kept []conformance.Record) {
 		switch {
 		case r.Conn == "reports":
 			report = []conformance.Record{r}
-		case r.Conn == "orders" && strings.Contains(r.Text, `"do":"receive"`), r.Dir == "-" && r.Text == "closed by us":
+		case r.Conn == "orders" && strings.Contains(r.Text, `"do":"receive"`), r.Dir == "-" && transport.IsOrderlyEnd(r.Text):
 		case r.Conn == "orders" && len(kept) > 0 && strings.Contains(kept[0].Text, `"do":"connect"`):
 			kept = []conformance.Record{r}
 		case r.Dir == ">" && len(kept) > 0 && kept[len(kept)-1].Dir == ">" && !strings.HasSuffix(kept[len(kept)-1].Text, `\0`):
