@@ -146,3 +146,29 @@ func TestAnOrderThatTheTesteeLacksAccusesNobody(t *testing.T) {
 		})
 	}
 }
+
+func TestATesteeThatDeclinesOrdersIsJudgedOnTheOthers(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		declined   string
+		hang, exit int
+	}{
+		{"subscribe", 1, conformance.ExitHeld},
+		{"receive", 1, conformance.ExitHeld},
+		{"connect", 0, conformance.ExitInconclusive},
+	} {
+		virtual.Run(t, c.declined, func(t *testing.T) {
+			changes := strings.NewReplacer(`"do":"`+c.declined+`"`, `"do":"unknown"`,
+				`{"error":"not connected"`, `{"unsupported":"unknown order"`, `{"error":`, `{"hangs":true,"error":`)
+			cfg := conformance.Config{Target: suitetest.Target(t, "ref")}
+			cfg.Selection.Only = []string{"connect/close-is-told@1.2"} // a case that runs alone follows a health check
+			res, err := conformance.Run(virtual.Context(t), rewriting(changes.Replace), cfg)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if f := res.Footer; f.Stopped != "" || f.Exit != c.exit || f.Counts[conformance.Lax] != c.hang || f.Counts[conformance.Pass] != 0 {
+				t.Errorf("exit %d, %v, stopped: %q", f.Exit, f.Counts, f.Stopped)
+			}
+		})
+	}
+}

@@ -49,7 +49,7 @@ func Suite() *conformance.Suite {
 		Reference:    driver.Reference,
 		SelfTest:     []string{"stomp/client/{send,decode}/*"},
 		Probe:        limits.Probe,
-		Alive:        driver.Keeping(driver.Run(driver.Alive)),
+		Alive:        driver.Alive,
 		Invariants:   driver.Invariants,
 	}
 }

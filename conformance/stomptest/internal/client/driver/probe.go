@@ -177,14 +177,3 @@ func (x *Prober) probeMessages() {
 		x.note("WebSocket", "does not read frames that share a message")
 	}
 }
-
-// Alive opens a session and takes one message, the least that a client in working order does. A testee
-// that manages nothing at all is so found out early.
-func Alive(c *T) {
-	c.traffic.muted = true // a faulty client is alive all the same
-	sub := c.Subscribe(c.Connect(), "auto")
-	sub.Deliver("alive")
-	if e := c.Await("message"); e.Kind != "message" {
-		c.Blocked("stomp/client/decode/text", "a message is not shown: %s", e)
-	}
-}
