@@ -137,7 +137,7 @@ func withControl(when string, play doubtPlay) func(context.Context, *conformance
 func (d doubt) play(s *check.T, withDoubt bool) *conformance.Break {
 	q, p, got := unacked(s, d.mode, 3)
 	frames := slices.DeleteFunc(slices.Clone(d.frames), func(f consumerFrame) bool { return f.doubtful && !withDoubt })
-	a := answerTo(p, consumerFrames(p, frames, got))
+	a := answerTo(p, consumerFrames(p, frames, got), slices.IndexFunc(frames, func(f consumerFrame) bool { return f.doubtful }))
 	if a.takenBack != nil {
 		return a.takenBack
 	}
@@ -196,8 +196,9 @@ type answer struct {
 	takenBack *conformance.Break
 }
 
-// answerTo sends frames, each with a receipt, and waits a moment for a late refusal.
-func answerTo(p *check.Conn, frames []*wire.Frame) answer {
+// answerTo sends frames, each with a receipt. It waits a moment for a late refusal behind the last, and behind the one at the index
+// doubtful: once a COMMIT is on its way, an ERROR may be the answer to that.
+func answerTo(p *check.Conn, frames []*wire.Frame, doubtful int) answer {
 	s, stem := p.T, p.T.Unique("r")+"-"
 	a := answer{confirmed: make([]bool, len(frames))}
 	indexOf := func(f *wire.Frame) int {
@@ -229,15 +230,16 @@ func answerTo(p *check.Conn, frames []*wire.Frame) answer {
 		}
 		p.Send(f.With("receipt", fmt.Sprint(stem, sent+1)))
 		await(within, func() bool { return a.confirmed[sent] })
+		if sent == len(frames)-1 || sent == doubtful && a.confirmed[sent] {
+			await(s.Timing().Quiet, func() bool { return false })
+		}
 	}
-	await(s.Timing().Quiet, func() bool { return false })
 	if a.refusal == nil {
 		s.Note("answer", "the session goes on")
 		return a
 	}
 	s.Note("answer", "%s", a.refusal)
-	// An ERROR behind an unconfirmed frame may be about that one, unless it names another.
-	if e := a.refusal.Error; e != nil && (!slices.Contains(a.confirmed[:sent], false) || indexOf(e) >= 0 && a.confirmed[indexOf(e)]) {
+	if e := a.refusal.Error; e != nil && contradictsReceipt(frames[:sent], a.confirmed[:sent], indexOf(e)) {
 		symptom := takesReceiptBack
 		symptom.Effect = fmt.Sprintf("the ERROR follows the RECEIPT of %s", frames[cmp.Or(indexOf(e)+1, sent)-1].Command)
 		a.takenBack = &conformance.Break{
@@ -246,6 +248,24 @@ func answerTo(p *check.Conn, frames []*wire.Frame) answer {
 		}
 	}
 	return a
+}
+
+// contradictsReceipt reports whether an ERROR refuses a frame that has been confirmed. named is the index of the frame whose receipt it
+// carries, or -1.
+func contradictsReceipt(sent []*wire.Frame, confirmed []bool, named int) bool {
+	if !slices.Contains(confirmed, false) {
+		return true
+	}
+	if named < 0 || !confirmed[named] {
+		return false
+	}
+	// The ERROR answers an unconfirmed frame, and names the frame that it "is related to" (STOMP 1.2, ERROR). Until a transaction has been
+	// committed, that may be any frame since its BEGIN.
+	first := func(command string) int {
+		return slices.IndexFunc(sent, func(f *wire.Frame) bool { return f.Command == command })
+	}
+	begin, commit := first("BEGIN"), first("COMMIT")
+	return begin < 0 || named < begin || commit >= 0 && confirmed[commit]
 }
 
 var takesReceiptBack = monitor.At("ERROR", monitor.Fault(conformance.SymptomUnexpected, "ERROR after RECEIPT", conformance.Misbehaves,

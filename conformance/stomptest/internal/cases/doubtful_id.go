@@ -25,14 +25,14 @@ func subscribeAgain(s *check.T, withDoubt bool) *conformance.Break {
 	p.Subscribe("s", places[0], "auto")
 	if withDoubt {
 		places = append(places, s.Place())
-		a := answerTo(p, []*wire.Frame{wire.NewFrame("SUBSCRIBE", "id", "s", "destination", places[1], "ack", "auto")})
+		a := answerTo(p, []*wire.Frame{wire.NewFrame("SUBSCRIBE", "id", "s", "destination", places[1], "ack", "auto")}, 0)
 		if a.refusal != nil {
 			return a.takenBack
 		}
 	}
 	var late *wire.Frame
 	for range places {
-		a := answerTo(p, []*wire.Frame{wire.NewFrame("UNSUBSCRIBE", "id", "s")})
+		a := answerTo(p, []*wire.Frame{wire.NewFrame("UNSUBSCRIBE", "id", "s")}, -1)
 		if a.refusal != nil || !a.confirmed[0] {
 			// A broker that knows no such subscription any more has no excuse for the message that has come.
 			if a.refusal == nil || a.refusal.Error == nil {

@@ -84,6 +84,9 @@ func (c *Conn) fromClient(f frame) {
 		c.disconnect = f.kept()
 		c.abandonTransactions()
 	}
+	if tx := c.transactions[f.Get("transaction")]; tx != nil && asked != nil {
+		c.staged.put(c.m.hash(0, f.Get("receipt")), tx, 1)
+	}
 }
 
 // clientBreaks checks a rule whose break makes the frame invalid, and reports whether it is broken. The client is not accused of

@@ -80,6 +80,7 @@ func told(found []Finding) string {
 const (
 	subscribed = "a=1.2; a>SUBSCRIBE|id:s|destination:q; "
 	acking     = "a=1.2; a>SUBSCRIBE|id:s|destination:q|ack:client; "
+	staged     = "a=1.2; a>BEGIN|transaction:t; a>SEND|destination:q|transaction:t|receipt:s; a<RECEIPT|receipt-id:s; "
 	aMessage   = "a<MESSAGE|destination:q|subscription:s|message-id:"
 	beating    = "a>CONNECT|accept-version:1.1|host:h|heart-beat:1000,1000; a<CONNECTED|version:1.1|heart-beat:"
 )
@@ -165,6 +166,10 @@ var faulty = [][2]string{
 	{subscribed + "a>UNSUBSCRIBE|id:s|receipt:r; a<RECEIPT|receipt-id:r; " + aMessage + "1", "server UNSUBSCRIBE-003 Sends messages in flight after the RECEIPT of UNSUBSCRIBE"},
 	{"a=1.2; a<ERROR; a.", "server ERROR-003 ERROR has no message header"},
 	{"a=1.2; a>SEND|destination:|receipt:r; a<ERROR|message:m; a.", "server ERROR-004 ERROR lacks the receipt-id of the frame that caused it"},
+	{
+		staged + "a>COMMIT|transaction:t|receipt:c; a<RECEIPT|receipt-id:c; a>SEND|destination:|receipt:r; a<ERROR|message:m|receipt-id:s; a.",
+		"server ERROR-004 ERROR lacks the receipt-id of the frame that caused it",
+	},
 	{"a=1.2; a<ERROR|message:m; +4s", "server ERROR-001 Keeps the connection open after ERROR"},
 	{"a=1.2; a<ERROR|message:m; a>BEGIN|transaction:t|receipt:r; a<RECEIPT|receipt-id:r", "server ERROR-001 Sends further frames after an ERROR"},
 	{"a=1.1; a>SEND|destination:; a<ERROR|message:m; +4s", "server ERROR-002 Keeps the connection open after ERROR"},
@@ -302,6 +307,7 @@ func TestLegalAndDoubtfulTrafficIsNotAccused(t *testing.T) {
 		"CONNECT is verbatim":                 `a>CONNECT|accept-version:1.2|host:h|passcode:a:\t; a<CONNECTED|version:1.2|session:a:b`,
 		"1.0 has no escapes":                  `a=1.0; a>SEND|destination:a:\t`,
 		"a server of 1.0":                     "a>CONNECT|accept-version:1.1,1.2|host:h; a<CONNECTED|session:1",
+		"an ERROR for a staged frame":         staged + "a>COMMIT|transaction:t; a>SEND|destination:|receipt:r; a<ERROR|message:m|receipt-id:s; a.",
 		"one receipt for two":                 "a=1.2; a>SEND|destination:q|receipt:r; a>SEND|destination:q|receipt:r; a<RECEIPT|receipt-id:r; a<RECEIPT|receipt-id:r",
 		"receipts out of order":               "a=1.2; a>SEND|destination:q|receipt:1; a>SEND|destination:q|receipt:2; a<RECEIPT|receipt-id:2; a<RECEIPT|receipt-id:1",
 		"in flight at UNSUBSCRIBE":            subscribed + "a>UNSUBSCRIBE|id:s|receipt:r; " + aMessage + "1; a<RECEIPT|receipt-id:r",

@@ -296,10 +296,18 @@ func (c *Conn) serverFails(f frame) {
 	if cause := c.unprocessable; cause.Frame != nil && c.version >= "1.1" && cause.Number == c.sides[client].last.Number {
 		c.breaks(cmp.Or(refusesWithError[cause.Command], refusesUnnamed[cause.Command]), false)
 		c.refused = refusesWithError[cause.Command] != nil
-		if id := cause.Get("receipt"); id != "" && len(c.requests) == 1 && c.breaks(identifiesErrors, f.Get("receipt-id") != id) {
+		id, named := cause.Get("receipt"), f.Get("receipt-id")
+		if id != "" && len(c.requests) == 1 && (named == id || !c.mayStillFail(named)) && c.breaks(identifiesErrors, named != id) {
 			c.reportFrame(identifiesErrors, ErrorLacksReceipt, cause, f)
 		}
 	}
+}
+
+// mayStillFail reports whether a receipt is that of a frame in a transaction whose end has not been confirmed. An ERROR for that
+// transaction may name the frame, even after its RECEIPT.
+func (c *Conn) mayStillFail(receipt string) bool {
+	tx, staged := c.staged.get(c.m.hash(0, receipt))
+	return staged && (tx.by.Frame == nil || !c.answered.has(c.m.hash(0, tx.by.Get("receipt"))))
 }
 
 // serverClosed judges the end of a connection that the client has not ended first. A reset may have swallowed the last frames.

@@ -29,9 +29,10 @@ type session struct {
 	transactions  map[string]*transaction
 	requests      map[string]*request // by receipt
 	answered      recent[struct{}]
-	ackable       recent[ordinal]     // what an ACK may name
-	unsettled     recent[*settlement] // by the same keys, where all producers are known
-	messageIDs    recent[uint64]      // the hash of the body, by message-id, subscription and destination
+	staged        recent[*transaction] // by the receipts of their frames
+	ackable       recent[ordinal]      // what an ACK may name
+	unsettled     recent[*settlement]  // by the same keys, where all producers are known
+	messageIDs    recent[uint64]       // the hash of the body, by message-id, subscription and destination
 }
 
 func newSession() session {
@@ -39,7 +40,7 @@ func newSession() session {
 		subscriptions: map[string]*subscription{}, transactions: map[string]*transaction{}, requests: map[string]*request{},
 		unsubscribed: recent[*subscription]{limit: remembered}, replyTo: recent[struct{}]{limit: remembered},
 		answered: recent[struct{}]{limit: remembered}, ackable: recent[ordinal]{limit: 4 * remembered}, messageIDs: recent[uint64]{limit: remembered},
-		unsettled: recent[*settlement]{limit: remembered},
+		unsettled: recent[*settlement]{limit: remembered}, staged: recent[*transaction]{limit: remembered},
 	}
 }
 

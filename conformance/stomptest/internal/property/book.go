@@ -2,6 +2,7 @@ package property
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -25,9 +26,11 @@ type pageSession struct {
 	greeted     bool
 	subs        []*pageSub
 	receipts    map[string]receiptState
-	lastReceipt string // that has come
-	ended       bool   // by DISCONNECT
-	gone        bool   // in any way
+	staged      map[string]string // the transaction of each receipt, until the end of that is confirmed
+	ending      map[string]string // the transaction that the frame with each receipt ends
+	lastReceipt string            // that has come
+	ended       bool              // by DISCONNECT
+	gone        bool              // in any way
 }
 
 type receiptState int
@@ -105,7 +108,7 @@ func newBook(version string, topics []string, conns int) *book {
 func (b *book) isTopic(dest string) bool { return slices.Contains(b.topics, dest) }
 
 func (b *book) open(conn int) *pageSession {
-	s := &pageSession{conn: conn, receipts: map[string]receiptState{}}
+	s := &pageSession{conn: conn, receipts: map[string]receiptState{}, staged: map[string]string{}, ending: map[string]string{}}
 	b.sessions = append(b.sessions, s)
 	return s
 }
@@ -117,6 +120,11 @@ func (b *book) session(conn int) *pageSession {
 		}
 	}
 	return nil
+}
+
+// isProvisional reports whether a receipt has confirmed only that its frame is staged. An ERROR for the transaction may name that frame.
+func (s *pageSession) isProvisional(receipt string) bool {
+	return s.staged[receipt] != "" && s.receipts[receipt] == receiptAnswered
 }
 
 // sub returns the latest subscription of that id, nil if there never was one.
@@ -152,6 +160,9 @@ func (b *book) wrote(conn int, f *wire.Frame, hand *handed) {
 		s.receipts[receipt] = receiptPending
 	}
 	tx := f.Get("transaction")
+	if receipt != "" && tx != "" {
+		s.staged[receipt] = tx
+	}
 	switch f.Command {
 	case "SEND":
 		p := &post{dest: f.Get("destination"), session: s, tx: tx}
@@ -180,6 +191,7 @@ func (b *book) wrote(conn int, f *wire.Frame, hand *handed) {
 			}
 		}
 	case "COMMIT", "ABORT":
+		s.ending[receipt] = tx
 		b.finish(s, tx, f.Command == "COMMIT", receipt)
 	case "DISCONNECT":
 		s.ended = true
@@ -284,6 +296,7 @@ func (b *book) read(conn int, f *wire.Frame) {
 	case "RECEIPT":
 		id := f.Get("receipt-id")
 		s.receipts[id], s.lastReceipt = receiptAnswered, id
+		maps.DeleteFunc(s.staged, func(_, tx string) bool { return tx == s.ending[id] })
 		for _, sub := range s.subs {
 			sub.removed = sub.removed || sub.closing && sub.receipt == id
 		}

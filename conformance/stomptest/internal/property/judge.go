@@ -132,6 +132,9 @@ func (j *modelJudge) received(conn int, f *wire.Frame) bool {
 	case "RECEIPT", "ERROR":
 		out.ReceiptID = f.Get("receipt-id")
 	}
+	if f.Command == "ERROR" && j.book.session(conn).isProvisional(out.ReceiptID) {
+		out.ReceiptID = "" // the model lets an ERROR name only the frame that it answers
+	}
 	step := stompmodel.Received(conn, out)
 	err := j.acc.Step(step.Action, step.Outcome)
 	var rejected *brokerRejected

@@ -310,3 +310,19 @@ func TestMissingFramesBreakTheLawThatFits(t *testing.T) {
 		})
 	}
 }
+
+func TestAnErrorMayNameAStagedFrameUntilItsCommitIsConfirmed(t *testing.T) {
+	for _, committed := range []bool{false, true} {
+		k := newTalk(t, "1.2")
+		k.send(0, wire.NewFrame("BEGIN", "transaction", "t"))
+		k.send(0, wire.NewFrame("SEND", "destination", queueA, "transaction", "t", "receipt", "staged").Carrying("m"))
+		k.get(0, receipt("staged"))
+		k.send(0, wire.NewFrame("COMMIT", "transaction", "t", "receipt", "commit"))
+		if committed {
+			k.get(0, receipt("commit"))
+		}
+		if k.get(0, wire.NewFrame("ERROR", "receipt-id", "staged")); k.last == committed {
+			t.Errorf("committed: %t, and found %+v", committed, k.found)
+		}
+	}
+}

@@ -40,6 +40,33 @@ func confirmsItself(l *link, f *passing) {
 	_, _ = l.client.Write(wire.NewFrame("RECEIPT", "receipt-id", f.Get("receipt")).Encode(l.version))
 }
 
+// validatesAtCommit confirms a repeated ACK in a transaction, and refuses the COMMIT with an ERROR that names one of the connection's
+// receipts, which it gets in the order of their frames. With confirms, a RECEIPT for the COMMIT comes first.
+func validatesAtCommit(confirms bool, names func(receipts []string) string) func(*link, *passing) {
+	type transaction struct {
+		named, receipts []string
+		isSpoilt        bool
+	}
+	return perLink(func(tx *transaction, l *link, f *passing) {
+		if f.is("BEGIN", "ACK") {
+			tx.receipts = append(tx.receipts, f.Get("receipt"))
+		}
+		switch {
+		case f.is("ACK") && slices.Contains(tx.named, f.Get("id")):
+			tx.isSpoilt = true
+			confirmsItself(l, f)
+		case f.is("ACK"):
+			tx.named = append(tx.named, f.Get("id"))
+		case f.is("COMMIT") && tx.isSpoilt:
+			if confirms {
+				confirmsItself(l, f)
+			}
+			f.set("receipt", names(tx.receipts))
+			l.refuse(f)
+		}
+	})
+}
+
 // sharesAckIDs gives the second copy of a topic message the ack header of the first.
 func sharesAckIDs(refuses bool) func(*link, *passing) {
 	type copies struct {
@@ -93,6 +120,12 @@ func flagsOnlyAfterDisconnect() func(*link, *passing) {
 func TestAFaultBehindAPermittedChoiceIsFound(t *testing.T) {
 	testtier.Slow(t)
 	t.Parallel()
+	const inTransactions = "doubtful/{second-ack-in,ack-beside}-a-transaction"
+	first, last := func(r []string) string { return r[0] }, func(r []string) string { return r[len(r)-1] }
+	confirmsAndRefuses := func(_ *acks, l *link, f *passing) {
+		confirmsItself(l, f)
+		l.refuse(f)
+	}
 	for name, c := range map[string]struct {
 		apply          func(*link, *passing)
 		only, headline string // no headline: the behaviour is legal
@@ -100,12 +133,15 @@ func TestAFaultBehindAPermittedChoiceIsFound(t *testing.T) {
 		"refuses a second ACK": {onRepeatedAck(func(_ *acks, l *link, f *passing) { l.refuse(f) }), "doubtful/*", ""},
 		"ignores a second ACK": {onRepeatedAck(func(_ *acks, l *link, f *passing) { confirmsItself(l, f) }), "doubtful/*", ""},
 		"confirms it and then refuses": {
-			onRepeatedAck(func(_ *acks, l *link, f *passing) {
-				confirmsItself(l, f)
-				l.refuse(f)
-			}), "doubtful/second-ack",
+			onRepeatedAck(confirmsAndRefuses), "doubtful/second-ack",
 			"^Confirms a frame with RECEIPT, and then sends ERROR when a message is acknowledged twice$",
 		},
+		"confirms it and then refuses, in a transaction": {
+			onRepeatedAck(confirmsAndRefuses), "doubtful/second-ack-in-a-transaction", "^Confirms a frame with RECEIPT, and then sends ERROR when a transaction",
+		},
+		"refuses the COMMIT, and names the ACK":   {validatesAtCommit(false, last), inTransactions, ""},
+		"refuses the COMMIT, and names the BEGIN": {validatesAtCommit(false, first), inTransactions, ""},
+		"confirms the COMMIT, and names the ACK":  {validatesAtCommit(true, last), inTransactions, "^Confirms a frame with RECEIPT, and then sends ERROR"},
 		"lets it settle another message": {
 			onRepeatedAck(func(a *acks, _ *link, f *passing) { f.set("id", a.delivered[len(a.delivered)-1]) }), "doubtful/second-ack*",
 			"^Loses a message that no ACK has named when .* twice$",
