@@ -10,7 +10,8 @@ import (
 	"github.com/assay/assay/spec"
 )
 
-// A Defect is the findings of one target that appear to have one cause, shown by the simplest of them.
+// A Defect is the findings of one target that appear to have one cause, shown by the simplest of them. Its headline, evidence and
+// script are all of that one finding.
 type Defect struct {
 	Headline    string              `json:"headline"` // what the target did
 	Verdict     conformance.Verdict `json:"verdict"`
@@ -97,45 +98,18 @@ func falseFirst(a, b bool) int {
 
 func (m *Matrix) defect(t *Target, c *cause) Defect {
 	group := slices.Concat(c.own, c.explained)
-	// A case that is about something else may show the fault too, and its law would not explain the headline.
-	citations := map[string]int{}
-	for _, d := range c.own {
-		citations[d.Finding.Law]++
-	}
-	simpler := func(a, b Deviation) int {
-		f, g := a.Finding, b.Finding
-		return cmp.Or(cmp.Compare(f.Verdict, g.Verdict), excused(a)-excused(b),
-			falseFirst(f.Crash != "" && f.When == "", g.Crash != "" && g.When == ""), // a crash is best shown with its trigger
-			falseFirst(f.InvalidInput, g.InvalidInput), falseFirst(!f.Always, !g.Always),
-			severity(f.Consequence)-severity(g.Consequence), falseFirst(f.Example == "", g.Example == ""),
-			falseFirst(f.Checked != "", g.Checked != ""), falseFirst(a.Case.Minimal[f.Headline] == nil, b.Case.Minimal[g.Headline] == nil),
-			citations[g.Law]-citations[f.Law], len(a.Case.Transcript)-len(b.Case.Transcript), cmp.Compare(b.Case.Version, a.Case.Version))
-	}
-	best := slices.MinFunc(c.own, simpler)
+	best := c.representative()
 	s := best.symptom()
-	// A lax fault may explain a fail, which must then be the evidence.
-	if worst := slices.MinFunc(group, simpler); worst.Finding.Verdict != best.Finding.Verdict {
-		best = withProgram(worst, group, simpler)
-		// Experiments have shown what that one needs, while a race may even name the wrong frame.
-		if shown := best.symptom(); shown.Conditional && !s.Conditional && shown.Kind == s.Kind {
-			s = shown
-		}
-	} else {
-		best = withProgram(best, c.own, simpler)
-	}
+	law, rule := c.rule(best)
 	f := best.Finding
 	steps, abbreviated := exchange(best)
 	d := Defect{
 		name: c.headline(s), Verdict: f.Verdict, Consequence: string(s.Consequence), Symptom: s.Kind, InvalidInput: s.InvalidInput,
-		Law: f.Law, Basis: best.Law.Basis, Rule: f.Reason, Expected: abbreviated.text(f.Expected), Seen: abbreviated.text(f.Seen),
-		Source: best.Law.Source, Link: specLink(best.Law.Source, best.Case.Version), Exchange: steps,
+		Law: law.ID, Basis: law.Basis, Rule: rule, Expected: abbreviated.text(f.Expected), Seen: abbreviated.text(f.Seen),
+		Source: law.Source, Link: specLink(law.Source, best.Case.Version), Exchange: steps,
 		Command: cmp.Or(m.published(best.Case)), Known: !slices.ContainsFunc(group, func(d Deviation) bool { return d.Case.Excuse == nil }),
 	}
 	d.Headline = withExample(d.name, s)
-	// A generator's reason ends with the headline, to tell its findings apart.
-	if f.Checked != "" || f.Always || f.Conditional || strings.HasSuffix(f.Reason, ": "+f.Headline) {
-		d.Rule = cmp.Or(best.Law.Title, d.Rule) // the check was about more than the failure needs
-	}
 	names := map[string]bool{}
 	for _, one := range group {
 		names[caseName(one.Case.ID)] = true
