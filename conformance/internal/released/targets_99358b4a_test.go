@@ -22,9 +22,10 @@ import (
 
 // programs are what the test binary runs when its only argument names one.
 var programs = map[string]func(){
-	"bus":    func() { _ = eventbustest.ServeReference(context.Background(), os.Stdin, misnamesWarnings{os.Stdout}) },
-	"shop":   func() { deliverytest.Serve(postsBeforeCommit{}, os.Stdin, os.Stdout) },
-	"broker": serveFragileBroker,
+	"bus":      func() { _ = eventbustest.ServeReference(context.Background(), os.Stdin, misnamesWarnings{os.Stdout}) },
+	"shop":     func() { deliverytest.Serve(postsBeforeCommit{}, os.Stdin, os.Stdout) },
+	"broker":   serveFragileBroker,
+	"loud-bus": serveLoudBus,
 }
 
 type misnamesWarnings struct{ io.Writer }

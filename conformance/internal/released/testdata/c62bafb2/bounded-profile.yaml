@@ -1,0 +1,2 @@
+name: bounded-bus
+versions: [bounded]
