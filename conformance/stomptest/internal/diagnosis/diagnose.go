@@ -1,6 +1,7 @@
 package diagnosis
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -105,6 +106,10 @@ func explain(x judge.Suspicion, s *wire.Client, law string) explanation {
 		e.Law = d.home(s.Version())
 	} else if d.stopsAt == nil && !d.heldBack && x.Own.Kind == e.Symptom.Kind && x.Own.Subject == e.Symptom.Subject && len(d.needs) > 0 && !slices.ContainsFunc(d.needs, func(n need) bool { return !n.session }) {
 		e.Symptom.Headline, e.Symptom.When, e.Symptom.Conditional = x.Own.Headline, "", false // the case has better words for a sequence of frames
+	}
+	// Whitespace beyond ASCII is met in cases about UTF-8, whose law says nothing of trimming.
+	if e.Symptom.Kind == conformance.SymptomTrimmed && e.Symptom.Subject == "headers" && cmp.Or(e.Law, law) == "STOMP-FRAME-014" {
+		e.Law = "STOMP-HDR-007"
 	}
 	return e
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/impl/stomp/broker"
 )
@@ -74,4 +75,15 @@ func TestEscapedBackslashIsNoEscapedCR(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestTrimmingBeyondASCIIBreaksTheLawAboutTrimming(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		trims := on("MESSAGE", func(_ *link, f *passing) { f.user(func(h *wire.Header) { h.Value = strings.TrimSpace(h.Value) }) })
+		_, defects := withSettings(t, Suite(), conformance.Config{Target: faulty(t, fault{apply: trims})}, "header/unicode-values@1.2")
+		if len(defects) != 1 || defects[0].Law != "STOMP-HDR-007" {
+			t.Errorf("%+v", defects)
+		}
+	})
 }
