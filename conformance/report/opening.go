@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -143,11 +144,14 @@ func stoppedLead(t *Target) string {
 // gistOf shortens a reason for the opening line. The end of the report has all of it.
 func gistOf(reason string) string { return strings.TrimSuffix(short(reason, 160), ".") }
 
-// whyNothingDecided returns the commonest reason of the verdict that says most about it.
+// whyNothingDecided returns the commonest reason of the verdict that says most about it. The reason of a case that was played says more
+// than that of one which the probe has ruled out, however many of those there are.
 func whyNothingDecided(t *Target) string {
 	for _, v := range []conformance.Verdict{conformance.Inconclusive, conformance.Blocked, conformance.Unsupported} {
 		if reasons := t.Reasons(v); len(reasons) > 0 {
-			return slices.MaxFunc(reasons, func(a, b Reason) int { return len(a.Cases) - len(b.Cases) }).Text
+			return slices.MaxFunc(reasons, func(a, b Reason) int {
+				return cmp.Or(falseFirst(a.Cases[0].Attempts > 0, b.Cases[0].Attempts > 0), len(a.Cases)-len(b.Cases))
+			}).Text
 		}
 	}
 	return "no case was run"

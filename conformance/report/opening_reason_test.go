@@ -1,0 +1,17 @@
+package report
+
+import (
+	"testing"
+
+	"github.com/assay/assay/conformance"
+)
+
+func TestARunThatDecidesNothingGivesTheReasonOfAPlayedCase(t *testing.T) {
+	unsupported := func(id, reason string, attempts int) conformance.CaseResult {
+		return conformance.CaseResult{ID: id, Verdict: conformance.Unsupported, Reason: reason, Attempts: attempts}
+	}
+	m := Join(nil, resultWith(unsupported("a", "another version", 0), unsupported("b", "another version", 0), unsupported("c", "declined", 1)))
+	if got := whyNothingDecided(m.Targets[0]); got != "declined" {
+		t.Error(got)
+	}
+}
