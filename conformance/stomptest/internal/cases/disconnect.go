@@ -102,9 +102,19 @@ func disconnectCases() []conformance.Case {
 }
 
 func resetEndsSubscriptions(s *check.T) {
+	endsSubscriptions(s, (*wire.Conn).Reset, "reset", monitor.KeepsDeparted)
+	// A WebSocket has a second abnormal end, which a server may handle in another place.
+	if strings.HasPrefix(s.Target().Scheme, "ws") {
+		symptom := monitor.KeepsDeparted
+		symptom.Headline = "Gives messages to a consumer whose WebSocket has ended without a Close frame"
+		endsSubscriptions(s, (*wire.Conn).HangUp, "hang-up", symptom)
+	}
+}
+
+func endsSubscriptions(s *check.T, leave func(*wire.Conn), how string, symptom conformance.Symptom) {
 	const prerequisite = "stomp/server/send/is-delivered"
 	s.Step()
-	taken, ok := probe.TakenByDeparted(s.Client, (*wire.Conn).Reset)
+	taken, ok := probe.TakenByDeparted(s.Client, leave)
 	if !ok {
 		s.Blocked(prerequisite, "a valid frame was refused")
 	}
@@ -113,10 +123,10 @@ func resetEndsSubscriptions(s *check.T) {
 	}
 	if control, ok := probe.TakenByDeparted(s.Client, (*wire.Conn).Disconnect); !ok || control > 0 {
 		requirePromptRedelivery(s)
-		s.Unsupported("messages also miss the next consumer after a DISCONNECT, so what a reset does cannot be seen")
+		s.Unsupported("messages also miss the next consumer after a DISCONNECT, so what a %s does cannot be seen", how)
 	}
-	s.Broken(conformance.Break{
-		Law: "STOMP-DISCONNECT-004", Reason: "the messages of a queue go to the consumers that are left", Timed: true, Symptom: monitor.KeepsDeparted,
-		Expected: "every message at the only consumer, as after a DISCONNECT", Seen: fmt.Sprintf("%d did not arrive, %v after the reset", taken, s.Timing().Close),
+	s.Stopped(conformance.Break{
+		Law: "STOMP-DISCONNECT-004", Reason: "the messages of a queue go to the consumers that are left", Timed: true, Symptom: symptom,
+		Expected: "every message at the only consumer, as after a DISCONNECT", Seen: fmt.Sprintf("%d did not arrive, %v after the %s", taken, s.Timing().Close, how),
 	})
 }

@@ -47,7 +47,7 @@ func leakServer(t *conformance.T) leak.Server {
 		cycles = append(cycles, l.transactions("commits", "committed", "COMMIT"), l.transactions("aborts", "aborted", "ABORT"))
 	}
 	if l.topic != "" {
-		cycles = append(cycles, l.visits("unread", "client that leaves with unread messages", true, (*check.Conn).Close))
+		cycles = append(cycles, l.visits("unread", "client that leaves with unread messages", true, (*check.Conn).HangUp))
 	}
 	return leak.Server{Cycles: cycles, Stir: l.stir}
 }

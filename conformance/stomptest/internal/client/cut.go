@@ -134,14 +134,14 @@ func clientCutCases() []conformance.Case {
 	}
 }
 
-// everyCut tries places to cut, stride octets apart and the last octet always, over sessions of one process: an
-// orderly end and a reset by turns. A slow client is tried at fewer. try tells how many octets there are, and whether
+// everyCut tries places to cut, stride octets apart and the last octet always, over sessions of one process: a
+// hang-up and a reset by turns. A slow client is tried at fewer. try tells how many octets there are, and whether
 // the client can go on.
 func everyCut(c *driver.T, stride int, try func(cut int, end func(*check.Conn)) (of int, going bool)) {
 	began := time.Now()
 	for n, cut := 0, 1; ; n++ {
 		c.Step()
-		end := (*check.Conn).Close
+		end := (*check.Conn).HangUp
 		if n%2 == 1 {
 			end = (*check.Conn).Reset
 		}
@@ -160,7 +160,7 @@ func everyCut(c *driver.T, stride int, try func(cut int, end func(*check.Conn)) 
 		if time.Since(began) > c.Deadline()/2 {
 			c.Note("cuts", "tried up to octet %d in the time there was, and the last", cut)
 			c.Step()
-			if _, going := try(of-1, (*check.Conn).Close); !going {
+			if _, going := try(of-1, (*check.Conn).HangUp); !going {
 				c.Stop()
 			}
 			return

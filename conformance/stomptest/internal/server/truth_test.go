@@ -25,6 +25,16 @@ import (
 
 // limitingMessages returns the reference behind a WebSocket endpoint that closes with a code at a larger message.
 func limitingMessages(t *testing.T, limit int, code websocket.StatusCode) conformance.Target {
+	return behindWebSocket(t, func(ws *websocket.Conn, message []byte, err error) bool {
+		if len(message) > limit {
+			_ = ws.Close(code, "")
+		}
+		return err == nil && len(message) <= limit
+	})
+}
+
+// behindWebSocket returns the reference behind a WebSocket endpoint. goesOn sees each read, and the session ends when it returns false.
+func behindWebSocket(t *testing.T, goesOn func(ws *websocket.Conn, message []byte, err error) bool) conformance.Target {
 	b, err := broker.New(broker.Config{})
 	if err != nil {
 		t.Fatal(err)
@@ -57,11 +67,7 @@ func limitingMessages(t *testing.T, limit int, code websocket.StatusCode) confor
 		}()
 		for {
 			_, message, err := ws.Read(r.Context())
-			if err != nil {
-				return
-			}
-			if len(message) > limit {
-				_ = ws.Close(code, "")
+			if !goesOn(ws, message, err) {
 				return
 			}
 			_, _ = c.Write(message)
