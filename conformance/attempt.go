@@ -66,7 +66,7 @@ func (e *environment) voiding(ctx context.Context, res CaseResult, fault *FaultE
 // beginsWithCertainFinding reports whether an attempt has begun with a finding that no timing can cause.
 func beginsWithCertainFinding(res CaseResult) bool {
 	f, found := confirm.FirstDeviation(res)
-	return found && confirm.IsCertain(f)
+	return found && confirm.IsOfContent(f.Symptom)
 }
 
 // share runs an attempt through the suite's Share.

@@ -97,7 +97,7 @@ func (r *recorder) compare(endedEarly bool) (delta *BaselineDelta, exit int) {
 	if r.cfg.For > 0 {
 		update, compare = (*Baseline).UpdateDefects, (*Baseline).CompareDefects
 	}
-	if r.cfg.Accept && !endedEarly {
+	if r.cfg.Accept && !endedEarly && !slices.ContainsFunc(cases, func(c CaseResult) bool { return c.BarsBaseline }) {
 		b, today = update(b, "", cases), time.Time{}
 	}
 	delta = compare(b, cases, today, endedEarly)

@@ -19,12 +19,13 @@ func FirstDeviation(res result.CaseResult) (f result.Finding, found bool) {
 	return res.Findings[i], true
 }
 
-// IsCertain reports whether a finding is about what has arrived, so that it is wrong at any speed of the target or of Assay.
-func IsCertain(f result.Finding) bool {
-	return !f.Timed && slices.Contains([]result.SymptomKind{
+// IsOfContent reports whether a symptom is about what has arrived, so that it is wrong at any speed of the target or of Assay. Its
+// finding may still have waited out a deadline for the right frame.
+func IsOfContent(s result.Symptom) bool {
+	return slices.Contains([]result.SymptomKind{
 		result.SymptomChanged, result.SymptomTrimmed, result.SymptomCutAtNUL, result.SymptomEscapedTwice, result.SymptomNotEscaped,
 		result.SymptomRecoded, result.SymptomWrongLength, result.SymptomMalformed, result.SymptomDuplicate, result.SymptomReordered,
-	}, f.Kind)
+	}, s.Kind)
 }
 
 // Shows reports whether a result has the finding that an earlier attempt began with.

@@ -42,6 +42,7 @@ func TestAClaimThatOnlyAnExitingProcessHasShownIsVoid(t *testing.T) {
 					if a.Case == 0 {
 						if attempts++; attempts <= row.cut {
 							played.Result.Verdict, played.Result.Findings = result.Lax, []result.Finding{{Verdict: result.Lax}}
+							played.Result.ClosedByTarget = true
 						}
 						if slices.Contains(row.restarts, attempts) {
 							w.now.Restarts++

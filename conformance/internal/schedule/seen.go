@@ -22,12 +22,23 @@ type seen struct {
 func (s *seen) note(res result.CaseResult) {
 	res.Findings = slices.Clone(res.Findings) // a blame changes those of the attempt
 	// In a reused process, a finding may come from what other cases have left there.
-	if f, found := confirm.FirstDeviation(res); found && s.wrong == nil && !f.Timed && !crash.MayCause(f.Symptom) && !res.Reused {
+	if f, found := confirm.FirstDeviation(res); found && s.wrong == nil && !mayBeEffectOfPause(f) && !mayBeEffectOfDeath(f, res) && !res.Reused {
 		s.wrong = &res
 	}
 	if res.Listening {
 		s.missed = &res
 	}
+}
+
+func mayBeEffectOfPause(f result.Finding) bool { return f.Timed && !confirm.IsOfContent(f.Symptom) }
+
+// mayBeEffectOfDeath reports whether the end of the target's process could have led to a finding. One without a kind, as in a user's
+// scenario or suite, could be anything, so it goes by whether the attempt has met that end.
+func mayBeEffectOfDeath(f result.Finding, of result.CaseResult) bool {
+	if f.Kind == "" {
+		return of.ClosedByTarget || of.DialError != nil
+	}
+	return crash.MayCause(f.Symptom)
 }
 
 // mayHideLoss reports whether a result would excuse the missed answer as a pause.

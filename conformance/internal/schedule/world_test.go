@@ -323,7 +323,6 @@ func (s scope) play(w *world, p pending, a Play, what string) result.CaseResult 
 		res.Listening, w.history[a.Case].lostAnswer = true, true
 	case answersWrong:
 		fail(false)
-		res.Findings[0].Kind = result.SymptomChanged
 		w.history[a.Case].wrongAnswers++
 	case stoodStill:
 		res.Verdict, res.OutOfTime = result.Inconclusive, true

@@ -92,7 +92,7 @@ func (s *search) reportUnsteady(o outcome, f conformance.Finding) (reported bool
 	if named := s.conditioned(f, o.Needs); s.t.Reported(named.Law, named.Reason) || s.sample && triage.FoundEarlier(s.t, f, nil) {
 		return false
 	}
-	if ctx := s.t.Context(); !confirm.IsCertain(f) && !casecontext.PaceOf(ctx).Lost(ctx, o.CaseResult) {
+	if ctx := s.t.Context(); !confirm.IsOfContent(f.Symptom) && !casecontext.PaceOf(ctx).Lost(ctx, o.CaseResult) {
 		return false
 	}
 	f.Timed = false // no repeat may put it down to a pause

@@ -202,7 +202,7 @@ func (x *search) leaveToOthers(why string, f conformance.Finding) {
 // isCertain reports whether a finding of a session stands by itself: neither a delay nor a reused destination can explain it.
 func (x *search) isCertain(f conformance.Finding, o outcome) bool {
 	ctx := x.t.Context()
-	return !o.reused && confirm.IsCertain(f) || f.Timed && casecontext.PaceOf(ctx).Lost(ctx, o.res)
+	return !o.reused && confirm.IsOfContent(f.Symptom) || f.Timed && casecontext.PaceOf(ctx).Lost(ctx, o.res)
 }
 
 // conditionsOf returns those of a steady failure that are worth naming.

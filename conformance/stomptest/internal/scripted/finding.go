@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/confirm"
 	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/judge"
@@ -95,12 +96,17 @@ func (x *player) asUsers(b *conformance.Break) {
 	if n := len(slices.DeleteFunc(slices.Clone(x.scenario.Steps[:x.at]), func(o scenario.Step) bool { return o.Source != st.Source })); n > 0 {
 		b.ID += fmt.Sprint("-", n+1)
 	}
+	seen := b.Symptom
 	b.Symptom = conformance.Symptom{
 		Subject: judge.OfUser, Consequence: conformance.Misbehaves, Cause: x.scenario.Name + " " + b.ID,
 		Headline: cmp.Or(x.symptom(wire.Reply{}).Headline, x.replay.headline(), "Fails the scenario: "+x.title),
 	}
-	if len(st.Outcomes) == 1 && st.Outcomes[0].Event == scenario.Closes && b.Timed {
-		b.Symptom.Kind = conformance.SymptomStaysOpen // for the deadlines of its confirmation
+	// The kind says how the finding is confirmed, and whether a pause or a crash could explain it.
+	switch {
+	case confirm.IsOfContent(seen):
+		b.Symptom.Kind = seen.Kind
+	case len(st.Outcomes) == 1 && st.Outcomes[0].Event == scenario.Closes && b.Timed:
+		b.Symptom.Kind = conformance.SymptomStaysOpen
 	}
 }
 
@@ -142,7 +148,8 @@ func (x *player) missed(p *conn, st *scenario.Step, r wire.Reply) {
 	case !x.ofUser && (r.TooBig() || told.TooBig()):
 		x.Unsupported("%s", b.Seen)
 	case st.Rule.Level == scenario.Given:
-	case r.Ended == conformance.Reset || r.Ended == conformance.Broken:
+	// A reset may swallow a frame, and does not change one that has come.
+	case (r.Ended == conformance.Reset || r.Ended == conformance.Broken) && (p.Awaited == nil || !confirm.IsOfContent(p.WhyNot(p.Awaited))):
 		x.Missed(conformance.Break{Law: x.law(), Reason: x.reason(), Expected: x.expected()}, r.Ended)
 	case st.Rule.Certain:
 		b.Symptom = p.Showing(x.symptom(r))
@@ -170,7 +177,7 @@ func (x *player) differs(c *capture, st *scenario.Step) {
 		b := conformance.Break{Expected: m.expected, Seen: m.seen, Symptom: x.symptom(wire.Reply{})}
 		switch {
 		case x.ofUser:
-			b.Expected, b.Seen = x.expected(), seenAs(c.Frame, m)
+			b.Expected, b.Seen, b.Symptom.Kind = x.expected(), seenAs(c.Frame, m), conformance.SymptomChanged
 		case st.Rule.Certain:
 			b.Symptom = x.Showing(b.Symptom, c.Frame)
 		case m.onWire:
