@@ -82,6 +82,9 @@ type DedupeContract struct {
 	// RealTime says that the part does not follow the test's clock and cannot run in a bubble. VirtualTime says that it follows that
 	// clock although it uses the network. Without either, the test finds out.
 	RealTime, VirtualTime bool
+
+	// Volume is how many entries the largest sequences have, for a part that is too slow for 100,000; 0: that many.
+	Volume int
 }
 
 // TestDedupeTable checks that a repeat is known for as long as promised, and that distinct keys never collide.
@@ -98,7 +101,7 @@ func FuzzDedupeTable(f *testing.F, newTable func(testing.TB) DedupeTable, c Dedu
 
 func (c DedupeContract) tester(newTable func(testing.TB) DedupeTable) *tester {
 	return newTester(newTable, callTable, parts.Contract{
-		Role: parts.DedupeTable, Concurrent: c.Concurrent, Retryable: c.Retryable, Durable: c.Durable, Unscoped: c.Unscoped,
+		Role: parts.DedupeTable, Concurrent: c.Concurrent, Retryable: c.Retryable, StatedVolume: c.Volume, Durable: c.Durable, Unscoped: c.Unscoped,
 		SurvivesKill: c.SurvivesKill, Releases: c.Releases, Keys: parts.KeyForm(c.Keys), WrapAfter: c.WrapAfter,
 		RealTime: c.RealTime, VirtualTime: c.VirtualTime,
 		Dedupe: dedupemodel.Contract{

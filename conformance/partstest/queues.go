@@ -80,6 +80,9 @@ type QueuesContract struct {
 	Topics bool
 	// SharedBudget says that a backlog of one topic may take the room of another, or block it.
 	SharedBudget bool
+
+	// Volume is how many entries the largest sequences have, for a part that is too slow for 100,000; 0: that many.
+	Volume int
 }
 
 // TestQueues checks that nothing is lost below the cap, that the policy holds above it, that a slow subscriber harms no other, and that
@@ -130,7 +133,7 @@ func (c channel[T]) Poll() (string, bool) {
 
 func (c QueuesContract) tester(newQueues func(testing.TB) Queues) *tester {
 	return newTester(newQueues, callQueues, parts.Contract{
-		Role: parts.Queues, Concurrent: c.Concurrent, Retryable: c.Retryable, Delay: c.Delay,
+		Role: parts.Queues, Concurrent: c.Concurrent, Retryable: c.Retryable, StatedVolume: c.Volume, Delay: c.Delay,
 		BlockingReader: c.BlockingReader, Topics: c.Topics, SharedBudget: c.SharedBudget,
 		Queues: queuemodel.Contract{
 			Cap: c.Cap, Policy: queuemodel.Policy(c.Policy), InFlight: c.InFlight, MaxSubscribers: c.MaxSubscribers, Unordered: c.Unordered,

@@ -58,6 +58,9 @@ type ReplayContract struct {
 	// RealTime says that the part does not follow the test's clock and cannot run in a bubble. VirtualTime says that it follows that
 	// clock although it uses the network. Without either, the test finds out.
 	RealTime, VirtualTime bool
+
+	// Volume is how many entries the largest sequences have, for a part that is too slow for 100,000; 0: that many.
+	Volume int
 }
 
 // TestReplayBuffer checks that a buffer replays exactly what followed an id, and passes off no incomplete replay as complete.
@@ -74,7 +77,7 @@ func FuzzReplayBuffer(f *testing.F, newBuffer func(testing.TB) ReplayBuffer, c R
 
 func (c ReplayContract) tester(newBuffer func(testing.TB) ReplayBuffer) *tester {
 	return newTester(newBuffer, callBuffer, parts.Contract{
-		Role: parts.ReplayBuffer, Concurrent: c.Concurrent, Retryable: c.Retryable, NoticesRestarts: c.NoticesRestarts,
+		Role: parts.ReplayBuffer, Concurrent: c.Concurrent, Retryable: c.Retryable, StatedVolume: c.Volume, NoticesRestarts: c.NoticesRestarts,
 		Topics: c.Topics, SharedBudget: c.SharedBudget, RealTime: c.RealTime, VirtualTime: c.VirtualTime,
 		Replay: replaymodel.Contract{
 			Count: c.Count, Bytes: c.Bytes, Overhead: c.Overhead, Age: c.Age, SignalsGaps: c.SignalsGaps, ResumesAtEdge: c.ResumesAtEdge,

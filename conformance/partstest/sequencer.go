@@ -32,6 +32,9 @@ type SequencerContract struct {
 	Concurrent bool
 	// Retryable says that a concurrent call may return an error and have no effect, as under a busy database. It is then repeated alone.
 	Retryable bool
+
+	// Volume is how many entries the largest sequences have, for a part that is too slow for 100,000; 0: that many.
+	Volume int
 }
 
 // TestSequencer checks that each message is released once, in order and as soon as possible, and that duplicates and numbers beyond the
@@ -49,7 +52,7 @@ func FuzzSequencer(f *testing.F, newSequencer func(testing.TB) Sequencer, c Sequ
 
 func (c SequencerContract) tester(newSequencer func(testing.TB) Sequencer) *tester {
 	return newTester(newSequencer, callSequencer, parts.Contract{
-		Role: parts.Sequencer, Concurrent: c.Concurrent, Retryable: c.Retryable, IdenticalDuplicates: c.IdenticalDuplicates,
+		Role: parts.Sequencer, Concurrent: c.Concurrent, Retryable: c.Retryable, StatedVolume: c.Volume, IdenticalDuplicates: c.IdenticalDuplicates,
 		Sequencer: sequencemodel.Contract{Window: c.Window, First: c.First, WrapAfter: c.WrapAfter},
 	})
 }

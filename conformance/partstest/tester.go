@@ -132,8 +132,8 @@ func (x *tester) test(t *testing.T) {
 	if x.Clock == parts.RealClock {
 		t.Log("the part does not follow the test's clock, so the test waits in real time")
 	}
-	if x.Volume() < parts.MaxCount {
-		t.Logf("at the speed of this part, the largest sequences have %d entries", x.Volume())
+	if x.FullVolume() < parts.MaxCount {
+		t.Logf("as the contract states, the largest sequences have %d entries", x.FullVolume())
 	}
 	reported := map[string]string{} // the check that has printed a fault, by its id
 	passed := false
@@ -148,9 +148,9 @@ func (x *tester) test(t *testing.T) {
 			case check.Concurrent() && len(reported) > 0:
 				t.Skip("not tested: the part fails without concurrency")
 			}
-			played, out := x.searchInTime(t, check)
+			out := x.searchInTime(t, check)
 			if out.Failure == nil {
-				x.conclude(t, played, out)
+				x.conclude(t, check, out)
 				passed = true
 				return
 			}
@@ -179,17 +179,15 @@ func (x *tester) sequences(check parts.Check) iter.Seq[[]parts.Step] {
 	return check.Sequences(x.Contract, rand.New(rand.NewPCG(1, 1)), n)
 }
 
-// searchInTime plays a check, and a smaller form of it if the time runs out. It returns the one that has the outcome.
-func (x *tester) searchInTime(t *testing.T, check parts.Check) (parts.Check, parts.Outcome) {
-	t.Helper()
+// searchInTime plays a check. If the time runs out it plays a smaller form, of which only a failure counts.
+func (x *tester) searchInTime(t *testing.T, check parts.Check) parts.Outcome {
 	out := x.search(t, check, x.sequences(check))
-	smaller, helps := x.AtTheSpeedOf(check, out)
-	if !helps {
-		return check, out
+	if smaller, helps := x.AtTheSpeedOf(check, out); helps {
+		if again := x.search(t, check, check.Sequences(smaller, nil, 0)); again.Failure != nil {
+			return again
+		}
 	}
-	t.Logf("out of time after %d calls, all of them right: the machine is busy, or the part gets slower as it grows", out.Calls)
-	check.Title += fmt.Sprintf(", cut down to %d entries", smaller.Volume())
-	return check, x.search(t, check, check.Sequences(smaller, nil, 0))
+	return out
 }
 
 // search returns the outcome of some sequences, in which a hang is confirmed.
@@ -219,7 +217,7 @@ func (x *tester) conclude(t *testing.T, check parts.Check, out parts.Outcome) {
 	t.Helper()
 	switch {
 	case errors.Is(out.Undecided, parts.ErrTooSlow):
-		t.Skipf("not finished: out of time after %d calls, all of them right", out.Calls)
+		t.Skip("not finished:", x.Unfinished(out))
 	case out.Doubt() != nil:
 		t.Skipf("not decided in %d calls: %v", out.Calls, out.Undecided)
 	case check.Concurrent() && errors.Is(out.Undecided, parts.ErrOnMutexes):

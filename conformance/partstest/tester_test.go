@@ -2,6 +2,7 @@ package partstest
 
 import (
 	"encoding/json"
+	"errors"
 	"flag"
 	"fmt"
 	"math/rand/v2"
@@ -177,7 +178,7 @@ func (s *slowingTable) Claim(scope, id string) (bool, error) {
 	return s.DedupeTable.Claim(scope, id)
 }
 
-func TestACheckThatIsCutDownSaysSo(t *testing.T) {
+func TestACheckThatIsCutDownDoesNotPass(t *testing.T) {
 	testtier.Slow(t)
 	var c DedupeContract
 	var x *tester
@@ -187,8 +188,7 @@ func TestACheckThatIsCutDownSaysSo(t *testing.T) {
 		return &slowingTable{DedupeTable: newTable(t, "", c)}
 	})
 	x.budget = budget{search: 2 * time.Second, suspect: time.Minute, confirm: time.Minute}
-	played, out := x.searchInTime(t, checkNamed(x, "volume"))
-	if out.Failure != nil || out.Undecided != nil || !strings.Contains(played.Title, "cut down to") {
-		t.Errorf("%s: %+v", played.Title, out)
+	if out := x.searchInTime(t, checkNamed(x, "volume")); out.Failure != nil || !errors.Is(out.Undecided, parts.ErrTooSlow) {
+		t.Errorf("%+v", out)
 	}
 }

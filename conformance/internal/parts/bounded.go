@@ -32,14 +32,14 @@ const (
 
 func (r *Role) bounded() Check {
 	return Check{
-		Name: "bounded", Title: "ten times the traffic that the contract has room for", Laws: []string{partlaw.Bounded},
+		Name: "bounded", Title: "ten times the traffic that the contract has room for", Laws: []string{partlaw.Bounded}, anyVolume: true,
 		skips: func(c Contract) string {
 			switch b := r.bound(c); {
 			case b.kinds == nil:
 				return "the contract implies no bound"
 			case b.byTime && (c.Clock != VirtualClock || c.Unfollowed):
 				return "only time bounds the part, and it was not seen to follow the test's clock"
-			case b.entries > min(largestBound, c.Volume()) || b.entries*b.bytesEach > maxBytes/(2*firstRounds):
+			case b.entries > min(largestBound, c.FullVolume()) || b.entries*b.bytesEach > maxBytes/(2*firstRounds):
 				return "the bound is too large to exceed twenty times: configure a smaller one"
 			}
 			return ""

@@ -29,6 +29,8 @@ type Contract struct {
 	Role       *Role
 	Concurrent bool
 	Retryable  bool
+	// StatedVolume is the field Volume: how many entries the largest sequences have; 0: MaxCount.
+	StatedVolume int
 
 	RealTime, VirtualTime bool
 	Topics, SharedBudget  bool
@@ -77,6 +79,8 @@ func (c Contract) Validate() error {
 		demand(d >= 0 && d <= maxTime && d%time.Millisecond == 0, field, "is %v, and must be whole milliseconds from 0 to 366 days", d)
 	}
 	demand(c.Concurrent || !c.Retryable, "Retryable", "needs %s", c.Spell("Concurrent"))
+	demand(c.StatedVolume == 0 || c.StatedVolume >= leastVolume && c.StatedVolume <= MaxCount, "Volume", "is %d, and must be from %d to %d",
+		c.StatedVolume, leastVolume, MaxCount)
 	demand(c.Topics || !c.SharedBudget, "SharedBudget", "needs %s", c.Spell("Topics"))
 	demand(!c.RealTime || !c.VirtualTime, "RealTime", "excludes %s", c.Spell("VirtualTime"))
 	r, q, s, d := c.Replay, c.Queues, c.Sequencer, c.Dedupe

@@ -15,7 +15,7 @@ var DedupeTable = &Role{
 	newPlayer: newDedupePlayer, draw: drawDedupe, closing: []Step{againLast(3)}, bound: dedupeBound,
 	traffic: func(_ Contract, n int) []Step { return []Step{fill(n)} },
 	checks: []Check{
-		{Name: "repeats", Title: "repeated keys, up to the capacity", Laws: []string{partlaw.DedupeRepeat}, scripts: repeatScripts},
+		{Name: "repeats", Title: "repeated keys, up to the capacity or the volume", Laws: []string{partlaw.DedupeRepeat}, scripts: repeatScripts},
 		{
 			Name: "related-keys", Title: "keys that are alike", scripts: relatedKeyScripts,
 			Laws: []string{partlaw.DedupeDistinct, partlaw.DedupeRepeat}, Unreached: "the table refused the keys",
@@ -54,7 +54,7 @@ var DedupeTable = &Role{
 			Name: "kill", Title: "repeats after a kill", Laws: []string{partlaw.DedupeReopen}, scripts: killScripts,
 			Needs: func(c Contract) string { return unless(c.SurvivesKill, "SurvivesKill") },
 		},
-		{Name: "volume", Title: "up to 100,000 keys", Laws: []string{partlaw.DedupeRepeat, partlaw.DedupeDistinct}, scripts: dedupeVolumeScripts},
+		{Name: "volume", Title: "100,000 keys, or the stated volume", Laws: []string{partlaw.DedupeRepeat, partlaw.DedupeDistinct}, scripts: dedupeVolumeScripts},
 	},
 }
 

@@ -36,7 +36,7 @@ var Queues = &Role{
 		},
 		topicsCheck(partlaw.QueueDelivery, queueTopicScript),
 		{
-			Name: "volume", Title: "up to 100,000 events, 1,100 subscribers at once and 11,000 in turn",
+			Name: "volume", Title: "100,000 events, 1,100 subscribers at once and 11,000 in turn, or in proportion to the stated volume",
 			Laws:    []string{partlaw.QueueDelivery, partlaw.QueueLeaving},
 			scripts: queueVolumeScripts,
 		},

@@ -41,7 +41,7 @@ var ReplayBuffer = &Role{
 		},
 		topicsCheck(partlaw.ReplayExact, replayTopicScript),
 		{
-			Name: "volume", Title: "up to 100,000 events", Laws: []string{partlaw.ReplayExact, partlaw.ReplayIDs}, Unreached: nothingReplayed,
+			Name: "volume", Title: "100,000 events, or the stated volume", Laws: []string{partlaw.ReplayExact, partlaw.ReplayIDs}, Unreached: nothingReplayed,
 			scripts: func(c Contract) [][]Step {
 				return [][]Step{pastMilestones(c, appendEvents, Step{Op: stepAfter, At: 2}, Step{Op: stepAfter, At: 3}, Step{Op: stepEdge}, Step{Op: stepAfter, At: MaxCount})}
 			},

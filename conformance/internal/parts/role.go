@@ -100,6 +100,8 @@ type Check struct {
 	skips   func(Contract) string // why it does not apply although Needs is met, or ""
 	scripts func(Contract) [][]Step
 	drawn   func(Contract, *rand.Rand) []Step // instead of scripts
+	// anyVolume says that its scripts show what its title promises however small the volume is.
+	anyVolume bool
 }
 
 // Checks returns the checks of the role, simplest first.
@@ -182,7 +184,7 @@ func (k Check) Drawn() bool { return k.drawn != nil }
 // Sequences yields the check's scripts, or at most n random sequences.
 func (k Check) Sequences(c Contract, random *rand.Rand, n int) iter.Seq[[]Step] {
 	if !k.Drawn() {
-		return slices.Values(k.scripts(c))
+		return slices.Values(k.allScripts(c))
 	}
 	return func(yield func([]Step) bool) {
 		for range n {
@@ -235,12 +237,13 @@ func concurrentSteps(c Contract, random *rand.Rand) []Step {
 }
 
 // milestones are the counts at which numbers get another digit or bit, and at which programs tend to clean up.
-var milestones = []int{10, 100, 128, 256, 500, 512, 1000, 1024, 2048, 4096, 5000, 8192, 10_000, 16_384, 20_000, 32_768, 50_000, 65_536, MaxCount}
+var milestones = []int{10, 100, 128, 256, 500, 512, 1000, 1024, 2048, 4096, 5000, 8192, 10_000, 16_384, 20_000, 32_768, 50_000, 65_536}
 
-// milestones returns those that the part is fast enough for.
+// milestones returns those that the part is fast enough for, and the volume itself.
 func (c Contract) milestones() []int {
-	n, _ := slices.BinarySearch(milestones, c.Volume()+1)
-	return milestones[:n]
+	const probed = 10 // entries that a script may add around a milestone
+	n, _ := slices.BinarySearch(milestones, c.Volume()-probed)
+	return append(milestones[:n:n], c.Volume())
 }
 
 // pastMilestones adds things up to each milestone and a little beyond, and probes there.

@@ -29,7 +29,7 @@ var Sequencer = &Role{
 			Name: "payloads", Title: "messages with equal and with empty data", scripts: sequencePayloadScripts,
 			Laws: []string{partlaw.SequenceOrder}, mark: markPayloads,
 		},
-		{Name: "volume", Title: "up to 100,000 messages", Laws: []string{partlaw.SequenceOrder, partlaw.SequenceDuplicate}, scripts: sequenceVolumeScripts},
+		{Name: "volume", Title: "100,000 messages, or the stated volume", Laws: []string{partlaw.SequenceOrder, partlaw.SequenceDuplicate}, scripts: sequenceVolumeScripts},
 	},
 }
 

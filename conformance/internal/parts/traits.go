@@ -1,10 +1,6 @@
 package parts
 
-import (
-	"cmp"
-	"errors"
-	"time"
-)
+import "time"
 
 // Traits are what [Contract.Calibrate] has seen of a part. The zero value is a fast part that follows virtual time.
 type Traits struct {
@@ -17,12 +13,6 @@ type Traits struct {
 	volume       int
 	formedScopes bool // scopes have the form of the keys
 }
-
-// Volume returns how many entries the largest sequences have.
-func (t Traits) Volume() int { return cmp.Or(t.volume, MaxCount) }
-
-// scaled returns the part of n that the part is fast enough for.
-func (t Traits) scaled(n int) int { return max(min(n, 20), int(int64(n)*int64(t.Volume())/MaxCount)) }
 
 // Surroundings say how a part can be tried.
 type Surroundings struct {
@@ -82,20 +72,6 @@ func (c *Contract) Calibrate(in Surroundings) {
 		c.volume = int(min(MaxCount, max(leastVolume, budget/cost)))
 	}
 }
-
-// AtTheSpeedOf returns the contract with a volume that fits into the time in which a check has run out, and false if that would not help.
-// Calibration takes the least cost of a call, and a machine may be much busier later.
-func (c Contract) AtTheSpeedOf(k Check, out Outcome) (Contract, bool) {
-	fitting := max(leastVolume, out.Calls/callsPerEntry)
-	if !errors.Is(out.Undecided, ErrTooSlow) || k.Drawn() || k.Timed || fitting >= c.Volume() {
-		return c, false
-	}
-	c.volume = fitting
-	return c, true
-}
-
-// callsPerEntry allows for the call that adds an entry, the call that probes it, and a margin.
-const callsPerEntry = 4
 
 const unknownCost = time.Hour
 

@@ -32,7 +32,7 @@ func fields(c *parts.Contract) map[string]any {
 			"Keys": &c.Keys, "Window": &d.Window, "WrapAfter": &c.WrapAfter, "RealTime": &c.RealTime, "VirtualTime": &c.VirtualTime,
 		},
 	}[c.Role]
-	all["Concurrent"], all["Retryable"] = &c.Concurrent, &c.Retryable
+	all["Concurrent"], all["Retryable"], all["Volume"] = &c.Concurrent, &c.Retryable, &c.StatedVolume
 	return all
 }
 

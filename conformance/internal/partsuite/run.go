@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"iter"
 	"math/rand/v2"
 	"slices"
@@ -50,7 +49,7 @@ func (c *checkRun) run() {
 	case out.Failure != nil:
 		c.report(c.shrink(out.Failure))
 	case errors.Is(out.Undecided, parts.ErrTooSlow):
-		t.OutOfTime("out of time after %d calls, all of them right", out.Calls)
+		t.OutOfTime("%s; for more time, raise deadlines.case in the profile", c.part.Unfinished(out))
 	case out.Doubt() != nil && out.Doubt().OfContract:
 		t.Untested(c.check.Laws...)
 		c.untested("not decided: " + out.Doubt().Seen)
@@ -61,8 +60,8 @@ func (c *checkRun) run() {
 	case c.check.Missed(c.part.Contract, out) != "":
 		t.Untested(c.check.Laws...)
 		c.untested("not reached: " + c.check.Missed(c.part.Contract, out))
-	case c.part.Volume() < parts.MaxCount:
-		t.Event("calls", fmt.Sprintf("at the speed of this part, the largest sequences have %d entries", c.part.Volume()))
+	case c.part.FullVolume() < parts.MaxCount:
+		t.Note("volume", "as the contract states, the largest sequences have %d entries", c.part.FullVolume())
 	}
 }
 
@@ -137,7 +136,7 @@ func (c *checkRun) inProcess(deadline time.Time, use func(*remote)) error {
 
 func (c *checkRun) search(sequences iter.Seq[[]parts.Step], singly bool) (out parts.Outcome) {
 	coverage := casecontext.SearchOf(c.t.Context()).Coverage
-	deadline := time.Now().Add(c.t.Timing().Case * 3 / 4)
+	deadline := time.Now().Add(c.t.Timing().Case*3/4 + extraTime(c.check))
 	if end, limited := c.t.Context().Deadline(); limited && !c.explores && end.Add(-time.Second).Before(deadline) {
 		deadline = end.Add(-time.Second) // the calibration has taken long
 	}

@@ -4,6 +4,7 @@ package partsuite
 import (
 	"context"
 	"slices"
+	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/parts"
@@ -39,13 +40,21 @@ func Suite() *conformance.Suite {
 	return s
 }
 
+// extraTime is what a check gets beyond the deadline of a case. A part in a store needs that long for the full volume.
+func extraTime(check parts.Check) time.Duration {
+	if check.Name == "volume" {
+		return 30 * time.Second
+	}
+	return 0
+}
+
 func newCase(role *parts.Role, check parts.Check, explores bool) conformance.Case {
 	id := protocol + "/" + role.Name + "/" + check.Name
 	if explores {
 		id = protocol + "/" + role.Name + "/fuzz-" + check.Name
 	}
 	return conformance.Case{
-		ID: id, Title: role.Title + ": " + check.Title, Laws: check.Laws, Explores: explores,
+		ID: id, Title: role.Title + ": " + check.Title, Laws: check.Laws, Explores: explores, Waits: extraTime(check),
 		Needs: conformance.Needs{Options: []string{role.Name}},
 		Run: func(_ context.Context, t *conformance.T) {
 			found := t.Capabilities().State.(*described)
