@@ -158,10 +158,13 @@ func (w *sweep) going() bool { return w.ctx.Err() == nil && w.Err() == nil }
 
 // judge plays the schedules of a replay, or else the series.
 func (w *sweep) judge(plan func(*sweep) []series) {
-	if w.replay() {
-		return
+	if !w.replay() {
+		w.report(w.playSeries(plan(w)))
 	}
-	all := plan(w)
+}
+
+// playSeries plays the schedules of some series, and adds their strips to the result.
+func (w *sweep) playSeries(all []series) tally {
 	type place struct{ series, index int }
 	var places []place
 	strips := make([]conformance.Sweep, len(all))
@@ -196,5 +199,5 @@ func (w *sweep) judge(plan func(*sweep) []series) {
 		strip.NeededMS = needed.Milliseconds()
 		w.t.Sweep(strip)
 	}
-	w.report(outcomes)
+	return outcomes
 }
