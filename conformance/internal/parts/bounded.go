@@ -33,12 +33,13 @@ const (
 func (r *Role) bounded() Check {
 	return Check{
 		Name: "bounded", Title: "ten times the traffic that the contract has room for", Laws: []string{partlaw.Bounded}, anyVolume: true,
+		excludes: func(c Contract) string { return when(r.bound(c).kinds == nil, "the contract implies no bound") },
 		skips: func(c Contract) string {
 			switch b := r.bound(c); {
-			case b.kinds == nil:
-				return "the contract implies no bound"
-			case b.byTime && (c.Clock != VirtualClock || c.Unfollowed):
-				return "only time bounds the part, and it was not seen to follow the test's clock"
+			case b.byTime && c.Unfollowed:
+				return c.ClockAdvice()
+			case b.byTime && c.Clock == RealClock && c.realExpiry() == 0:
+				return c.forgetsTooLate()
 			case b.entries > min(largestBound, c.FullVolume()) || b.entries*b.bytesEach > maxBytes/(2*firstRounds):
 				return "the bound is too large to exceed twenty times: configure a smaller one"
 			}
@@ -75,6 +76,8 @@ type flood struct {
 	perRound, rounds int
 	accepted         int  // calls without an error
 	unexpired        bool // no time passes between the rounds
+	// realPause is waited for before each reading, if only real time bounds the part.
+	realPause time.Duration
 
 	size, heap, goroutines *gauge
 	first                  *usage
@@ -92,6 +95,9 @@ func (s *session) flood(step Step, t traffic) {
 	if f.unexpired {
 		f.gauges = []*gauge{f.size} // the others are too coarse to show a sweep
 	}
+	if s.Clock == RealClock && s.Role.bound(s.Contract).byTime && (t.keeps != nil || s.inspect(Call{Method: Size}).Error == "") {
+		f.realPause = s.realExpiry()
+	}
 	f.play(1)
 	f.play(firstRounds)
 	switch {
@@ -107,6 +113,10 @@ func (s *session) flood(step Step, t traffic) {
 		return
 	}
 	keeps := f.keeps != nil && f.keeps(f.units())
+	if f.realPause > 0 {
+		f.concludeInRealTime(keeps)
+		return
+	}
 	last := min(mostRounds, max(2*firstRounds, min(mostUnits, maxBytes/max(1, s.Role.bound(s.Contract).bytesEach))/f.perRound))
 	for f.dropSteady(f.units()); f.ok() && f.rounds < last && (keeps || len(f.gauges) > 0) && !f.atCeiling(); f.dropSteady(f.units()) {
 		f.play(min(last, f.rounds+firstRounds))
@@ -128,6 +138,10 @@ func (f *flood) play(upTo int) {
 			f.add(f.perRound)
 		}
 		f.pause()
+	}
+	if f.realPause > 0 {
+		f.inspect(Call{Method: Advance, Number: uint64(f.realPause.Milliseconds())})
+		f.add(1) // a call may be what starts a sweep that is due
 	}
 	f.read()
 }

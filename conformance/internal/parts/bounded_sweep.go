@@ -3,6 +3,8 @@ package parts
 import (
 	"fmt"
 	"time"
+
+	"github.com/assay/assay/model/partlaw"
 )
 
 // beforeExpiry is the ID of a flood in which nothing gets old enough to expire. It shows whether a part applies its other limits.
@@ -10,6 +12,20 @@ const beforeExpiry = "before-expiry"
 
 // slowestSweep is the longest time between two sweeps that is waited for.
 const slowestSweep = time.Hour
+
+// concludeInRealTime judges a part that only real time bounds. Its growth is no failure, since a test cannot wait for a slow sweep.
+func (f *flood) concludeInRealTime(keeps bool) {
+	const advice = ", although they have expired. That is a leak or a late sweep: to tell which, let the part follow the test's clock"
+	switch f.dropSteady(f.units()); {
+	case !f.ok():
+	case keeps:
+		f.endInDoubt(fmt.Sprintf("it still answers for nearly all of %d %s%s", f.units(), f.unit, advice))
+	case len(f.gauges) > 0:
+		f.endInDoubt(f.growth(f.gauges[0]) + advice)
+	default:
+		f.reached[partlaw.Bounded] = true
+	}
+}
 
 // unlessSwept returns what a flood before expiry has seen, or nothing if the part applies its limits on a timer. One burst follows
 // another, and each is looked at just before it expires, so that any sweep meets one. byAnswers is false if only the size has grown.

@@ -43,7 +43,22 @@ func (c Contract) forgetsAfter() time.Duration {
 	case c.Clock == NoClock || stated > realTimeLimit:
 		return 0
 	}
-	return stated + stated/4 + 200*time.Millisecond // a busy machine delays a sweep
+	return tolerant(stated)
+}
+
+// tolerant returns a stated time with room for a busy machine, which delays a sweep.
+func tolerant(stated time.Duration) time.Duration { return stated + stated/4 + 200*time.Millisecond }
+
+// realExpiry returns the real time after which all entries have expired; 0 if that is too long to wait for.
+func (c Contract) realExpiry() time.Duration {
+	if c.Role == ReplayBuffer {
+		return tolerant(c.Replay.Age)
+	}
+	return c.forgetsAfter()
+}
+
+func (c Contract) forgetsTooLate() string {
+	return c.Spell("ForgetsAfter") + " is too long to wait for in real time: " + realTimeAdvice
 }
 
 // Sleeps returns the real time that a sequence waits for.
@@ -66,7 +81,7 @@ func (c Contract) ClockAdvice() string {
 	case c.RealTime:
 		return fmt.Sprintf("%v is too long to wait for: %s", c.period(), realTimeAdvice)
 	case c.Clock == VirtualClock:
-		return fmt.Sprintf("%s: it keeps everything, or has another clock. For real time, %s, and state %s", unseen, realTimeAdvice, realTime)
+		return fmt.Sprintf("%s: it keeps everything, or has another clock. For real time, %s, and state %s. If it never forgets, state no time", unseen, realTimeAdvice, realTime)
 	}
 	return fmt.Sprintf("%s, and %v is too long to wait for. For real time, %s. If the part does follow the test's clock, state %s",
 		unseen, c.period(), realTimeAdvice, virtualTime)

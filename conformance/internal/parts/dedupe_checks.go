@@ -18,7 +18,7 @@ var DedupeTable = &Role{
 		{Name: "repeats", Title: "repeated keys, up to the capacity or the volume", Laws: []string{partlaw.DedupeRepeat}, scripts: repeatScripts},
 		{
 			Name: "related-keys", Title: "keys that are alike", scripts: relatedKeyScripts,
-			Laws: []string{partlaw.DedupeDistinct, partlaw.DedupeRepeat}, Unreached: "the table refused the keys",
+			Laws: []string{partlaw.DedupeDistinct, partlaw.DedupeRepeat}, Unreached: "the table refused the keys", provokes: onAnyPart,
 		},
 		{
 			Name: "retention", Title: "repeats just before the retention ends", Laws: []string{partlaw.DedupeRepeat}, scripts: retentionScripts, Timed: true,
@@ -27,9 +27,7 @@ var DedupeTable = &Role{
 		{
 			Name: "expiry", Title: "claims of keys that have expired", Laws: []string{partlaw.DedupeExpiry}, scripts: expiryScripts, Timed: true,
 			Needs: func(c Contract) string { return unless(c.Dedupe.ForgetsAfter > 0, "ForgetsAfter") },
-			skips: func(c Contract) string {
-				return when(c.forgetsAfter() == 0, c.Spell("ForgetsAfter")+" is too long to wait for in real time: "+realTimeAdvice)
-			},
+			skips: func(c Contract) string { return when(c.forgetsAfter() == 0, c.forgetsTooLate()) },
 		},
 		{
 			Name: "release", Title: "claims of keys that were released", scripts: releaseScripts,

@@ -8,7 +8,7 @@ import (
 // A Doubt leaves a sequence undecided. What was seen is no proof of a fault, and it rules out a pass whatever other sequences show.
 type Doubt struct {
 	Seen string
-	// OfContract says that no run can settle the doubt, and that a sound part may cause it, until the contract states something else.
+	// OfContract says that no run can settle the doubt until the contract states something else. Any other doubt is shown before it.
 	OfContract bool
 }
 

@@ -17,12 +17,13 @@ var Queues = &Role{
 		{Name: "below-cap", Title: "filling a queue to its cap", Laws: []string{partlaw.QueueDelivery}, scripts: belowCapScripts},
 		{
 			Name: "overflow", Title: "publishing to a full queue", scripts: overflowScripts,
-			Laws: []string{partlaw.QueuePolicy}, Unreached: "100,000 events filled no queue",
-			skips: func(c Contract) string { return when(c.Queues.Policy == queuemodel.Grow, "the queues have no cap") },
+			Laws: []string{partlaw.QueuePolicy}, Unreached: "100,000 events filled no queue: configure a smaller cap",
+			excludes: func(c Contract) string { return when(c.Queues.Policy == queuemodel.Grow, "the queues have no cap") },
 		},
 		{
 			Name: "isolation", Title: "reading beside subscribers that do not", scripts: isolationScripts,
 			Laws: []string{partlaw.QueueIsolation}, Unreached: "no subscriber read beside a full queue",
+			provokes: func(c Contract) bool { return c.queueCap()+c.Queues.InFlight <= MaxCount },
 		},
 		{Name: "leaving", Title: "subscribing and leaving", Laws: []string{partlaw.QueueLeaving}, scripts: leavingScripts},
 		{

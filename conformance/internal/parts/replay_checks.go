@@ -16,21 +16,21 @@ var ReplayBuffer = &Role{
 	checks: []Check{
 		{
 			Name: "resume", Title: "resuming from recent ids, while the buffer fills and wraps", scripts: resumeScripts,
-			Laws: []string{partlaw.ReplayExact, partlaw.ReplayIDs}, Unreached: nothingReplayed,
+			Laws: []string{partlaw.ReplayExact, partlaw.ReplayIDs}, Unreached: nothingReplayed, provokes: promisesNoReplay,
 		},
 		{
 			Name: "gaps", Title: "resuming from evicted, future and foreign ids", scripts: gapScripts,
-			Laws: []string{partlaw.ReplayGap}, Unreached: "the buffer evicted nothing",
+			Laws: []string{partlaw.ReplayGap}, Unreached: "the buffer evicted nothing: if it has limits, configure smaller ones", provokes: exceedsLimits,
 			Needs: func(c Contract) string { return unless(c.Replay.SignalsGaps, "SignalsGaps") },
 		},
 		{
 			Name: "age", Title: "resuming just before and after events expire", scripts: ageScripts, Timed: true,
-			Laws: []string{partlaw.ReplayExact, partlaw.ReplayGap}, Unreached: nothingReplayed,
+			Laws: []string{partlaw.ReplayExact, partlaw.ReplayGap}, Unreached: nothingReplayed, provokes: promisesNoReplay,
 			Needs: func(c Contract) string { return unless(c.Timed(), "Age") },
 		},
 		{
 			Name: "payloads", Title: "events with equal and with empty data", scripts: replayPayloadScripts,
-			Laws: []string{partlaw.ReplayExact, partlaw.ReplayIDs}, Unreached: nothingReplayed, mark: markPayloads,
+			Laws: []string{partlaw.ReplayExact, partlaw.ReplayIDs}, Unreached: nothingReplayed, provokes: promisesNoReplay, mark: markPayloads,
 		},
 		{
 			Name: "restart", Title: "resuming from ids of an earlier instance", Laws: []string{partlaw.ReplayGap},
@@ -41,7 +41,7 @@ var ReplayBuffer = &Role{
 		},
 		topicsCheck(partlaw.ReplayExact, replayTopicScript),
 		{
-			Name: "volume", Title: "100,000 events, or the stated volume", Laws: []string{partlaw.ReplayExact, partlaw.ReplayIDs}, Unreached: nothingReplayed,
+			Name: "volume", Title: "100,000 events, or the stated volume", Laws: []string{partlaw.ReplayExact, partlaw.ReplayIDs}, Unreached: nothingReplayed, provokes: promisesNoReplay,
 			scripts: func(c Contract) [][]Step {
 				return [][]Step{pastMilestones(c, appendEvents, Step{Op: stepAfter, At: 2}, Step{Op: stepAfter, At: 3}, Step{Op: stepEdge}, Step{Op: stepAfter, At: MaxCount})}
 			},
@@ -50,6 +50,15 @@ var ReplayBuffer = &Role{
 }
 
 const nothingReplayed = "no event was replayed, and none had to be"
+
+// promisesNoReplay reports whether a buffer may have lost the event of a cursor as soon as another follows.
+func promisesNoReplay(c Contract) bool { return promisedEvents(c.Replay) <= 1 }
+
+// exceedsLimits reports whether gapScripts go beyond a limit of the buffer, or it has none.
+func exceedsLimits(c Contract) bool {
+	r := c.Replay
+	return r.Bytes > 0 || r.Count > 0 && r.Count <= c.FullVolume() || r.Count == 0 && (!c.Timed() || c.advances() && !c.Unfollowed)
+}
 
 var aroundEdge = []Step{{Op: stepAfter}, {Op: stepAfter, At: 1}, {Op: stepEdge}, {Op: stepEdge, At: 1}, {Op: stepEdge, At: 2}}
 

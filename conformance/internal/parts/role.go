@@ -96,10 +96,13 @@ type Check struct {
 	// Timed says that it lets time pass.
 	Timed bool
 
-	mark    string                // has to be reached besides the first law
-	skips   func(Contract) string // why it does not apply although Needs is met, or ""
-	scripts func(Contract) [][]Step
-	drawn   func(Contract, *rand.Rand) []Step // instead of scripts
+	mark     string                // has to be reached besides the first law
+	excludes func(Contract) string // what the contract rules out although Needs is met, or ""
+	skips    func(Contract) string // why it cannot be played although it applies, or ""
+	// provokes reports whether its scripts do all that could reach the first law, so that a part which does not get there lacks it.
+	provokes func(Contract) bool
+	scripts  func(Contract) [][]Step
+	drawn    func(Contract, *rand.Rand) []Step // instead of scripts
 	// anyVolume says that its scripts show what its title promises however small the volume is.
 	anyVolume bool
 }
@@ -109,7 +112,7 @@ func (r *Role) Checks() []Check {
 	concurrent := Check{
 		Name: "concurrent", Title: "concurrent calls", Laws: []string{partlaw.CallLinearizable},
 		Needs:     func(c Contract) string { return unless(c.Concurrent, "Concurrent") },
-		Unreached: "no two calls overlapped", drawn: concurrentSteps,
+		Unreached: "no two calls overlapped, which takes a second processor or calls that wait", drawn: concurrentSteps,
 	}
 	return append(slices.Clone(r.checks), r.Generated(), r.bounded(), concurrent)
 }
@@ -133,18 +136,41 @@ func unless(stated bool, field string) string {
 
 func when(condition bool, text string) string { return unless(!condition, text) }
 
-// Inapplicable says why the check does not apply to a contract, or returns "".
-func (k Check) Inapplicable(c Contract) string {
+// RuledOut says why the contract leaves nothing for the check to test, or returns "".
+func (k Check) RuledOut(c Contract) string {
 	switch {
 	case k.Needs != nil && k.Needs(c) != "":
 		return "the contract does not state " + c.Spell(k.Needs(c))
-	case k.Timed && c.Clock == NoClock:
+	case k.excludes != nil:
+		return k.excludes(c)
+	}
+	return ""
+}
+
+// Inapplicable says why the check is ruled out or cannot be played, or returns "".
+func (k Check) Inapplicable(c Contract) string {
+	switch {
+	case k.RuledOut(c) != "":
+		return k.RuledOut(c)
+	case k.WaitsForExpiry(c) && c.Clock == NoClock:
 		return c.ClockAdvice()
 	case k.skips != nil:
 		return k.skips(c)
 	}
 	return ""
 }
+
+// WaitsForExpiry reports whether the check can be decided only if time passes for the part.
+func (k Check) WaitsForExpiry(c Contract) bool {
+	return k.Timed || k.Laws[0] == partlaw.Bounded && c.Role.bound(c).byTime
+}
+
+// ShowsAbsence reports whether a check has missed its law because the part has refused, or has been seen to lack, what that takes.
+func (k Check) ShowsAbsence(c Contract, out Outcome) bool {
+	return !(k.Timed && c.Unfollowed) && (out.unreached != "" || k.provokes != nil && k.provokes(c))
+}
+
+func onAnyPart(Contract) bool { return true }
 
 // Missed says why an outcome without a failure is no pass, or returns "".
 func (k Check) Missed(c Contract, out Outcome) string {
@@ -195,7 +221,8 @@ func (k Check) Sequences(c Contract, random *rand.Rand, n int) iter.Seq[[]Step] 
 	}
 }
 
-// Search plays sequences of the check until one fails or cannot be played. Random ones also end when they have made the volume of calls.
+// Search plays sequences of the check until one fails or cannot be played. Random ones also end when they have reached the first
+// law and made the volume of calls.
 func (k Check) Search(c Contract, sequences iter.Seq[[]Step], play func([]Step) Outcome) Outcome {
 	total := Outcome{Reached: partlaw.Reached{}}
 	for steps := range sequences {
@@ -223,7 +250,7 @@ func (k Check) Search(c Contract, sequences iter.Seq[[]Step], play func([]Step) 
 			total.Failure, total.Undecided = out.Failure, out.Undecided
 			return total
 		}
-		if k.Drawn() && total.Calls > c.Volume() {
+		if k.Drawn() && total.Calls > c.Volume() && total.Reached[k.Laws[0]] {
 			break
 		}
 	}

@@ -16,7 +16,7 @@ var Sequencer = &Role{
 		{Name: "duplicates", Title: "numbers that are held or released", Laws: []string{partlaw.SequenceDuplicate}, scripts: duplicateScripts},
 		{
 			Name: "window", Title: "numbers beyond the window", scripts: windowScripts,
-			Laws: []string{partlaw.SequenceWindow}, Unreached: "no number lies beyond the window",
+			Laws: []string{partlaw.SequenceWindow}, Unreached: "no number lies beyond the window", provokes: onAnyPart,
 			Needs: func(c Contract) string { return unless(c.Sequencer.Window > 0, "Window") },
 		},
 		{

@@ -77,7 +77,7 @@ func topicsCheck(law string, script func(c Contract, a, b Step, overflow bool) [
 	return Check{
 		Name: "topics", Title: "topics with related names, and one that overflows", Laws: []string{law}, mark: markTopics,
 		Needs: func(c Contract) string { return unless(c.Topics, "Topics") },
-		skips: func(c Contract) string {
+		excludes: func(c Contract) string {
 			return when(c.Queues.MaxSubscribers == 1, "one subscriber cannot read two topics")
 		},
 		scripts: func(c Contract) [][]Step {

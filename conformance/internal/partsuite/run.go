@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"iter"
+	"math"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -16,7 +17,6 @@ import (
 	"github.com/assay/assay/conformance/internal/parts"
 	"github.com/assay/assay/conformance/internal/suitedef"
 	"github.com/assay/assay/conformance/result"
-	"github.com/assay/assay/model/partlaw"
 	"github.com/assay/assay/spec"
 )
 
@@ -34,49 +34,74 @@ type checkRun struct {
 
 func (c *checkRun) run() {
 	t := c.t
+	if why := c.check.RuledOut(c.part.Contract); why != "" {
+		t.Unsupported("%s", why)
+	}
 	c.calibrate()
 	if why := c.check.Inapplicable(c.part.Contract); why != "" {
-		c.untested(why)
+		c.untested(why, c.check.WaitsForExpiry(c.part.Contract))
 	}
 	out := c.search(c.sequences(), false)
-	if out.Failure != nil && endsProcess(out.Failure) && out.Failure.Threads == nil {
-		if out = c.search(slices.Values([][]parts.Step{out.Failure.Steps}), true); out.Failure == nil {
-			t.OutOfTime("the adapter hung or ended, but was not seen to do so again with one call at a time")
+	if c.check.Concurrent() && !c.explores && out.Failure == nil && out.Undecided == nil && !out.Reached[c.check.Laws[0]] {
+		// On a busy machine threads seldom run at the same time.
+		out = c.search(c.check.Sequences(c.part.Contract, rand.New(rand.NewPCG(2, 2)), math.MaxInt), false)
+	}
+	if f := out.Failure; f != nil && endsProcess(f) && f.Threads == nil {
+		if out = c.search(slices.Values([][]parts.Step{f.Steps}), true); out.Failure == nil {
+			out.Undecided = &parts.Doubt{Seen: "a failure did not come again with one call at a time: " + f.Headline}
 		}
 	}
 	t.Untested(slices.DeleteFunc(slices.Clone(c.check.Laws), func(law string) bool { return out.Reached[law] && out.Failure == nil })...)
-	switch {
-	case out.Failure != nil:
+	if out.Failure != nil {
 		c.report(c.shrink(out.Failure))
-	case errors.Is(out.Undecided, parts.ErrTooSlow):
-		t.OutOfTime("%s; for more time, raise deadlines.case in the profile", c.part.Unfinished(out))
-	case out.Doubt() != nil && out.Doubt().OfContract:
+		return
+	}
+	c.conclude(out)
+}
+
+// conclude ends a check that has found no failure.
+func (c *checkRun) conclude(out parts.Outcome) {
+	t, contract := c.t, c.part.Contract
+	// The runner repeats an undecided case, and takes a pass of that repeat. What an earlier attempt has seen rules that out.
+	doubt := cmp.Or(out.Doubt(), c.part.doubts[c.check.Name])
+	if !c.explores {
+		c.part.doubts[c.check.Name] = doubt
+	}
+	switch missed := c.check.Missed(contract, out); {
+	case doubt != nil:
 		t.Untested(c.check.Laws...)
-		c.untested("not decided: " + out.Doubt().Seen)
+		t.Inconclusive("%v%s", doubt, orSkip)
+	case errors.Is(out.Undecided, parts.ErrTooSlow):
+		t.OutOfTime("%s; for more time, raise deadlines.case in the profile", contract.Unfinished(out))
 	case out.Undecided != nil:
 		t.Inconclusive("%v", out.Undecided)
-	case c.check.Late(c.part.Contract, out):
-		t.OutOfTime("%s", c.check.Missed(c.part.Contract, out))
-	case c.check.Missed(c.part.Contract, out) != "":
+	case c.check.Late(contract, out):
+		t.OutOfTime("%s", missed)
+	case missed != "" && c.check.ShowsAbsence(contract, out):
 		t.Untested(c.check.Laws...)
-		c.untested("not reached: " + c.check.Missed(c.part.Contract, out))
-	case c.part.FullVolume() < parts.MaxCount:
-		t.Note("volume", "as the contract states, the largest sequences have %d entries", c.part.FullVolume())
+		t.Unsupported("not reached: %s", missed)
+	case missed != "":
+		t.Untested(c.check.Laws...)
+		c.untested("not reached: "+missed, c.check.Timed && contract.Unfollowed)
+	case contract.FullVolume() < parts.MaxCount:
+		t.Note("volume", "as the contract states, the largest sequences have %d entries", contract.FullVolume())
 	}
 }
 
-// untested ends the case. It lets the run pass only if the reason lies in the part or its contract.
-func (c *checkRun) untested(why string) {
-	part := c.part
-	switch unseen := c.check.Timed && c.check.Needs(part.Contract) == "" && part.Unfollowed && !part.RealTime; {
-	case unseen && part.Undecided:
+// orSkip is the way to a green run for a part that cannot be configured otherwise.
+const orSkip = "; or leave this case out with --skip"
+
+// untested ends a case that applies to the part. forTime says that it is for want of a clock. The run can then be green only on the
+// part's own word that it has none to offer.
+func (c *checkRun) untested(why string, forTime bool) {
+	switch part := c.part; {
+	case forTime && part.Undecided && !part.RealTime:
 		part.calibrated = false // the next attempt tries again
 		c.t.OutOfTime("%s", why)
-	// A table that has a clock and promises to forget, but never does, may well be broken.
-	case unseen && c.check.Laws[0] == partlaw.DedupeExpiry && !part.NoClock:
-		c.t.Inconclusive("%s", why)
+	case forTime && (part.NoClock || part.RealTime):
+		c.t.CannotTest("%s", why)
 	}
-	c.t.Unsupported("%s", why)
+	c.t.Inconclusive("%s%s", why, orSkip)
 }
 
 func (c *checkRun) calibrate() {

@@ -74,6 +74,7 @@ type describedPart struct {
 	parts.Contract
 	newReply
 	namespaced, calibrated bool
+	doubts                 map[string]*parts.Doubt // of earlier attempts, by check
 }
 
 // request returns what makes a new part.
@@ -123,7 +124,7 @@ func probe(_ context.Context, t *conformance.T) conformance.Capabilities {
 		if contract.SurvivesKill && !reply.Namespace {
 			t.Inconclusive("the contract of the %s has survivesKill, so its factory has to take a namespace, by which a new process finds the storage", role.Name)
 		}
-		part := &describedPart{Contract: contract, namespaced: reply.Namespace}
+		part := &describedPart{Contract: contract, namespaced: reply.Namespace, doubts: map[string]*parts.Doubt{}}
 		if err := t.TryAsk("new", part.request(), &part.newReply); err != nil {
 			t.Inconclusive("the adapter cannot make a %s: %v", role.Name, err)
 		}

@@ -246,7 +246,7 @@ func TestVerdictsOnProgramsOfTheirOwn(t *testing.T) {
 		program, source, check string
 		want                   conformance.Verdict
 	}{
-		"seconds for hours":        {"python3", fmt.Sprintf(tableWithItsOwnClock, 24, "advance", 86_400_000), "retention", conformance.Unsupported},
+		"seconds for hours":        {"python3", fmt.Sprintf(tableWithItsOwnClock, 24, "advance", 86_400_000), "retention", conformance.Inconclusive},
 		"advance does nothing":     {"python3", fmt.Sprintf(tableWithItsOwnClock, 60, "advance", 60_000), "expiry", conformance.Inconclusive},
 		"no advance":               {"python3", fmt.Sprintf(tableWithItsOwnClock, 60, "unused", 60_000), "expiry", conformance.Unsupported},
 		"short enough to wait":     {"python3", fmt.Sprintf(tableWithItsOwnClock, 1, "advance", 1000), "expiry", conformance.Pass},
@@ -255,7 +255,7 @@ func TestVerdictsOnProgramsOfTheirOwn(t *testing.T) {
 		"writes when it closes":    {"python3", fmt.Sprintf(tableInAFile, 4096), "kill", conformance.Fail},
 		"tells its size":           {"python3", fmt.Sprintf(tableWithASize, "return len(self.ends)", ""), "bounded", conformance.Pass},
 		"cannot tell its size":     {"python3", fmt.Sprintf(tableWithASize, "raise OSError('the store is down')", ""), "bounded", conformance.Inconclusive},
-		"expires before a sweep":   {"python3", fmt.Sprintf(tableWithASize, "return len(self.ends)", `"capacity": 8`), "bounded", conformance.Unsupported},
+		"expires before a sweep":   {"python3", fmt.Sprintf(tableWithASize, "return len(self.ends)", `"capacity": 8`), "bounded", conformance.Inconclusive},
 		"wakes its readers":        {"node", fmt.Sprintf(topicsInNode, "s.wake();", "name"), "wake-up", conformance.Pass},
 		"wakes nobody":             {"node", fmt.Sprintf(topicsInNode, "", "name"), "wake-up", conformance.Fail},
 		"keeps topics apart":       {"node", fmt.Sprintf(topicsInNode, "", "name"), "topics", conformance.Pass},
