@@ -76,8 +76,10 @@ const (
 
 	RaiseAtPoint   DeliveryAction = "raise" // as SendToPoint, but the side fails there
 	SendUntilAcked DeliveryAction = "acked"
-	StayIdle       DeliveryAction = "idle"        // until nothing is owed, or for the whole wait
-	ResetOlder     DeliveryAction = "reset-older" // all connections but the newest
+	// SendIntoWork gives the side Link a burst, a receiver by way of the link Kind. It waits until At messages are reported, and then for about Millis.
+	SendIntoWork DeliveryAction = "work"
+	StayIdle     DeliveryAction = "idle"        // until nothing is owed, or for the whole wait
+	ResetOlder   DeliveryAction = "reset-older" // all connections but the newest
 
 	AgeStream           DeliveryAction = "age"     // by At messages, a few at a time
 	MarkMessage         DeliveryAction = "mark"    // the next one, for the two actions below
@@ -261,6 +263,8 @@ func (m DeliveryMove) python(d *Delivery) []string {
 		return line("await recover(%s, [*links.values()], point=%s, lease=%s)", textLiteral(m.Link), textLiteral(m.Kind), pause)
 	case SendUntilAcked:
 		return append(line("await send(%s)", paddings(m.Paddings)), `await until(10, lambda: SENT[-1] in SEEN["acked"])`)
+	case SendIntoWork:
+		return m.intoWork()
 	case StayIdle:
 		read := ""
 		if d.Reads() {
@@ -305,6 +309,18 @@ func (m DeliveryMove) python(d *Delivery) []string {
 		return slices.Concat(line(signal, "SIGSTOP"), line("await send(%s, pause=%s)", paddings(m.Paddings), pause), line(signal, "SIGCONT"))
 	}
 	return nil
+}
+
+// intoWork returns the lines of SendIntoWork. Their pause differs from try to try, since a script runs at another pace than Assay.
+func (m DeliveryMove) intoWork() []string {
+	report, lines := "acked", []string{fmt.Sprintf("await send(%s)", paddings(m.Paddings))}
+	if m.Link == "receiver" {
+		state := "links[" + textLiteral(m.Kind) + "].state = "
+		report, lines = "got", []string{state + textLiteral(HoldingReplies), lines[0], "await until(0.3)", state + `"up"`}
+	}
+	return append(lines,
+		fmt.Sprintf(`await until(10, lambda: len({*SENT[-%d:]} & {*SEEN[%q]}) >= %d)`, len(m.Paddings), report, m.At),
+		fmt.Sprintf(`await asyncio.sleep(%s * (0.5 + os.urandom(1)[0] / 256))`, seconds(m.Millis)))
 }
 
 func paddings(list []int) string {

@@ -12,7 +12,7 @@ import (
 // stopExchange sends the burst of a step up to the place of its crash.
 func (r *run) stopExchange(ctx context.Context, step Step) {
 	c := step.Crash
-	if r.await(ctx, 3*r.timing.Reply, func() bool { return time.Since(r.view().lastEvent) > r.timing.Reply }) {
+	if c.Work == nil && r.await(ctx, 3*r.timing.Reply, func() bool { return time.Since(r.view().lastEvent) > r.timing.Reply }) {
 		r.add(deliverymodel.Settled, "")
 	}
 	r.round.gathered()
@@ -72,16 +72,19 @@ func (r *run) meetCrash(ctx context.Context, step Step, again bool) {
 	if !reached(ctx, r.round.planned) {
 		return
 	}
-	if c.AfterAck {
+	switch {
+	case c.AfterAck:
 		r.sendUntilAcked(ctx, step.Burst)
-	}
-	if step.Link == "" && c.Point == "" {
+	case c.Work != nil:
+		r.sendIntoWork(ctx, step)
+	case step.Link == "" && c.Point == "":
 		sleep(ctx, time.Until(r.round.at)-time.Duration(c.LeadMS)*time.Millisecond)
 		r.send(step.Burst...)
 	}
 	if !reached(ctx, r.round.down) {
 		return
 	}
+	r.outcome.AtWork = r.wasAtWork()
 	r.crashed(c, links)
 	if !reached(ctx, r.round.up) || again {
 		return

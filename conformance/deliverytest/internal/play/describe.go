@@ -110,6 +110,8 @@ func (c *Crash) describe(step Step, link string) string {
 	switch {
 	case c.AfterAck:
 		text += " right behind the last acknowledgement"
+	case c.Work != nil:
+		text = fmt.Sprintf("send as many again, and %s %d %% into its work on them", text, c.Work.Percent)
 	case c.Offline:
 	case c.Process == Worker && c.Recovering:
 		text += " as it takes a message over"

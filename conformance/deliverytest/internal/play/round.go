@@ -21,7 +21,7 @@ const roundSize = 32
 type round struct {
 	gathering         sync.WaitGroup // of the runs that are still in earlier steps, for which no link is to stay stopped
 	arriving          sync.WaitGroup // of those that have yet to get to the crash
-	waiting           sync.WaitGroup // of those that need a worker to stay paused, or wait for an acknowledgement before the kill
+	waiting           sync.WaitGroup // of those that need a worker to stay paused, or wait for the moment of the kill
 	arrived           atomic.Int64
 	at                time.Time
 	planned, down, up chan struct{}
@@ -126,7 +126,7 @@ func (s *Setup) crashWhenDue(ctx context.Context, g *generation, crash *Crash, t
 	together.at = time.Now().Add(MaxLead + moment)
 	close(together.planned)
 	due := together.at
-	if crash != nil && crash.AfterAck {
+	if crash != nil && (crash.AfterAck || crash.Work != nil) {
 		together.waiting.Wait()
 		due = time.Now()
 	}
@@ -142,9 +142,11 @@ func (s *Setup) crash(ctx context.Context, g *generation, c *Crash, together *ro
 	if c.Process == Worker {
 		return s.disturbWorker(ctx, g, c, together)
 	}
-	// Meanwhile nobody may conclude that the broker is gone.
-	s.checking <- struct{}{}
-	defer func() { <-s.checking }()
+	if c.Process == Broker {
+		// Meanwhile nobody may conclude that it is gone.
+		s.checking <- struct{}{}
+		defer func() { <-s.checking }()
+	}
 	wentDown := func(d time.Duration) {
 		close(together.down)
 		sleep(ctx, d)

@@ -101,6 +101,7 @@ type run struct {
 	busyUntil  time.Time               // when the latest handler of a worker is due to end
 	store      store
 	points     points
+	load       *workload // nil: no kill is placed by a side's work
 }
 
 func (s *Setup) newRun(g *generation, schedule Schedule, o Options, a attempt) *run {
@@ -194,6 +195,8 @@ func (r *run) playSteps(ctx context.Context, steps []Step) {
 // text returns that of the n-th message, without its padding.
 func (r *run) text(n int) string { return fmt.Sprint("m", n, r.tag) }
 
+func (r *run) padded(n, padding int) string { return r.text(n) + strings.Repeat("x", padding) }
+
 func (r *run) send(messages ...int) {
 	if r.outcome.voidedBy > 0 {
 		return // its waits end at once, so all that is left would be one burst
@@ -201,7 +204,7 @@ func (r *run) send(messages ...int) {
 	first := r.counts().Sent + 1
 	r.sent.Add(int64(len(messages)))
 	for i, padding := range messages {
-		text := r.text(first+i) + strings.Repeat("x", padding)
+		text := r.padded(first+i, padding)
 		r.add(deliverymodel.Sent, text)
 		select {
 		case r.outbox <- text:
@@ -226,6 +229,7 @@ func (r *run) add(kind deliverymodel.Kind, text string) {
 	}
 	e := deliverymodel.Event{Kind: kind, Text: bounded(text)}
 	r.lastEvent = time.Now()
+	r.load.note(kind, text)
 	if r.history.Add(e) {
 		r.progress = r.lastEvent
 	}

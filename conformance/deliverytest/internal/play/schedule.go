@@ -67,6 +67,8 @@ type Crash struct {
 	Idle bool `json:"idle,omitempty"`
 	// AfterAck, with Offline, has the kill come the moment that the burst is acknowledged.
 	AfterAck bool `json:"after_ack,omitempty"`
+	// Work places the kill of a side by that side's progress through the burst.
+	Work *Work `json:"work,omitempty"`
 	// Message, which is Dropped or Passed, stops the link at the first message of the burst, and not at a byte.
 	Message string `json:"message,omitempty"`
 	// Recovering has the crash come during the recovery from that of the step before. Its own step has no burst: At counts from the
@@ -151,6 +153,9 @@ func (s Schedule) Validate(links []string) error {
 			return errors.New("a crash during a recovery follows another crash, and has no burst")
 		}
 		c := step.Crash
+		if c.Work != nil && (step.Link != "" || c.Point != "" || len(step.Burst) == 0) {
+			return errors.New("a kill at work has a burst, and no other place")
+		}
 		needsLink := c.Offline || c.Message != ""
 		if c.Process != s.Crash().Process || step.Fault != nil || !c.valid() || needsLink && step.Link == "" || c.Point != "" && step.Link != "" {
 			return errors.New("its crash is not one that Assay knows")
@@ -196,7 +201,8 @@ func (f *Fault) valid() bool {
 func (c *Crash) valid() bool {
 	return c.At >= 0 && validTime(c.PauseMS) && c.LeadMS >= 0 && int64(c.LeadMS) <= MaxLead.Milliseconds() &&
 		(c.Process == Broker || c.PauseMS == 0 && slices.Contains([]string{Sender, Receiver, Worker}, c.Process)) &&
-		(c.Point == "" || c.Process == Receiver || c.Process == Sender) && (!c.AfterAck || c.Offline) &&
+		(c.Point == "" && c.Work == nil || c.Process == Receiver || c.Process == Sender) &&
+		(c.Work == nil || c.Work.Percent >= 0 && c.Work.Percent <= 100) && (!c.AfterAck || c.Offline) &&
 		slices.Contains([]string{"", Dropped, Passed}, c.Message) && c.Worker >= 0 &&
 		(c.How == "" || c.Process == Worker && workerVerbs[c.How] != "")
 }
@@ -209,6 +215,9 @@ func (s Schedule) messages() (all Messages) {
 		}
 		if step.Crash != nil {
 			all = append(all, step.Crash.During...)
+		}
+		if step.Crash != nil && step.Crash.Work != nil {
+			all = append(all, step.Burst...)
 		}
 	}
 	return all

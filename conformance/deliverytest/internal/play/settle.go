@@ -39,6 +39,10 @@ type Outcome struct {
 	Missed bool
 	// InVain says that a fault has not met what it was meant for: its byte, its point, or a running handler.
 	InVain bool
+	// AtWork says that a kill has come after the side had reported some messages of a burst, and before it had reported all. Delay is
+	// what the percentage of its [Work] has come to.
+	AtWork bool
+	Delay  time.Duration
 	// Mute says that the library has dialled again, and written nothing on that connection.
 	Mute bool
 	// Stored says that the receiver's store was read, and is what has been judged. Timed says that workers have reported their handlers.

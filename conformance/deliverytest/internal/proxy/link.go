@@ -208,6 +208,13 @@ func (l *Link) Refuse() {
 	l.changed.Broadcast()
 }
 
+// Hold delays all bytes and new connections until Restore, and breaks nothing.
+func (l *Link) Hold() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.held = [2]bool{true, true}
+}
+
 // HoldReplies lets new connections reach the server, and holds what it answers until Restore.
 func (l *Link) HoldReplies() {
 	l.mu.Lock()

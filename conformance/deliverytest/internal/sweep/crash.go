@@ -20,21 +20,22 @@ const ofCrash = 12
 var leads = []int{8, 2, 32, 0, 4, 16, 1, 64, 3, 6, 11, 22}
 
 func crashCases() (cases []conformance.Case) {
-	add := func(process, name, title string, plan func(*sweep) []series) {
-		c := newCase(fmt.Sprintf("delivery/%s-crash/%s", process, name), title, kind{crash: process}, func(w *sweep) { w.judge(plan) })
+	add := func(process, name, title string, run func(*sweep)) {
+		c := newCase(fmt.Sprintf("delivery/%s-crash/%s", process, name), title, kind{crash: process}, run)
 		c.Needs.Options, c.Alone = []string{process + "-crash"}, true
 		cases = append(cases, c)
 	}
+	judge := func(plan func(*sweep) []series) func(*sweep) { return func(w *sweep) { w.judge(plan) } }
 	// These go first, since a defect is reported by the schedule that repeats best.
-	add(play.Receiver, "points", "the receiver is killed at each point that its handler names", (*sweep).killsAtPoints)
-	add(play.Sender, "points", "the sender is killed at each point that it names", (*sweep).killsAtPoints)
-	add(play.Broker, "after-ack", "the broker is killed right behind an acknowledgement", (*sweep).killsAfterAck)
+	add(play.Receiver, "points", "the receiver is killed at each point that its handler names", judge((*sweep).killsAtPoints))
+	add(play.Sender, "points", "the sender is killed at each point that it names", judge((*sweep).killsAtPoints))
+	add(play.Broker, "after-ack", "the broker is killed right behind an acknowledgement", judge((*sweep).killsAfterAck))
 	for _, process := range processes {
-		add(process, "kill", "the "+process+" is killed and started again", (*sweep).kills)
+		add(process, "kill", "the "+process+" is killed and started again", (*sweep).judgeKills)
 	}
-	add(play.Broker, "pause", "the broker is paused for some seconds", func(w *sweep) []series {
+	add(play.Broker, "pause", "the broker is paused for some seconds", judge(func(w *sweep) []series {
 		return racing(play.Crash{Process: play.Broker, PauseMS: w.outageMS()})
-	})
+	}))
 	return cases
 }
 
@@ -105,7 +106,7 @@ func (w *sweep) kills() []series {
 
 // playRounds is playAll for schedules that need processes of their own.
 func (w *sweep) playRounds(schedules []play.Schedule, going func() bool) []*play.Outcome {
-	outcomes, slots := make([]*play.Outcome, len(schedules)), make(chan struct{}, w.roundsAtOnce())
+	outcomes, slots := make([]*play.Outcome, len(schedules)), make(chan struct{}, w.roundsAtOnce(schedules))
 	var wg sync.WaitGroup
 	for from, to := 0, 0; from < len(schedules); from = to {
 		to += w.sharing(schedules[from:])
@@ -127,8 +128,11 @@ func (w *sweep) playRounds(schedules []play.Schedule, going func() bool) []*play
 
 // sharing returns how many of the first schedules are played in one round.
 func (w *sweep) sharing(schedules []play.Schedule) (n int) {
+	if atWork(schedules[0]) {
+		return 1
+	}
 	most := min(len(schedules), w.RoundSize(), cmp.Or(w.perRound, math.MaxInt))
-	for n < most && schedules[n].Like(schedules[0]) {
+	for n < most && schedules[n].Like(schedules[0]) && !atWork(schedules[n]) {
 		n++
 	}
 	return n
@@ -137,12 +141,17 @@ func (w *sweep) sharing(schedules []play.Schedule) (n int) {
 // fewRuns is the number of runs at a time below which the user has asked for as little load as possible.
 const fewRuns = 8
 
-// roundsAtOnce is more than one in a campaign, whose rounds mostly wait for restarts and leases.
-func (w *sweep) roundsAtOnce() int {
-	if !w.generated || w.crash == play.Broker || w.RoundSize() < fewRuns {
+// roundsAtOnce is more than one where rounds mostly wait for restarts and leases: in a campaign, and if each has only one run.
+func (w *sweep) roundsAtOnce(schedules []play.Schedule) int {
+	switch {
+	case w.crash == play.Broker || w.RoundSize() < fewRuns:
 		return 1
+	case slices.ContainsFunc(schedules, atWork):
+		return w.RoundSize() / 4
+	case w.generated:
+		return 2
 	}
-	return 2
+	return 1
 }
 
 // repeatCrash is repeat for a crash or a long wait, without shrinking, since each try would take one.
@@ -163,21 +172,23 @@ func (w *sweep) repeatCrash(a deliverymodel.Anomaly, bad tally) (best *play.Outc
 	return best, w.reliability(most)
 }
 
-// crashCandidates returns the first outcome, then those with a link that is down, which race nothing, then the first of each other link.
+// crashCandidates returns the first outcome, then those with a link that is down, which race nothing, then a kill at work, then
+// the first of each other link.
 func crashCandidates(bad tally, most int) tally {
 	type kind struct {
-		link    string
-		offline bool
+		link            string
+		offline, atWork bool
 	}
 	kindOf := func(o *play.Outcome) kind {
 		crash := o.Schedule.Crash()
-		return kind{strings.Join(o.Schedule.Links(), " "), crash != nil && crash.Offline}
+		return kind{strings.Join(o.Schedule.Links(), " "), crash != nil && crash.Offline, atWork(o.Schedule)}
 	}
 	if _, point := bad[0].Schedule.Point(); point != "" {
 		return bad[:1] // the headline names it, and must not depend on luck
 	}
 	var candidates tally
-	for _, o := range slices.Concat(bad[:1], bad.where(func(o *play.Outcome) bool { return kindOf(o).offline }), bad) {
+	offline, working := bad.where(func(o *play.Outcome) bool { return kindOf(o).offline }), bad.where(func(o *play.Outcome) bool { return kindOf(o).atWork })
+	for _, o := range slices.Concat(bad[:1], offline, working, bad) {
 		if len(candidates) < most && !slices.ContainsFunc(candidates, func(c *play.Outcome) bool { return kindOf(c) == kindOf(o) }) {
 			candidates = append(candidates, o)
 		}

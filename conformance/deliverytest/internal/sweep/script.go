@@ -12,7 +12,7 @@ import (
 
 // program returns the schedule of a run as the moves of a script. They follow what a run does, with fixed pauses.
 func (w *sweep) program(a deliverymodel.Anomaly, o *play.Outcome) *repro.Repro {
-	p, s := &program{sweep: w}, o.Schedule
+	p, s := &program{sweep: w, delay: o.Delay}, o.Schedule
 	d := &repro.Delivery{
 		Anomaly: a.String(), Broker: w.Broker, Listens: cmp.Or(w.Listens, play.Receiver), Store: o.Stored,
 		State: w.Stateful || s.Crash() != nil || s.Hold() != nil, WaitMS: w.longWait(o.Stall).Milliseconds(),
@@ -63,6 +63,7 @@ type program struct {
 	*sweep
 	moves []repro.DeliveryMove
 	lead  time.Duration // that a slow sender needs to reach a fault
+	delay time.Duration // of a kill at work
 }
 
 // slowLead is half of the time that a script waits for a fault in any case.
@@ -172,6 +173,12 @@ func (p *program) crash(step play.Step, later []play.Step) {
 		p.add(m)
 	case c.Point != "":
 		p.add(repro.DeliveryMove{Do: repro.SendToPoint, Link: c.Process, Kind: c.Point, At: c.At, Paddings: step.Burst})
+	case c.Work != nil:
+		m := repro.DeliveryMove{Do: repro.SendIntoWork, Link: c.Process, Kind: p.LinksOf(c.Process)[0], Paddings: step.Burst, Millis: p.delay.Milliseconds()}
+		if c.Work.FromReport {
+			m.At = 1
+		}
+		p.add(m)
 	case step.Link == "":
 		p.send(step.Burst, int64(c.LeadMS))
 	case c.Offline:

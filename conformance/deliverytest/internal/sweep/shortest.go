@@ -90,6 +90,9 @@ func (w *sweep) shortestKills(pilot *play.Outcome) [][]play.Schedule {
 		once, twice, firstAged[atBoundary:], manyInRecovery, aged(places, boundaries[1]...), backlogs,
 		times(places, 2), aged(places, boundaries[2]...), times(places, many), aged(places, boundaries[3]...),
 	}
+	if w.hasStore(w.crash) {
+		lists = slices.Insert(lists, 1, inTurns([]series{w.killsAtWork(workBursts[0]), w.killsAtWork(workBursts[1])}))
+	}
 	if w.crash == play.Broker && w.Acks {
 		lists = slices.Insert(lists, 3, inTurns(w.afterAcks()))
 	}
