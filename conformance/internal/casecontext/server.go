@@ -23,6 +23,8 @@ type Server interface {
 	Overdue()
 	// Restart brings back a target that has died, and reports whether it has done so. Only a probe may call it.
 	Restart() bool
+	// GiveUp ends the run, for a target that has stopped working in a way which no health check sees.
+	GiveUp(why string)
 	// MaskOutput has the target's output pass through hide too, for secrets that the suite learns as it runs. Only a probe may call it.
 	MaskOutput(hide func(string) string)
 }
