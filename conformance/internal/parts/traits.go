@@ -34,8 +34,15 @@ const (
 	networkCost = 8 * time.Microsecond
 )
 
+// A Sighting is a failure that no wrong guess about the clock or the keys explains, with the contract under which it came.
+type Sighting struct {
+	Contract Contract
+	Failure  *Failure
+}
+
 // Calibrate sets the form of keys, the clock and the volume. It judges nothing: the checks find a failure again, and shrink it.
-func (c *Contract) Calibrate(in Surroundings) {
+// It returns the first that it has met, or nil.
+func (c *Contract) Calibrate(in Surroundings) (seen *Sighting) {
 	// After a hang each further try would only use up its patience.
 	var stuck *Outcome
 	play := func(c Contract, steps []Step) Outcome {
@@ -43,8 +50,13 @@ func (c *Contract) Calibrate(in Surroundings) {
 			return *stuck
 		}
 		out := in.Play(c, steps)
-		if out.Stuck || out.Failure != nil && (out.Failure.Fault == Hangs || out.Failure.Fault == Exits) {
+		f := out.Failure
+		ends := f != nil && (f.Fault == Hangs || f.Fault == Exits)
+		if out.Stuck || ends {
 			stuck = &out
+		}
+		if seen == nil && f != nil && (ends || f.Fault != Errs && !f.uses(Advance)) {
+			seen = &Sighting{c, f}
 		}
 		return out
 	}
@@ -71,6 +83,7 @@ func (c *Contract) Calibrate(in Surroundings) {
 	if !fails {
 		c.volume = int(min(MaxCount, max(leastVolume, budget/cost)))
 	}
+	return seen
 }
 
 const unknownCost = time.Hour

@@ -48,8 +48,9 @@ func encode(calls []parts.Call) [][]any {
 type remote struct {
 	t        *conformance.T
 	part     *describedPart
+	answers  *answers
 	deadline time.Time
-	patience time.Duration
+	patience time.Duration // for calls
 	// singly sends one call at a time, which shows the call that ends or hangs the process.
 	singly bool
 
@@ -57,6 +58,10 @@ type remote struct {
 	fetched []parts.Result
 	made    roleRequest // of the present part
 	dead    bool
+	opened  bool // it has made a part
+	// unstarted says that it has ended or stayed silent at hello or new.
+	unstarted bool
+	unmade    error // why its latest part was not made
 }
 
 func (r *remote) play(steps []parts.Step) parts.Outcome {
@@ -82,37 +87,68 @@ func (r *remote) kill() error {
 	if !r.t.KillAdapter() {
 		return errNoProcess
 	}
-	r.t.Greet(protocol, nil)
+	r.greet()
 	return r.open()
 }
 
-func (r *remote) open() error {
-	r.fetched, r.batch = nil, 16
-	err := r.t.Adapter().Call(r.t.Context(), "new", r.made, nil)
-	if err != nil {
-		r.dead = true
+// greet ends the trial unless the process answers.
+func (r *remote) greet() {
+	if r.setUp("hello", adapter.HelloRequest{Protocol: protocol}) != nil {
+		r.t.Greet(protocol, nil) // which meets the same fault, and says what the process has printed
+	}
+}
+
+// setUp makes a request that comes before any call.
+func (r *remote) setUp(op string, request any) error {
+	err := r.send(r.answers.longWait(), op, request, nil)
+	r.unstarted = r.unstarted || errors.Is(err, errNoAnswer) || hasEnded(err)
+	return err
+}
+
+func hasEnded(err error) bool {
+	fault, faulted := errors.AsType[*adapter.FaultError](err)
+	return faulted && fault.Kind == adapter.Ended
+}
+
+var errNoAnswer = errors.New("the adapter does not answer")
+
+// send makes one request, and waits for so long.
+func (r *remote) send(patience time.Duration, op string, request, reply any) error {
+	ctx, cancel := context.WithTimeoutCause(r.t.Context(), patience, errNoAnswer)
+	defer cancel()
+	began := time.Now()
+	err := r.t.Adapter().Call(ctx, op, request, reply)
+	r.answers.waited(time.Since(began))
+	r.dead = err != nil
+	if fault, faulted := errors.AsType[*adapter.FaultError](err); faulted && fault.Kind == adapter.Silent {
+		err = errNoAnswer
 	}
 	return err
 }
 
+func (r *remote) open() error {
+	r.fetched, r.batch = nil, 16
+	err := r.setUp("new", r.made)
+	r.opened, r.unmade = r.opened || err == nil, err
+	return err
+}
+
+// ask sends calls.
 func (r *remote) ask(op string, request, reply any) error {
-	if time.Now().After(r.deadline) {
+	if time.Now().After(r.deadline) || r.answers.hopeless() != "" {
 		return parts.ErrTooSlow
 	}
 	r.t.Rewind() // a failure is shown by its calls
-	ctx, cancel := context.WithTimeout(r.t.Context(), r.patience)
-	defer cancel()
-	err := r.t.Adapter().Call(ctx, op, request, reply)
-	r.dead = err != nil
-	fault, faulted := errors.AsType[*adapter.FaultError](err)
+	began := time.Now()
+	err := r.send(r.patience, op, request, reply)
 	switch {
-	case err == nil:
-		return nil
-	case r.t.Context().Err() != nil:
+	case err == nil && time.Since(began) < r.answers.reply:
+		r.answers.served()
+	case err != nil && r.t.Context().Err() != nil:
 		return parts.ErrTooSlow
-	case ctx.Err() != nil || faulted && fault.Kind == adapter.Silent:
+	case errors.Is(err, errNoAnswer):
 		return &parts.Crash{Fault: parts.Hangs, Seen: "no answer"}
-	case faulted && fault.Kind == adapter.Ended:
+	case hasEnded(err):
 		return &parts.Crash{Fault: parts.Exits, Seen: "the process ended"}
 	}
 	return err
@@ -153,7 +189,7 @@ func (r *remote) fetch(calls []parts.Call) error {
 	if len(reply.Results) != len(calls) {
 		return fmt.Errorf("the adapter answered %d calls with %d results", len(calls), len(reply.Results))
 	}
-	if took := time.Since(start); took > r.patience/10 {
+	if took := time.Since(start); took > min(r.patience, r.answers.reply)/10 {
 		r.batch = max(1, r.batch/2)
 	} else if len(calls) == r.batch {
 		r.batch *= 2
@@ -172,7 +208,7 @@ func (r *remote) Together(threads [][]parts.Call) ([][]parts.Result, error) {
 	}
 	// The threads may take turns, and there is no sign of progress until all have ended.
 	defer func(usual time.Duration) { r.patience = usual }(r.patience)
-	r.patience += r.patience * time.Duration(len(slices.Concat(threads...))) / 100
+	r.patience += r.answers.reply * time.Duration(len(slices.Concat(threads...))) / 100
 	var reply togetherReply
 	if err := r.ask("together", map[string]any{"threads": encoded}, &reply); err != nil {
 		return nil, err

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"iter"
 	"math"
 	"math/rand/v2"
@@ -29,6 +30,7 @@ type checkRun struct {
 	check    parts.Check
 	part     *describedPart
 	language *parts.Language
+	answers  *answers
 	explores bool
 }
 
@@ -37,19 +39,20 @@ func (c *checkRun) run() {
 	if why := c.check.RuledOut(c.part.Contract); why != "" {
 		t.Unsupported("%s", why)
 	}
+	defer c.giveUpIfHopeless()
 	c.calibrate()
 	if why := c.check.Inapplicable(c.part.Contract); why != "" {
 		c.untested(why, c.check.WaitsForExpiry(c.part.Contract))
 	}
-	out := c.search(c.sequences(), false)
+	out := c.search(c.sequences())
 	if c.check.Concurrent() && !c.explores && out.Failure == nil && out.Undecided == nil && !out.Reached[c.check.Laws[0]] {
 		// On a busy machine threads seldom run at the same time.
-		out = c.search(c.check.Sequences(c.part.Contract, rand.New(rand.NewPCG(2, 2)), math.MaxInt), false)
+		out = c.search(c.check.Sequences(c.part.Contract, rand.New(rand.NewPCG(2, 2)), math.MaxInt))
 	}
 	if f := out.Failure; f != nil && endsProcess(f) && f.Threads == nil {
-		if out = c.search(slices.Values([][]parts.Step{f.Steps}), true); out.Failure == nil {
-			out.Undecided = &parts.Doubt{Seen: "a failure did not come again with one call at a time: " + f.Headline}
-		}
+		out.Failure = c.repeat(c.part.Contract, f)
+	} else if seen := c.part.sighted[c.check.Name]; f == nil && seen != nil {
+		out.Failure = c.repeat(seen.Contract, seen.Failure)
 	}
 	t.Untested(slices.DeleteFunc(slices.Clone(c.check.Laws), func(law string) bool { return out.Reached[law] && out.Failure == nil })...)
 	if out.Failure != nil {
@@ -57,6 +60,41 @@ func (c *checkRun) run() {
 		return
 	}
 	c.conclude(out)
+}
+
+func (c *checkRun) giveUpIfHopeless() {
+	if why := c.answers.hopeless(); why != "" {
+		casecontext.ServerOf(c.t.Context()).GiveUp(why)
+	}
+}
+
+// missAnswer keeps any repeat of the case from passing, since an answer has stayed away for good.
+func (c *checkRun) missAnswer() {
+	casecontext.PaceOf(c.t.Context()).Overdue(func(context.Context) bool { return false })
+}
+
+// repeat plays the sequence of a failure in a new process, and returns how it fails there. If it does not, the case ends undecided.
+func (c *checkRun) repeat(contract parts.Contract, f *parts.Failure) *parts.Failure {
+	var out parts.Outcome
+	err := c.inProcess(c.searchDeadline(), func(r *remote) {
+		r.singly = endsProcess(f)
+		out = r.playUnder(contract, f.Steps)
+	})
+	if out.Failure == nil {
+		doubt := &parts.Doubt{Seen: "seen once, and not again: " + c.headline(f)}
+		if err = cmp.Or(err, out.Undecided); err != nil {
+			doubt.Seen = fmt.Sprintf("seen once, and the repeat was not completed (%v): %s", err, c.headline(f))
+		}
+		if endsProcess(f) {
+			c.missAnswer()
+		} else {
+			c.part.doubts[c.check.Name] = doubt
+		}
+		c.t.Untested(c.check.Laws...)
+		c.t.Inconclusive("%v", doubt)
+	}
+	c.answers.hangs = c.answers.hangs || f.Fault == parts.Hangs && out.Failure.Fault == parts.Hangs
+	return out.Failure
 }
 
 // conclude ends a check that has found no failure.
@@ -108,9 +146,9 @@ func (c *checkRun) calibrate() {
 	if c.part.calibrated {
 		return
 	}
+	var seen *parts.Sighting
 	err := c.inProcess(time.Now().Add(c.t.Timing().Case/4), func(r *remote) {
-		r.patience = min(r.patience, 2*time.Second)
-		c.part.Calibrate(parts.Surroundings{
+		seen = c.part.Calibrate(parts.Surroundings{
 			Play:      r.playUnder,
 			Networked: func(parts.Contract) bool { return c.part.namespaced },
 			Advances:  func() bool { return !c.part.NoClock },
@@ -119,6 +157,10 @@ func (c *checkRun) calibrate() {
 	})
 	if err != nil {
 		c.t.Inconclusive("%v", err)
+	}
+	// The checks find a wrong answer again, unless it comes by chance. A hang or an exit may need just these calls.
+	if seen != nil && endsProcess(c.repeat(seen.Contract, seen.Failure)) {
+		c.part.sighted[c.check.Name] = seen
 	}
 	c.part.calibrated = true
 }
@@ -145,28 +187,49 @@ func (c *checkRun) sequences() iter.Seq[[]parts.Step] {
 	return c.check.Sequences(c.part.Contract, random, c.t.Sessions(drawnSequences))
 }
 
-// inProcess calls use with a new process of the adapter, and returns why it could not.
+// inProcess calls use with a new process of the adapter, and returns why that has made no part.
 func (c *checkRun) inProcess(deadline time.Time, use func(*remote)) error {
-	used := false
+	if why := c.answers.hopeless(); why != "" {
+		return errors.New(why)
+	}
+	var (
+		r    *remote
+		used bool
+	)
 	trial := c.t.Try(func(_ context.Context, t *conformance.T) {
-		t.Greet(protocol, nil)
-		use(&remote{t: t, part: c.part, deadline: deadline, patience: t.Timing().Reply})
+		r = &remote{t: t, part: c.part, answers: c.answers, deadline: deadline, patience: c.answers.forCalls()}
+		r.greet()
+		use(r)
 		used = true
 	})
-	if !used {
-		return errors.New(trial.Reason)
+	err := errors.New(trial.Reason)
+	if used {
+		err = r.unmade
 	}
-	return nil
+	switch {
+	case c.t.Context().Err() != nil:
+	case err != nil && !r.opened:
+		c.answers.started(err)
+	case r.opened:
+		c.answers.started(nil)
+	}
+	if r.unstarted {
+		c.missAnswer()
+	}
+	return err
 }
 
-func (c *checkRun) search(sequences iter.Seq[[]parts.Step], singly bool) (out parts.Outcome) {
-	coverage := casecontext.SearchOf(c.t.Context()).Coverage
+func (c *checkRun) searchDeadline() time.Time {
 	deadline := time.Now().Add(c.t.Timing().Case*3/4 + extraTime(c.check))
 	if end, limited := c.t.Context().Deadline(); limited && !c.explores && end.Add(-time.Second).Before(deadline) {
-		deadline = end.Add(-time.Second) // the calibration has taken long
+		return end.Add(-time.Second) // the calibration has taken long
 	}
-	err := c.inProcess(deadline, func(r *remote) {
-		r.singly = singly
+	return deadline
+}
+
+func (c *checkRun) search(sequences iter.Seq[[]parts.Step]) (out parts.Outcome) {
+	coverage := casecontext.SearchOf(c.t.Context()).Coverage
+	err := c.inProcess(c.searchDeadline(), func(r *remote) {
 		out = c.check.Search(c.part.Contract, sequences, func(steps []parts.Step) parts.Outcome {
 			played := r.play(steps)
 			if !c.explores {
@@ -187,9 +250,10 @@ func (c *checkRun) search(sequences iter.Seq[[]parts.Step], singly bool) (out pa
 }
 
 func (c *checkRun) shrink(f *parts.Failure) *parts.Failure {
-	if c.t.Replaying() != nil || !f.Shrinks() {
+	if c.t.Replaying() != nil || !f.Shrinks() || f.Fault == parts.Hangs && c.part.hangIsShrunk {
 		return f
 	}
+	c.part.hangIsShrunk = c.part.hangIsShrunk || f.Fault == parts.Hangs
 	budget := min(c.t.Timing().Case/4, 10*time.Second)
 	if end, limited := c.t.Context().Deadline(); limited {
 		budget = min(budget, time.Until(end)/3)
@@ -241,6 +305,7 @@ func (c *checkRun) report(f *parts.Failure) {
 	}
 	if endsProcess(f) {
 		symptom.Consequence = result.Crashes
+		c.missAnswer()
 	}
 	c.t.Steps(f.Steps)
 	c.t.Broken(conformance.Break{

@@ -40,6 +40,9 @@ func Suite() *conformance.Suite {
 	return s
 }
 
+// silenceTime lets a case wait out two answers that do not come.
+const silenceTime = 40 * time.Second
+
 // extraTime is what a check gets beyond the deadline of a case. A part in a store needs that long for the full volume.
 func extraTime(check parts.Check) time.Duration {
 	if check.Name == "volume" {
@@ -54,11 +57,11 @@ func newCase(role *parts.Role, check parts.Check, explores bool) conformance.Cas
 		id = protocol + "/" + role.Name + "/fuzz-" + check.Name
 	}
 	return conformance.Case{
-		ID: id, Title: role.Title + ": " + check.Title, Laws: check.Laws, Explores: explores, Waits: extraTime(check),
+		ID: id, Title: role.Title + ": " + check.Title, Laws: check.Laws, Explores: explores, Waits: extraTime(check) + silenceTime,
 		Needs: conformance.Needs{Options: []string{role.Name}},
 		Run: func(_ context.Context, t *conformance.T) {
 			found := t.Capabilities().State.(*described)
-			(&checkRun{t: t, check: check, part: found.parts[role], language: found.language, explores: explores}).run()
+			(&checkRun{t: t, check: check, part: found.parts[role], language: found.language, answers: &found.answers, explores: explores}).run()
 		},
 	}
 }
@@ -67,6 +70,7 @@ func newCase(role *parts.Role, check parts.Check, explores bool) conformance.Cas
 type described struct {
 	parts    map[*parts.Role]*describedPart
 	language *parts.Language
+	answers  answers
 }
 
 // A describedPart gets its traits from the first case of its role.
@@ -74,7 +78,10 @@ type describedPart struct {
 	parts.Contract
 	newReply
 	namespaced, calibrated bool
-	doubts                 map[string]*parts.Doubt // of earlier attempts, by check
+	// hangIsShrunk says that a case has the smallest form of a hang. Each try waits, so the others do without.
+	hangIsShrunk bool
+	sighted      map[string]*parts.Sighting // a hang or an exit in the calibration, by the check that has calibrated
+	doubts       map[string]*parts.Doubt    // of earlier attempts, by check
 }
 
 // request returns what makes a new part.
@@ -104,7 +111,7 @@ func oneAtATime() func(context.Context, conformance.Capabilities, *conformance.C
 
 func probe(_ context.Context, t *conformance.T) conformance.Capabilities {
 	hello := t.Greet(protocol, nil)
-	found := &described{parts: map[*parts.Role]*describedPart{}, language: parts.Python}
+	found := &described{parts: map[*parts.Role]*describedPart{}, language: parts.Python, answers: answers{reply: t.Timing().Reply}}
 	caps := conformance.Capabilities{Software: hello.Software, State: found, Pointless: map[string]string{}}
 	var names []string
 	for _, role := range parts.Roles() {
@@ -124,7 +131,7 @@ func probe(_ context.Context, t *conformance.T) conformance.Capabilities {
 		if contract.SurvivesKill && !reply.Namespace {
 			t.Inconclusive("the contract of the %s has survivesKill, so its factory has to take a namespace, by which a new process finds the storage", role.Name)
 		}
-		part := &describedPart{Contract: contract, namespaced: reply.Namespace, doubts: map[string]*parts.Doubt{}}
+		part := &describedPart{Contract: contract, namespaced: reply.Namespace, doubts: map[string]*parts.Doubt{}, sighted: map[string]*parts.Sighting{}}
 		if err := t.TryAsk("new", part.request(), &part.newReply); err != nil {
 			t.Inconclusive("the adapter cannot make a %s: %v", role.Name, err)
 		}
