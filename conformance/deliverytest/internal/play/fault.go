@@ -67,7 +67,7 @@ func (r *run) sendIntoFault(ctx context.Context, step Step) {
 	written := func() int { return r.links[own].Status().Passed[DirectionOf(own, false)] }
 	began, failedBefore, writtenBefore := time.Now(), r.counts().Failed, written()
 	r.send(step.Burst...)
-	inTime := r.await(ctx, r.Patience, func() bool {
+	inTime := r.awaitLibrary(ctx, r.Patience, func() bool {
 		// After an earlier fault messages may stay away for good, so it is enough that the sender writes.
 		if r.broken != nil && written() > writtenBefore {
 			return true
@@ -159,7 +159,7 @@ func (r *run) sendPaced(ctx context.Context, messages Messages, connected bool) 
 		}
 		// A sender may answer only once the receiver has a message. One that has ever answered in an outage is just slow.
 		answered := r.await(ctx, r.timing.Reply, r.newestIsAnswered) ||
-			(r.options.patient || r.answersAlone.Load()) && r.await(ctx, r.Patience, r.newestIsAnswered)
+			(r.options.patient || r.answersAlone.Load()) && r.awaitLibrary(ctx, r.Patience, r.newestIsAnswered)
 		switch {
 		case answered:
 			r.answersAlone.Store(true)

@@ -29,6 +29,7 @@ type generation struct {
 	mu        sync.Mutex
 	processes map[string]*driver.Process // by side; none for a library in this process
 	runs      map[*run]bool              // whether the run is suspected of having ended it
+	most      int                        // runs that it has served at once
 	lent      map[int]bool               // ports
 
 	controlling longlock.Mutex
@@ -85,6 +86,12 @@ func (s *Setup) sharedGeneration() *generation {
 		s.shared = s.newGeneration(false, 0)
 	}
 	return s.shared
+}
+
+func (s *Setup) isShared(g *generation) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return g == s.shared
 }
 
 // startProcess starts a driver for some sides of a generation. The caller holds s.mu.
@@ -200,12 +207,20 @@ func (g *generation) suspect(runs []*run) (n int) {
 func (g *generation) serve(ctx context.Context, r *run) (outcome *Outcome, suspect bool) {
 	g.mu.Lock()
 	g.runs[r] = false
+	g.most = max(g.most, len(g.runs))
 	g.mu.Unlock()
 	outcome = r.play(ctx)
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	defer delete(g.runs, r)
 	return outcome, g.runs[r]
+}
+
+// wasCrowded reports whether the number of its runs may explain a stall.
+func (g *generation) wasCrowded() bool {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return g.most > leastAtOnce
 }
 
 // lendPort returns a port for the driver to listen at, which counts as its own until release.

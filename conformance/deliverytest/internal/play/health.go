@@ -124,7 +124,7 @@ func (r *run) control(ctx context.Context) error {
 		return g.controlErr
 	}
 	var began time.Time
-	o := r.validRun(ctx, g, OneMessage, Options{Timing: r.timing, Unjudged: true}, func(fresh *run) *Outcome {
+	o := r.validRun(ctx, g, OneMessage, Options{Timing: r.timing, Unjudged: true, pulse: true}, func(fresh *run) *Outcome {
 		began = fresh.began
 		return fresh.play(ctx)
 	})

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -42,6 +43,33 @@ func exitKey(exit *driver.ExitError) string { return numbers.ReplaceAllString(ex
 // played again: a stall of this process, another run that ended the driver, or too many runs at once. So is, once and with all
 // patience, one that did not get started, or whose anomalies may come of a wait that was too short.
 func (s *Setup) Play(ctx context.Context, schedule Schedule, o Options) *Outcome {
+	var seen *Outcome // a run that was cut short, and had recorded a forbidden anomaly by then
+	ended := o.Ended
+	o.Ended = func(outcome *Outcome) {
+		if outcome.cutShort && s.proves(outcome) {
+			seen = outcome
+		}
+		if ended != nil {
+			ended(outcome)
+		}
+	}
+	last := s.playUntilUnspoilt(ctx, schedule, o)
+	if seen == nil || last != nil && (last == seen || s.proves(last) || last.Shows[deliverymodel.Crashed] != nil) {
+		return last
+	}
+	return &Outcome{
+		Schedule: seen.Schedule, Counts: seen.Counts, evidence: seen.evidence,
+		Err: fmt.Errorf("seen once, just before the driver had to be restarted, and not again: %s", seen.Story()),
+	}
+}
+
+// proves reports whether an outcome has a duplicate, a wrong order or a wrong text that the guarantees forbid.
+func (s *Setup) proves(o *Outcome) bool {
+	return slices.ContainsFunc([]deliverymodel.Anomaly{deliverymodel.Duplicated, deliverymodel.Reordered, deliverymodel.Corrupted},
+		func(a deliverymodel.Anomaly) bool { return o.Shows[a] != nil && s.Expect.Forbid(a) })
+}
+
+func (s *Setup) playUntilUnspoilt(ctx context.Context, schedule Schedule, o Options) *Outcome {
 	for exitsSeen := 0; ; {
 		g := s.sharedGeneration()
 		release, ok := acquireUnless(ctx, g.slots, o.Slow)
@@ -63,6 +91,9 @@ func (s *Setup) Play(ctx context.Context, schedule Schedule, o Options) *Outcome
 		release()
 		if outcome.exit != nil {
 			exitsSeen++
+		}
+		if outcome.exit == nil {
+			o.Going = nil // leaving it out now would hide that it has stalled
 		}
 		switch {
 		case suspect:

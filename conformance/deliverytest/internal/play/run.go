@@ -55,6 +55,8 @@ type Options struct {
 
 	// patient makes a run wait for the patience where it would else guess, after a short wait, that nothing more will come.
 	patient bool
+	// pulse says that the run only shows whether the driver serves new ones. Another run waits for it, and holds the generation's lock.
+	pulse bool
 }
 
 // A run is one schedule being played.
@@ -97,6 +99,7 @@ type run struct {
 	unanswered string // the newest message, until it is answered
 	onAnswered func() // if not nil, called when that is
 	events     int
+	answered   bool                    // the library has reported one of its messages
 	early      []deliverymodel.Anomaly // see Outcome
 	busyUntil  time.Time               // when the latest handler of a worker is due to end
 	store      store
@@ -158,6 +161,9 @@ func (r *run) play(ctx context.Context) *Outcome {
 		err = ctx.Err()
 	}
 	outcome := r.conclude(cmp.Or(r.Err(), err))
+	if outcome.Err != nil && outcome.voidedBy == 0 && !r.options.pulse {
+		r.pulse.setDoubted(true)
+	}
 	if r.options.Ended != nil {
 		r.options.Ended(outcome)
 	}
@@ -233,7 +239,12 @@ func (r *run) add(kind deliverymodel.Kind, text string) {
 	if r.history.Add(e) {
 		r.progress = r.lastEvent
 	}
-	if kind == deliverymodel.Acked || kind == deliverymodel.Failed {
+	answers := (kind == deliverymodel.Acked || kind == deliverymodel.Failed) && r.history.WasSent(text)
+	if !r.answered && (answers || kind == deliverymodel.Got) {
+		r.answered = true
+		r.pulse.answered(r.began, r.timing)
+	}
+	if answers {
 		r.lastAnswer = r.lastEvent
 		if text == r.unanswered {
 			r.unanswered = ""
@@ -319,7 +330,7 @@ func (r *run) waits(s Stall, waited time.Duration) bool {
 // awaitStall is await for as long as that kind of stall is waited out, and at most for the patience.
 func (r *run) awaitStall(ctx context.Context, s Stall, done func() bool) bool {
 	began := time.Now()
-	r.await(ctx, r.Patience, func() bool { return done() || !r.waits(s, min(time.Since(began), r.Patience-1)) })
+	r.awaitLibrary(ctx, r.Patience, func() bool { return done() || !r.waits(s, min(time.Since(began), r.Patience-1)) })
 	return done()
 }
 

@@ -218,7 +218,7 @@ func (r *run) settle(ctx context.Context, last bool) bool {
 		}
 		return true
 	}
-	r.await(ctx, math.MaxInt64, func() bool {
+	r.awaitLibrary(ctx, math.MaxInt64, func() bool {
 		if r.outcome.Stall >= Missing {
 			r.pollStores(ctx, r.outcome.Waited)
 		}

@@ -61,9 +61,10 @@ type Setup struct {
 	resumed              sync.Map               // the processes that have got ready after a kill
 	foreign              atomic.Pointer[string] // a text that reached the receiver of another run
 	first                atomic.Pointer[handshakes]
-	active               atomic.Int64   // when a run last got ready or heard from the library, in Unix nanoseconds
-	answersAlone         atomic.Bool    // the sender has answered while the receiver's link was down
-	noSenderStore        atomic.Bool    // the sender announces a store, and the receiver answers for it
+	active               atomic.Int64 // when a run last got ready or heard from the library, in Unix nanoseconds
+	answersAlone         atomic.Bool  // the sender has answered while the receiver's link was down
+	noSenderStore        atomic.Bool  // the sender announces a store, and the receiver answers for it
+	pulse                pulse
 	checking             chan struct{}  // full while the broker is checked, or is down on purpose
 	watchers             sync.WaitGroup // of the drivers' processes
 
@@ -96,6 +97,12 @@ func (s *Setup) Works() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.works = true
+}
+
+func (s *Setup) hasWorked() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.works
 }
 
 // Reserve waits until another run may start. Waiting callers take turns.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/deliverytest/internal/play"
+	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/model/deliverymodel"
 )
 
@@ -22,7 +23,13 @@ func lastCase() conformance.Case {
 		if w.replay() {
 			return
 		}
-		if !w.heldAtFirst() {
+		if broken := w.first.where(w.showsForbidden); len(broken) > 0 && len(casecontext.SearchOf(w.ctx).Earlier.Cases) == 0 {
+			w.undecided = "the first exchange of the run seemed to break a guarantee, and no case has shown that again: " + broken[0].Story()
+			casecontext.PaceOf(w.ctx).Unanswered()
+		}
+		if !w.heldAtFirst() && w.undecided != "" {
+			w.t.Inconclusive("%s", w.undecided)
+		} else if !w.heldAtFirst() {
 			w.t.Unsupported("the first exchange of the run has broken a guarantee already")
 		}
 		w.report(w.playPlain())
@@ -31,10 +38,10 @@ func lastCase() conformance.Case {
 	return c
 }
 
-func (w *sweep) heldAtFirst() bool {
-	return w.measured != nil && !slices.ContainsFunc(deliverymodel.Anomalies(), func(a deliverymodel.Anomaly) bool {
-		return w.Expect.Forbid(a) && w.measured.Shows[a] != nil
-	})
+func (w *sweep) heldAtFirst() bool { return w.measured != nil && !w.showsForbidden(w.measured) }
+
+func (w *sweep) showsForbidden(o *play.Outcome) bool {
+	return slices.ContainsFunc(deliverymodel.Anomalies(), func(a deliverymodel.Anomaly) bool { return w.Expect.Forbid(a) && o.Shows[a] != nil })
 }
 
 // playPlain repeats the first exchange. If that now fails every time, the outcomes have the age of the target.

@@ -35,9 +35,11 @@ type state struct {
 	settings     Settings
 	queue        *state // for the cases of workers, on the reference
 	began        time.Time
+	timing       conformance.Timing // of the probe
 	pace         pace
 	largestBurst int           // that the user has asked for
 	measured     *play.Outcome // of the exchange, without a fault
+	first        tally         // the runs of the probe
 	healthy      chan struct{} // closed when the case without faults has ended
 	once         sync.Once
 	longStalls   sync.Map // by stallKey
@@ -58,6 +60,8 @@ func Probe(library driver.Library) func(context.Context, *conformance.T) conform
 	return func(ctx context.Context, t *conformance.T) conformance.Capabilities {
 		s := start(t, library)
 		defer s.attachOutput(t)
+		ctx, cancel := context.WithTimeout(ctx, probeLimit(t))
+		defer cancel()
 		o := s.probe(ctx, t, play.OneMessage)
 		s.Acks = o.Counts.Acked > 0
 		for _, a := range []deliverymodel.Anomaly{deliverymodel.Unanswered, deliverymodel.Rejected} {
@@ -66,6 +70,7 @@ func Probe(library driver.Library) func(context.Context, *conformance.T) conform
 			}
 		}
 		s.measured = s.probe(ctx, t, play.Schedule{Steps: []play.Step{{Burst: exchange}}})
+		s.first = tally{o, s.measured}
 		s.findUnusedLinks(t)
 		s.Works()
 		expected := conformance.Note{Key: "expected", Value: strings.Join(s.Expect, ", ")}
@@ -95,6 +100,13 @@ func (s *state) findUnusedLinks(t *conformance.T) {
 	}
 }
 
+// probeReplies is how many reply deadlines the probe may take, however its answers trickle in.
+const probeReplies = 35
+
+func probeLimit(t *conformance.T) time.Duration {
+	return min(probeReplies*t.Timing().Reply, 5*t.Deadline()/6)
+}
+
 // probe plays a schedule without faults, and ends the probe if driver or broker fail. A message is late until the longest wait has passed.
 func (s *state) probe(ctx context.Context, t *conformance.T, schedule play.Schedule) *play.Outcome {
 	// The probe has to say why it ends before its own deadline does.
@@ -104,7 +116,12 @@ func (s *state) probe(ctx context.Context, t *conformance.T, schedule play.Sched
 		return waited < 5*t.Timing().Reply || stall > play.Missing && waited < longest
 	}
 	o := s.Play(ctx, schedule, play.Options{Timing: t.Timing(), Linger: t.Timing().Quiet, Waits: waits, Unjudged: true})
-	switch {
+	const slow = "the driver takes over %v for four messages without faults; if it is only slow, raise deadlines.reply in the profile"
+	switch late := errors.Is(ctx.Err(), context.DeadlineExceeded); {
+	case late && probeLimit(t) < probeReplies*t.Timing().Reply:
+		t.OutOfTime(slow, probeLimit(t).Round(time.Second))
+	case late:
+		t.Inconclusive(slow, probeLimit(t).Round(time.Second))
 	case o == nil:
 		t.Inconclusive("%v", ctx.Err())
 	case o.Err != nil && o.Counts.Arrived == 0 || s.Err() != nil || errors.Is(o.Err, play.ErrSenderStore):
@@ -156,7 +173,7 @@ func (s *state) absent() map[string]string {
 
 // newState returns a state that has neither a library nor a broker yet. It is closed at the end of the run.
 func newState(t *conformance.T, settings Settings) *state {
-	s := &state{healthy: make(chan struct{}), smallest: map[string]play.Schedule{}, settings: settings, began: time.Now()}
+	s := &state{healthy: make(chan struct{}), smallest: map[string]play.Schedule{}, settings: settings, began: time.Now(), timing: t.Timing()}
 	s.Listens, s.Expect, s.ShowHandshake = settings.Listens, settings.Expect, settings.ShowHandshake
 	s.Patience, s.HalfOpen, s.Redelivery = time.Duration(settings.Patience), time.Duration(settings.HalfOpen), time.Duration(settings.Redelivery)
 	s.brokerUp = make(chan struct{}, len(timerLinks))
@@ -209,11 +226,14 @@ func (s *state) attachOutput(t *conformance.T) {
 	}
 }
 
-// Alive is the suite's health check: the driver can be used, and the broker accepts connections.
+// Alive is the suite's health check: the driver serves new runs, and the broker accepts connections.
 func Alive(_ context.Context, t *conformance.T) {
 	s := t.Capabilities().State.(*state)
 	defer s.attachOutput(t)
-	if err := s.Recheck(); err != nil {
+	if s.Recheck() == nil {
+		s.CheckPulse(s.timing)
+	}
+	if err := s.Err(); err != nil {
 		t.Inconclusive("%v", err)
 	}
 }

@@ -167,7 +167,7 @@ func (w *sweep) decide(schedules []play.Schedule, going func() bool) []*play.Out
 	}
 	w.allWait = true
 	for n, o := range w.playAll(again, w.budget()) {
-		if first := outcomes[places[n]]; !w.recorded(first) {
+		if first := outcomes[places[n]]; o != nil && !w.recorded(first) {
 			outcomes[places[n]] = o
 		}
 	}
