@@ -38,7 +38,9 @@ var programs = map[string]deliverytest.Library{
 	"loses, delays": delaying{toy{ackOnWrite: true}, 1800 * time.Millisecond},
 	"sound, delays": delaying{toy{}, 1800 * time.Millisecond},
 	"atomic inbox":  inbox{}, "effect first": inbox{first: "effect"}, "mark first": inbox{first: "mark"},
-	"queue": driver.Queue{}, "queue that goes on": faultyQueue{goesOn: true}, "queue that marks starts": faultyQueue{marksStarts: true},
+	"atomic, no points": inbox{pause: 20 * time.Millisecond}, "mark first, no points": inbox{first: "mark", pause: 10 * time.Millisecond},
+	"reports nothing at work": unreporting{inbox{pause: time.Millisecond}},
+	"queue":                   driver.Queue{}, "queue that goes on": faultyQueue{goesOn: true}, "queue that marks starts": faultyQueue{marksStarts: true},
 	"queue without handlers": faultyQueue{silent: true},
 	"delays too long":        delaying{toy{}, 6 * time.Second},
 

@@ -132,6 +132,8 @@ func TestAFaultThatMissesItsByteIsNotPlayed(t *testing.T) {
 type inbox struct {
 	toy
 	first string
+	// pause, if not 0, follows each write in place of a point.
+	pause time.Duration
 }
 
 func (b inbox) Receiver(ctx context.Context, e deliverytest.Endpoint, events deliverytest.Events) error {
@@ -161,7 +163,9 @@ func (b inbox) Receiver(ctx context.Context, e deliverytest.Endpoint, events del
 		effect, mark := "effect:"+text+" ", "mark:"+text+" "
 		for _, write := range map[string][]string{"": {effect + mark}, "effect": {effect, mark}, "mark": {mark, effect}}[b.first] {
 			_, _ = file.WriteString(write)
-			handler.Reach(write[:strings.Index(write, ":")], text)
+			if time.Sleep(b.pause); b.pause == 0 {
+				handler.Reach(write[:strings.Index(write, ":")], text)
+			}
 		}
 		events.Got(text)
 	}})

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/deliverytest/internal/play"
@@ -107,17 +108,28 @@ func (w *sweep) kills() []series {
 // playRounds is playAll for schedules that need processes of their own.
 func (w *sweep) playRounds(schedules []play.Schedule, going func() bool) []*play.Outcome {
 	outcomes, slots := make([]*play.Outcome, len(schedules)), make(chan struct{}, w.roundsAtOnce(schedules))
-	var wg sync.WaitGroup
+	var (
+		wg      sync.WaitGroup
+		unready atomic.Bool // the rest would only wait as long
+	)
 	for from, to := 0, 0; from < len(schedules); from = to {
 		to += w.sharing(schedules[from:])
 		slots <- struct{}{}
-		if !w.going() || from > 0 && going != nil && !going() {
+		if !w.going() || unready.Load() || from > 0 && going != nil && !going() {
 			break
 		}
 		round, into := schedules[from:to], outcomes[from:to]
 		wg.Go(func() {
 			defer func() { <-slots }()
-			for i, o := range w.PlayRound(w.ctx, round, w.timing.Quiet, w.options) {
+			played := w.PlayRound(w.ctx, round, w.timing.Quiet, w.options)
+			// Several processes at once may start too slowly on a busy machine. Such a run has tested nothing yet, and gets another try.
+			if atWork(round[0]) && played[0] != nil && !played[0].Opened && w.going() {
+				played = w.PlayRound(w.ctx, round, w.timing.Quiet, w.options)
+			}
+			if atWork(round[0]) && played[0] != nil && !played[0].Opened {
+				unready.Store(true)
+			}
+			for i, o := range played {
 				into[i] = w.kept(o)
 			}
 		})
@@ -147,7 +159,7 @@ func (w *sweep) roundsAtOnce(schedules []play.Schedule) int {
 	case w.crash == play.Broker || w.RoundSize() < fewRuns:
 		return 1
 	case slices.ContainsFunc(schedules, atWork):
-		return w.RoundSize() / 4
+		return w.RoundSize() / fewRuns
 	case w.generated:
 		return 2
 	}

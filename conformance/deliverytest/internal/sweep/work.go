@@ -57,6 +57,7 @@ func (w *sweep) leaveNoDoubt(outcomes tally) bool {
 
 // playKillsAtWork leaves the case undecided if too few of them meet the work.
 func (w *sweep) playKillsAtWork() (outcomes tally) {
+	w.thorough = true
 	met := 0
 	for _, burst := range workBursts {
 		outcomes = append(outcomes, w.playSeries([]series{w.killsAtWork(min(burst, max(workBursts[0], w.settings.Backlog)))})...)
