@@ -140,6 +140,7 @@ func (t *T) result(fault *FaultError) CaseResult {
 	if r.Verdict == Blocked {
 		r.BlockedBy = t.found.blockedBy
 	}
+	r.BarsBaseline = t.pace.barsBaseline.Load()
 	r.Applies = r.Verdict == Unsupported && t.found.applies
 	t.shown.addTo(&r)
 	if output := t.trials.output.Load(); output != nil && r.Output == nil && r.Verdict == Inconclusive {

@@ -21,6 +21,7 @@ type pace struct {
 	trialsListen atomic.Bool
 	listened     atomic.Bool                // the case has waited for the late answer of a trial
 	arrives      func(context.Context) bool // nil: no answer is overdue
+	barsBaseline atomic.Bool
 	unanswered   atomic.Bool
 }
 
@@ -38,6 +39,8 @@ func (p *pace) Rest() {
 		p.rest()
 	}
 }
+
+func (p *pace) BarBaseline() { p.barsBaseline.Store(true) }
 
 func (p *pace) Unanswered() { p.unanswered.Store(true) }
 

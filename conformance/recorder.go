@@ -127,7 +127,7 @@ func (r *recorder) record(res CaseResult) {
 		res.Verdict, res.BlockedBy, res.OutOfTime = Blocked, r.processID(liveness.WearsOutName), false
 		res.Reason = res.BlockedBy + ": " + res.Reason
 	}
-	res.BarsBaseline = res.Verdict == Inconclusive && res.Unanswered && r.cfg.For == 0 && !r.isListed(res.ID)
+	res.BarsBaseline = res.Verdict == Inconclusive && (res.Unanswered || res.BarsBaseline) && r.cfg.For == 0 && !r.isListed(res.ID)
 	res.Origin = nil // it holds on to all that the case read
 	res.InWatch = r.watch != nil
 	res.Command = r.cfg.commandLine(Selection{Only: []string{campaign.WithoutRound(res.ID)}})

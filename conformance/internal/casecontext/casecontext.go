@@ -64,6 +64,8 @@ type Pace interface {
 	// Unanswered says that the case is about to end undecided because an answer has not come. That is a trait of the target only if
 	// the answer stays away with ten times the reply deadline too. A case that ends as unsupported is repeated, and so is a probe.
 	Unanswered()
+	// BarBaseline says that no new baseline is to be written if the attempt ends as inconclusive, since it would excuse a gap in the test.
+	BarBaseline()
 	// Overdue says that a wait for an answer has run out, and that the verdict may rest on it. If the attempt does not pass, the runner
 	// may keep its connections open and call arrives once the case has ended, with a context that lasts through the repeats.
 	// arrives reads on, and reports whether the answer has come after all, or can no longer be told from a loss. If it reports false, no

@@ -17,7 +17,7 @@ type State struct {
 	CutShort       bool     // it has failed, and ran out of time before its last check
 	Unanswered     bool     // it is undecided because an answer did not come by its deadline
 	Listening      bool     // its connections stay open for that answer
-	BarsBaseline   bool     // it is undecided for a silence that no pause explains, and no baseline lists that
+	BarsBaseline   bool     // it is undecided for a silence that no pause explains or by its suite's word, and no baseline lists that
 	Intermittent   bool     // its finding did not come again, and no deadline explains that
 	NeedsTime      bool     // it showed only with longer deadlines, and so has to be confirmed with them
 	WornOut        bool     // it is a generator whose sessions worked only at first
