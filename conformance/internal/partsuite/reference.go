@@ -25,6 +25,10 @@ var references = map[string]reference{
 
 // serveReference is the adapter of the references.
 func serveReference(ctx context.Context, in io.Reader, out io.Writer) error {
+	return serve(ctx, in, out, references)
+}
+
+func serve(ctx context.Context, in io.Reader, out io.Writer, references map[string]reference) error {
 	var instance parts.Instance
 	return adapter.Serve(ctx, in, out, func(_ context.Context, r *adapter.Request) (any, error) {
 		switch r.Op {

@@ -39,6 +39,7 @@ func (c *checkRun) run() {
 	if why := c.check.RuledOut(c.part.Contract); why != "" {
 		t.Unsupported("%s", why)
 	}
+	casecontext.PaceOf(t.Context()).BarBaseline()
 	defer c.giveUpIfHopeless()
 	c.calibrate()
 	if why := c.check.Inapplicable(c.part.Contract); why != "" {

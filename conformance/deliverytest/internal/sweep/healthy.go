@@ -25,10 +25,9 @@ func lastCase() conformance.Case {
 		}
 		if broken := w.first.where(w.showsForbidden); len(broken) > 0 && len(casecontext.SearchOf(w.ctx).Earlier.Cases) == 0 {
 			w.undecided = "the first exchange of the run seemed to break a guarantee, and no case has shown that again: " + broken[0].Story()
-			casecontext.PaceOf(w.ctx).Unanswered()
 		}
 		if !w.heldAtFirst() && w.undecided != "" {
-			w.t.Inconclusive("%s", w.undecided)
+			w.endUndecided()
 		} else if !w.heldAtFirst() {
 			w.t.Unsupported("the first exchange of the run has broken a guarantee already")
 		}

@@ -170,7 +170,7 @@ func (w *sweep) report(outcomes []*play.Outcome) {
 		t.Inconclusive("%s", w.doubt(doubts[0]))
 	}
 	if w.undecided != "" {
-		t.Inconclusive("%s", w.undecided)
+		w.endUndecided()
 	}
 	if len(played) == 0 && slices.ContainsFunc(outcomes, func(o *play.Outcome) bool { return w.inVain(o) && afterAck(o.Schedule) }) {
 		t.Unsupported("the sender gets no acknowledgement while the receiver is away")
@@ -179,6 +179,11 @@ func (w *sweep) report(outcomes []*play.Outcome) {
 		t.Inconclusive("no fault met what it was meant for: its byte, its point, or a running handler of worker 1")
 	}
 	w.reportHandlers(played)
+}
+
+func (w *sweep) endUndecided() {
+	casecontext.PaceOf(w.ctx).BarBaseline()
+	w.t.Inconclusive("%s", w.undecided)
 }
 
 // reportAnomaly records what the outcomes say of one law, and returns the schedules that repeat a fail.
