@@ -55,7 +55,7 @@ func (m *Monitor) Doubt() { m.hang.doubt.Store(true) }
 // mayHang reports whether a hang of the present process, which has been silent since then, could be proven in the time that ctx leaves.
 // One that has never answered may still be starting.
 func (m *Monitor) mayHang(ctx context.Context, since time.Time) bool {
-	needed := max(hangReplies*m.Reply-time.Since(since), (leastHangChecks*Patience+1)*m.Reply)
+	needed := max(hangReplies*m.Reply-time.Since(since), (Patience+1)*m.Reply)
 	if deadline, limited := ctx.Deadline(); limited && time.Until(deadline) < needed {
 		return false
 	}
@@ -77,7 +77,11 @@ func (m *Monitor) hangs(ctx context.Context, asked time.Time, suspected bool) (h
 		if !m.mayHang(ctx, began) {
 			return false, ""
 		}
-		for range leastHangChecks {
+		checks := leastHangChecks
+		if suspected {
+			checks-- // the most patient health check was one
+		}
+		for range checks {
 			if !silent(Patience) {
 				return false, ""
 			}

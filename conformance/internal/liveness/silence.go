@@ -59,6 +59,15 @@ func (s *silence) lasted(reply time.Duration) time.Duration {
 	return time.Since(s.since)
 }
 
+// beganBy dates a silence back to the wait that has led to its first check.
+func (s *silence) beganBy(then time.Time) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if then.Before(s.since) {
+		s.since = then
+	}
+}
+
 func (s *silence) forget() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -134,6 +143,7 @@ func (m *Monitor) followSilence(ctx context.Context) {
 	if time.Since(m.Suspects.LastAlive()) < m.Reply/2 || m.HangsForGood() {
 		return
 	}
+	overdueSince := time.Now().Add(-m.Reply)
 	for attempt, scale := range []float64{1, Patience} {
 		if alive, _ := m.ping(ctx, scale, attempt+1); alive || m.silence.lasted(m.Reply) == 0 {
 			return
@@ -141,6 +151,7 @@ func (m *Monitor) followSilence(ctx context.Context) {
 		if m.isLongSilent() {
 			break
 		}
+		m.silence.beganBy(overdueSince)
 	}
 	m.silence.mu.Lock()
 	defer m.silence.mu.Unlock()

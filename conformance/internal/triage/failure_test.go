@@ -126,3 +126,20 @@ func TestANeedWithoutItsExperimentStaysUnnamed(t *testing.T) {
 		}
 	}
 }
+
+func TestAFaultThatComesByCountGetsNoCondition(t *testing.T) {
+	for period := 2; period <= 12; period++ {
+		for count := range period {
+			// Each letter is a message, and one in so many is lost.
+			f := failureOf(func(input string, _ bool) bool {
+				before := count
+				count += len(input)
+				return before/period != count/period
+			})
+			f.Plays, f.Confirmed = 1, true
+			if named := Clauses(f.Triage().Conditions); named != nil {
+				t.Errorf("one in %d: %v", period, named)
+			}
+		}
+	}
+}

@@ -35,7 +35,7 @@ func Responds(_ context.Context, t *conformance.T) {
 	// Without an ACK the subscription takes nothing away.
 	subscriber.Send(wire.NewFrame("SUBSCRIBE", "id", "responds", "destination", s.SyncSink(), "ack", "client", "receipt", "responds"))
 	answersSubscribe := func(f *wire.Frame) bool { return f.Command == "MESSAGE" || f.Get("receipt-id") == "responds" }
-	if sender.Barrier().Timed && subscriber.Await(answersSubscribe, s.Timing().Quiet).Timed {
+	if sender.Barrier().Timed && subscriber.Await(answersSubscribe, s.Profile().Timing().Quiet).Timed {
 		s.Inconclusive("it opens sessions, and answers neither SEND nor SUBSCRIBE")
 	}
 }

@@ -22,9 +22,9 @@ func probeNames(s *wire.Client) (queue, topic *trial) {
 		s.Recycle()
 		probeReceipts(s, traits.ReceiptCommands...)
 		queue, topic = tryDestinations(s)
-		if queue.lacks() || topic.lacks() {
+		if queue.late+topic.late > 0 && (queue.mayHaveMetLoss() || topic.mayHaveMetLoss()) {
 			s.Recycle()
-			if q, t := tryDestinations(s); queue.lacks() && !q.lacks() || topic.lacks() && !t.lacks() {
+			if q, t := tryDestinations(s); !queue.works() && q.works() || !topic.works() && t.works() {
 				queue, topic = q, t
 			}
 		}
@@ -257,13 +257,16 @@ func (t *trial) count() {
 	}
 }
 
-// lacks reports whether a destination that delivers has done less than a queue or a topic does. One lost message would look the same.
-func (t *trial) lacks() bool {
+// works reports whether the destination has done what a queue does, or a topic.
+func (t *trial) works() bool {
 	if t.option == traits.Topics {
-		return t.late == 1
+		return t.late >= 2
 	}
-	return t.late > 0 && (t.late != 1 || t.early != 1)
+	return t.late == 1 && t.early == 1
 }
+
+// mayHaveMetLoss reports whether one lost message, or one connection that stands still, would explain why it does not work.
+func (t *trial) mayHaveMetLoss() bool { return t.conns != nil && t.refusal == "" && !t.works() }
 
 // undecided reports whether a first message may still come, or a topic's copy for its other subscriber.
 func (t *trial) undecided() bool {
@@ -295,10 +298,10 @@ func adopt(b *traits.Behaviour, queue, topic *trial) bool {
 		b.Note("form", "every message is delivered twice, so other cases ignore the second copy")
 	}
 	b.NoQueueNames, b.NoTopicNames, b.Retains, b.TopicsRetain = queue.late == 0, topic.late == 0, queue.early+topic.early > 0, topic.early > 0
-	if queue.late == 0 || queue.lacks() {
+	if !queue.works() {
 		b.Absent[traits.Queues] = cmp.Or(b.Absent[traits.Queues], queue.String())
 	}
-	if topic.late == 0 || topic.lacks() {
+	if !topic.works() {
 		b.Absent[traits.Topics] = cmp.Or(b.Absent[traits.Topics], topic.String())
 	}
 	return true

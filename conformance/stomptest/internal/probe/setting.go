@@ -89,7 +89,10 @@ func WhyUnusable(s *wire.Client, version string, one scenario.Setting) string {
 	}
 	restarts := casecontext.ServerOf(s.Context()).Restarts()
 	a.why = Unanswered
-	try(func(s *wire.Client) { a.why, a.certain = tryAlone(s, one) })
+	alone := func(s *wire.Client) { a.why, a.certain = tryAlone(s, one) }
+	if try(alone); a.why == Undelivered {
+		try(alone) // one lost message looks the same
+	}
 	if a.why != "" && a.outages < mostOutages {
 		connected := false
 		try(func(s *wire.Client) {

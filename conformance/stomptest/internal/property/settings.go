@@ -80,8 +80,12 @@ func (x *search) findUsableSettings() {
 		if why := unused[setting.Name()]; why != "" {
 			x.t.Note("not used", "%s: %s", setting.Label, why)
 		}
-		if why := unused[setting.Name()]; why == probe.Unanswered || why == probe.Undelivered {
+		switch why := unused[setting.Name()]; {
+		case why == probe.Unanswered:
 			x.silentSetting = cmp.Or(x.silentSetting, "with "+setting.Label+", "+why)
+		// The broker confirms each frame, so it works, and has understood the header otherwise than Assay does.
+		case why == probe.Undelivered && x.sample:
+			x.t.Chose(SettingLaw, "a broker may give a header any meaning", "with "+setting.Label+", "+why)
 		}
 	}
 	if usable == nil {

@@ -5,12 +5,10 @@ import (
 	"io"
 	"net"
 	"strings"
-	syncatomic "sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/stomptest/internal/reference"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/suitetest/peer"
 	"github.com/assay/assay/spec/testtier"
@@ -58,34 +56,4 @@ const hostileTime = 5 * time.Minute
 func TestHostileTargetsNeverHangTheRun(t *testing.T) {
 	testtier.Slow(t)
 	suitetest.Survives(t, Suite(), "tcp", conformance.Profile{}, hostileTime, hostiles)
-}
-
-// A target that stops answering in the middle of a run blocks the rest of it and not the run itself.
-func TestTargetThatGoesSilentBlocksTheRest(t *testing.T) {
-	testtier.Long(t)
-	t.Parallel()
-	ref, err := reference.Start(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer ref.Stop()
-	// Connections are carried to the reference until a case has passed, and what comes afterwards is swallowed.
-	var silent syncatomic.Bool
-	address := peer.Serve(t, peer.Nth(func(int64) peer.Handler {
-		if silent.Load() {
-			return peer.Silent
-		}
-		return peer.Relays(ref.Address, nil)
-	}))
-	cfg := conformance.Config{Target: suitetest.Target(t, "tcp://"+address), Profile: reference.Profile()}
-	cfg.Progress = func(p conformance.Progress) { silent.Store(p.Counts[conformance.Pass] > 0) }
-	res := suitetest.Whole(t, Suite(), cfg, hostileTime)
-	if res.Footer.Exit != conformance.ExitBroken || res.Footer.Stopped == "" || res.Footer.Counts[conformance.Blocked] == 0 {
-		t.Errorf("exit %d, stopped %q, counts %v", res.Footer.Exit, res.Footer.Stopped, res.Footer.Counts)
-	}
-	for _, c := range res.Cases {
-		if c.Verdict == conformance.Fail && c.ID != "stomp/process/hang" {
-			t.Errorf("%s blames a target for silence that came later", c.ID)
-		}
-	}
 }

@@ -218,6 +218,23 @@ func TestWhatAVendorDocumentsIsNoFindingAndNothingRemains(t *testing.T) {
 	})
 }
 
+func TestASettingThatSilencesItsConnectionDoesNotPass(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		var silenced sync.Map
+		silences := fault{apply: func(l *link, f *passing) {
+			if f.is("SUBSCRIBE") && f.Get("prefetch-count") == "0" {
+				silenced.Store(l, true)
+			}
+			_, f.drop = silenced.Load(l)
+		}}
+		res, _ := withSettings(t, Suite(), conformance.Config{Target: faulty(t, silences)}, "settings/prefetch")
+		if f := res.Footer; f.Counts[conformance.Inconclusive] != 1 || !strings.Contains(res.UnfitForBaseline(), "prefetch-count:0") {
+			t.Errorf("%v, and no baseline is written since %q", f.Counts, res.UnfitForBaseline())
+		}
+	})
+}
+
 // The other cases report these faults, under headlines that name no setting.
 func TestAFaultThatNeedsNoSettingIsNotPutDownToOne(t *testing.T) {
 	testtier.Slow(t)

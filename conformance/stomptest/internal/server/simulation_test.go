@@ -94,25 +94,29 @@ func onReference(t *testing.T, only ...string) conformance.Config {
 	return conformance.Config{Target: suitetest.Target(t, "tcp://"+ref.Address), Profile: reference.Profile(), Selection: conformance.Selection{Only: only}}
 }
 
-func TestNoPauseAccusesACorrectBroker(t *testing.T) {
-	testtier.Slow(t)
-	t.Parallel()
+// lightCases draws the ids of n cases that take little computing.
+func lightCases(t *testing.T, r *rand.Rand, n int) (only []string) {
 	light := conformance.Selection{Skip: []string{"stomp/server/{robustness,limit,property}/*", "**/rapid-connections", "**/every-*-split*"}}
 	all := conformance.Instances(Suite().Cases)
 	chosen, err := light.Select(all)
 	if err != nil {
 		t.Fatal(err)
 	}
+	for len(only) < n {
+		if i := r.IntN(len(all)); chosen[i] {
+			only = append(only, all[i].ID())
+		}
+	}
+	return only
+}
+
+func TestNoPauseAccusesACorrectBroker(t *testing.T) {
+	testtier.Slow(t)
+	t.Parallel()
 	var calm calmRun
 	virtual.Test(t, func(t *testing.T) { calm = runCalm(t, onReference(t, "send/is-delivered")) })
 	virtual.Simulate(t, simulatedSeeds(), func(t *testing.T, r *rand.Rand) {
-		var only []string
-		for len(only) < 4 {
-			if i := r.IntN(len(all)); chosen[i] {
-				only = append(only, all[i].ID())
-			}
-		}
-		paused, own := runPaused(t, r, onReference(t, only...), calm)
+		paused, own := runPaused(t, r, onReference(t, lightCases(t, r, 4)...), calm)
 		accuses := func(f conformance.Finding) bool {
 			promisedTime := f.Timed && (f.Kind == conformance.SymptomDelayed || f.Kind == conformance.SymptomStaysOpen)
 			return f.Verdict.Deviation() && !promisedTime
