@@ -35,6 +35,10 @@ func (s *server) GiveUp(why string) { s.env.health.Stop(why) }
 
 func (s *server) MaskOutput(hide func(string) string) { s.env.maskOutput = hide }
 
+func (s *server) AskAgain() { s.env.health.AskAgain() }
+
+func (s *server) Abandon(reason string, symptom Symptom) { s.env.health.Abandon(reason, symptom) }
+
 func (s *server) Survival() (survived func() bool) {
 	if !s.canRevive() || s.env.suite.Death == "" {
 		return func() bool { return true }

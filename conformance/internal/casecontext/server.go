@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/internal/gauge"
+	"github.com/assay/assay/conformance/result"
 )
 
 // A Server is the target as a process that lives through the run.
@@ -27,6 +28,11 @@ type Server interface {
 	GiveUp(why string)
 	// MaskOutput has the target's output pass through hide too, for secrets that the suite learns as it runs. Only a probe may call it.
 	MaskOutput(hide func(string) string)
+	// AskAgain is for a health check that passes, although the target does not give what the cases need. The check is repeated before
+	// any case begins.
+	AskAgain()
+	// Abandon ends the run on such a target, and blames no case. A symptom with a headline is reported as a defect of the process.
+	Abandon(reason string, symptom result.Symptom)
 }
 
 // ServerOf returns that of the run of a context.

@@ -60,6 +60,7 @@ type Monitor struct {
 	wear       wear
 	hang       hang
 	silence    silence
+	outage     outage
 }
 
 // A Defect is a way to die that experiments have shown, and that no case is to blame for.
@@ -85,7 +86,7 @@ func (m *Monitor) addDefect(name, trigger, seen string, report *crash.Report) {
 func (m *Monitor) Defects() []Defect {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	return slices.Clone(m.defects)
+	return slices.Concat(m.defects, m.outage.defects())
 }
 
 // LastCrash returns the crash of the latest death that was marked; nil if that was no crash.
@@ -97,6 +98,14 @@ func (m *Monitor) LastCrash() *crash.Report {
 
 // Answers checks the target's health, with more patience if need be, and says why it failed. A check that was interrupted counts as answered.
 func (m *Monitor) Answers(ctx context.Context) (alive bool, why string) {
+	for {
+		if alive, why = m.answers(ctx); !m.waitsOn(ctx) || !alive {
+			return alive, why
+		}
+	}
+}
+
+func (m *Monitor) answers(ctx context.Context) (alive bool, why string) {
 	if m.Ping == nil {
 		return true, ""
 	}
@@ -329,7 +338,7 @@ func (m *Monitor) Stop(reason string) {
 func (m *Monitor) Dead() string {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	return m.dead
+	return cmp.Or(m.dead, m.outage.reason())
 }
 
 // Going reports whether the run can go on.
