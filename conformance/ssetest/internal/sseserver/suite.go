@@ -6,7 +6,6 @@ import (
 	"github.com/assay/assay/conformance/internal/suitedef"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/cases"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/diagnosis"
-	"github.com/assay/assay/conformance/ssetest/internal/sseserver/feed"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/judge"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/probe"
 )
@@ -25,7 +24,8 @@ func Suite() *conformance.Suite {
 		SelfTest:   []string{"eventbus/sse/data/*"},
 		Probe:      probe.Run,
 		Diagnose:   diagnosis.Diagnose,
-		Alive:      wire.Run(feed.RequireAlive),
+		Alive:      wire.Run(probe.Alive),
+		Cleanup: probe.Conclude,
 		Responds:   wire.Run(probe.Responds),
 		Invariants: []string{ // of the monitor and the controls
 			judge.LawStatus, judge.LawType, judge.LawUTF8, judge.LawLines, judge.LawComplete, judge.LawDelivery, judge.LawData, judge.LawResume,

@@ -50,6 +50,7 @@ func eventsArrive(t *check.T) {
 	s := t.Request("stream", "", "identity")
 	if !t.CanPublish() {
 		if !s.Until(t.EventWait(), s.HasEvent) {
+			t.Outage().Begin(s.Asked)
 			t.Inconclusive("no complete event arrived, so little was tested: set http.publish or a longer deadlines.reply in a profile. %s", judge.BufferingAdvice)
 		}
 		requirePrompt(s, watchPace(s))
@@ -146,6 +147,7 @@ func eventsArriveWithGzip(t *check.T) {
 	} else {
 		served := control.Until(t.EventWait(), control.HasEvent)
 		if !served && !s.Until(t.Timing().Quiet, s.HasEvent) {
+			t.Outage().Begin(control.Asked)
 			t.Inconclusive("no event arrived on the uncompressed stream either")
 		}
 		if s.Until(t.EventWait(), s.HasEvent) {

@@ -69,10 +69,17 @@ func sample(t *check.T) *feed.Reader {
 	s := head(t)
 	if t.CanPublish() {
 		t.Offer("", " gr\u00f6\u00dfe \u65e5\u672c")
-		s.Sync()
+		if !s.Sync() && !s.Ended() && t.Known.Sign == feed.PublishedEvent {
+			t.Inconclusive("published events have stopped arriving on the stream: %s", s)
+		}
 	} else {
 		// The window is the same in every repeat, which must see the same part of the stream.
 		s.Until(t.Profile().Timing().Reply+t.Known.Delay, func() bool { return len(s.Events) > 5000 })
+		if t.Known.Sign == feed.OwnEvent && !s.Until(t.PauseLeft(), s.HasEvent) && !s.Ended() {
+			t.Outage().Begin(s.Asked)
+			s.Overdue("data")
+			t.OutOfTime("the stream has brought no event")
+		}
 	}
 	return s
 }

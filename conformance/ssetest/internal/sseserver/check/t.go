@@ -75,6 +75,7 @@ func play(run func(*T), isControl bool) func(context.Context, *conformance.T) {
 		monitor.Finally(runner, func() { monitor.Finally(runner, func() { run(t) }, t.reportHalt) }, func() {
 			t.reportMonitored()
 			t.noteUnexplained()
+			t.requireWorkingServer()
 		})
 	}
 }

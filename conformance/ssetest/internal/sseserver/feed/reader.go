@@ -164,6 +164,9 @@ func (s *Reader) Until(within time.Duration, done func() bool) bool {
 			s.noteSharedID(s.Next)
 			if s.take(s.Events[s.Next]) {
 				deadline, more = time.Now().Add(within), true
+				if s.Newest > s.Published {
+					s.Feed.Outage().End()
+				}
 			}
 		}
 		if s.Busy() && !done() && time.Until(deadline) > within/2 {
@@ -234,7 +237,7 @@ func (s *Reader) Reaches(n int, within time.Duration) bool {
 // Sync publishes markers until one arrives. Nothing else shows that a subscription is in place, or that an earlier event is
 // lost rather than late.
 func (s *Reader) Sync() bool {
-	first, reply := s.Feed.Last+1, s.Feed.Timing().Reply
+	first, reply, began := s.Feed.Last+1, s.Feed.Timing().Reply, time.Now()
 	markers := 1
 	if s.Feed.Memory().Split.Load() != nil {
 		markers = 8 // most may go to other workers
@@ -248,8 +251,21 @@ func (s *Reader) Sync() bool {
 		if s.Ended() && !s.Busy() {
 			break
 		}
+		s.noteWait(began)
 	}
 	return false
+}
+
+// noteWait takes a published event that has been due on the stream since some time. It ends the case if the server has been given up.
+func (s *Reader) noteWait(since time.Time) {
+	f := s.Feed
+	// A stream that is refused or left unanswered may have met a limit, which the cases judge.
+	if !f.CanPublish() || s.Resp.Status >= 300 || !s.Answered() && f.Known.HeadAtOnce {
+		return
+	}
+	if f.Outage().Begin(since); f.Known.Sign == PublishedEvent && f.PatienceLeft() < 0 && !f.MayBeALimit(Quiet) {
+		f.OutOfTime("the server sends no events any more")
+	}
 }
 
 // Join returns a new stream that is known to be live, and is owed the events from now on.

@@ -18,6 +18,9 @@ type Server struct {
 	Known Traits
 }
 
+// ServerOf returns the target of a case, without opening a session.
+func ServerOf(w *wire.T) *Server { return &Server{T: w, Known: speak(w)} }
+
 // Case returns the T of the runner.
 func (s *Server) Case() *conformance.T { return s.T.T }
 
@@ -128,7 +131,7 @@ func speak(w *wire.T) Traits {
 // RequireAlive ends the case unless the server takes a connection.
 func (s *Server) RequireAlive() { RequireAlive(s.T) }
 
-// RequireAlive is the health check of the suite.
+// RequireAlive is [Server.RequireAlive] for a case that has no feed.
 func RequireAlive(w *wire.T) {
 	speak(w)
 	if _, err := w.Connect("alive"); err != nil {

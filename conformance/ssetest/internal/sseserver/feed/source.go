@@ -1,6 +1,7 @@
 package feed
 
 import (
+	"net/http"
 	"context"
 	"fmt"
 	"strings"
@@ -28,6 +29,7 @@ type Outcome struct {
 	Accepted   bool
 	Overdue    bool   // the answer has not ended
 	Unanswered bool   // nor has it begun
+	Throttled bool // it has the status 429
 	Answer     string // in words
 }
 
@@ -48,13 +50,25 @@ type requestSource struct {
 	publishers wire.Publishers
 }
 
-func (r *requestSource) publish(text string) { r.feed.Session.PublishText(text) }
+func (r *requestSource) publish(text string) {
+	began, accepted := time.Now(), false
+	defer func() {
+		if !accepted {
+			r.feed.Outage().Begin(began)
+		}
+	}()
+	r.feed.Session.PublishText(text)
+	accepted = true
+}
 
 func (r *requestSource) offer(text string, fields ...string) Outcome {
 	st := r.feed.Session.Offer(text, fields...)
 	st.Close()
 	overdue := st.Resp.End == wire.BodyOpen
-	return Outcome{Accepted: r.feed.HTTP().Publish.Worked(st.Resp.Status), Overdue: overdue, Unanswered: overdue && st.Resp.Status == 0, Answer: st.Answer()}
+	return Outcome{
+Accepted: r.feed.HTTP().Publish.Worked(st.Resp.Status), Overdue: overdue, Unanswered: overdue && st.Resp.Status == 0, Answer: st.Answer(),
+Throttled: st.Resp.Status == http.StatusTooManyRequests,
+}
 }
 
 func (r *requestSource) offerTogether(texts []string, meanwhile func()) (accepted []bool) {

@@ -1,6 +1,7 @@
 package feed
 
 import (
+	"regexp"
 	"slices"
 	"time"
 
@@ -19,6 +20,7 @@ type Witness struct {
 	Silenced bool
 
 	feed *Feed
+	published []string // the texts, if Assay publishes
 	next int // the first event of its stream that it has not looked at
 }
 
@@ -90,6 +92,9 @@ func (w *Witness) read(entries int, deadline time.Time) {
 			w.Add(w.Stream.Events[w.next], w.First)
 		}
 	}
+	if len(w.Entries) > w.feed.Last {
+		w.feed.Outage().End()
+	}
 	w.feed.Last = len(w.Entries)
 }
 
@@ -108,14 +113,16 @@ func (w *Witness) Await(count int) {
 	w.CatchUp()
 	target := f.Last + count
 	for i := 0; i < count && f.CanPublish(); i++ {
-		f.source.publish(f.Encode(f.Unique(Marker + "w")))
+		word := f.Unique(Marker+"w") + "x"
+		w.published = append(w.published, word)
+		f.source.publish(f.Encode(word))
 	}
 	for f.Last < target {
-		if time.Since(f.Began) > f.Allowance()*2 {
-			f.CannotTest("the feed has slowed down; %s", RaiseCase(2*f.Allowance()))
-		}
 		if !w.getsEvent(f.Timing().Reply + 3*f.Known.Own.Interval) {
 			w.explainSilence()
+		}
+		if f.Last < target && time.Since(f.Began) > f.Allowance()*2 {
+			f.CannotTest("the feed has slowed down; %s", RaiseCase(2*f.Allowance()))
 		}
 	}
 }
@@ -129,35 +136,73 @@ func (w *Witness) getsEvent(within time.Duration) bool {
 // explainSilence ends the case, unless the feed has only paused.
 func (w *Witness) explainSilence() {
 	f := w.feed
+	f.Outage().Begin(w.lastEventAt())
 	if w.Stream.Ended() {
 		w.RequireAlive()
 		f.Unsupported("the server has ended the stream of the witness, as it may: %s", w.Stream.Resp.State())
 	}
 	if f.CanPublish() {
-		f.Unsupported("not every published event has reached the witness with an id")
+		w.explainMissingPublication()
 	}
 	// The control: a feed that has paused keeps a new stream waiting too.
 	control := f.Request("control", "", "identity")
 	defer control.Close()
-	control.Until(f.Timing().Reply, control.Answered)
+	if !control.Until(f.Timing().Reply, control.Answered) && f.Known.HeadAtOnce && !control.Ended() {
+		if w.getsEvent(0) {
+			return
+		}
+		f.OutOfTime("the witness gets no more events, and a request for a new stream is not answered")
+	}
 	control.SkipOpening()
 	opening, heard := len(control.Events), len(w.Stream.Events)
 	goesOn := func() bool {
 		return len(slices.DeleteFunc(slices.Clone(control.Events[opening:]), w.IsForeign)) > FewEvents
 	}
-	for start := time.Now(); time.Since(start) < f.Allowance()/4 && !w.Stream.Ended() && f.Context().Err() == nil; {
+	for f.PauseLeft() > 0 && !w.Stream.Ended() && f.Context().Err() == nil {
 		served := control.Until(0, goesOn) || control.Pull(time.Now()) && goesOn()
 		if w.getsEvent(f.Timing().Quiet) {
 			return
 		}
-		if served && !slices.ContainsFunc(w.Stream.Events[heard:], w.IsOfFeed) && w.Notices(w.Stream).Sure == nil {
+		switch repeats := slices.ContainsFunc(w.Stream.Events[heard:], w.IsOfFeed); {
+		case served && w.Notices(w.Stream).Sure != nil:
+			f.Unsupported("the server has sent the witness a notice, and then no new event")
+		case served && !repeats:
 			w.Silenced = true
 			f.Case().Inconclusive("the witness gets no more events, while a new stream does")
+		case served && !w.ByID:
+			f.Unsupported("the events have no ids, and their values repeat")
 		}
 	}
 	w.RequireAlive()
-	f.Unsupported("the feed has brought no new event for %v", time.Since(w.Stream.LastEventAt()).Round(time.Second))
+	if w.Stream.Ended() {
+		f.Unsupported("the server has ended the stream of the witness, as it may: %s", w.Stream.Resp.State())
+	}
+	f.OutOfTime("the feed has brought no new event for %v", time.Since(w.lastEventAt()).Round(time.Second))
 }
+
+// lastEventAt is when the witness has got its newest entry, or else when it was opened.
+func (w *Witness) lastEventAt() time.Time {
+	if len(w.Entries) < w.First {
+		return w.Stream.Asked
+	}
+	return w.Entry(len(w.Entries)).At
+}
+
+// explainMissingPublication ends a case whose witness has fewer entries than Assay has published events.
+func (w *Witness) explainMissingPublication() {
+	for _, word := range w.published {
+		if !slices.ContainsFunc(w.Stream.Events, func(e *wire.Event) bool { return slices.Contains(WitnessWords(e), word) }) {
+			w.Stream.Overdue(word)
+			w.feed.Inconclusive("a published event has not reached the witness")
+		}
+	}
+	w.feed.Unsupported("not every published event has an id of its own")
+}
+
+// WitnessWords returns the texts in an event that were published for a witness.
+func WitnessWords(e *wire.Event) []string { return witnessWord.FindAllString(e.Data(), -1) }
+
+var witnessWord = regexp.MustCompile(Marker + `w-[\w-]+-\d+x`)
 
 // RequireAlive leaves a death to the runner. A process closes its streams a moment before its port.
 func (w *Witness) RequireAlive() {

@@ -110,6 +110,12 @@ func probeOver(w *wire.T) conformance.Capabilities {
 		caps.Caveat = s.DeliveryUntested()
 		probeWitness(f, s, &caps)
 	}
+	if live && f.Known.Sign == feed.NoSign && caps.Missing[feed.HasPublish] == "" {
+		f.Known.Sign = feed.AnyEvent
+		if f.CanPublish() {
+			f.Known.Sign = feed.PublishedEvent
+		}
+	}
 	holdToPromises(f, &caps)
 	f.Known.Shown = watch.Headlines()
 	caps.State = f.Known

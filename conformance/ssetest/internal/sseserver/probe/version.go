@@ -2,7 +2,6 @@ package probe
 
 import (
 	"context"
-	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/wire"
@@ -53,21 +52,4 @@ func Run(_ context.Context, t *conformance.T) conformance.Capabilities {
 		}
 	}
 	return a.caps
-}
-
-// Responds asks for a stream and publishes an event. It goes by what the server has answered in the probe, since some send the head of
-// a stream only with its first events.
-func Responds(w *wire.T) {
-	f := feed.New(w)
-	unanswered := func(s *wire.Stream) bool { return s.Resp.Status == 0 && s.Resp.End == wire.BodyOpen }
-	s, deadline := f.Request("responds", "", "identity"), time.Now().Add(f.Timing().Reply)
-	s.Until(f.Timing().Quiet, func() bool { return !unanswered(s.Stream) })
-	if f.Has(feed.HasPublish) {
-		if f.Offer("", "").Unanswered && !s.Reaches(f.Last, 0) {
-			f.Inconclusive("a request to publish is not answered")
-		}
-	}
-	if f.Known.HeadAtOnce && !s.Until(time.Until(deadline), func() bool { return !unanswered(s.Stream) }) {
-		f.Inconclusive("a request for the stream is not answered")
-	}
 }

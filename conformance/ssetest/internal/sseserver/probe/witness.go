@@ -48,6 +48,12 @@ func probeWitness(f *feed.Feed, first *feed.Reader, caps *conformance.Capabiliti
 		compared = AwaitBatches(first, alone, judge.MostCompared, quiet, began)
 		second.Read(0)
 	}
+	if len(lead) >= judge.LeadBatches && !first.Ended() {
+		f.Known.Sign = feed.OwnEvent
+	}
+	if times := slices.Concat(lead, compared); f.Known.Sign == feed.OwnEvent && len(compared) < judge.LeastCompared {
+		f.Outage().Begin(times[len(times)-1])
+	}
 	events := slices.DeleteFunc(slices.Clone(first.Events[opening:]), func(e *wire.Event) bool { return !feed.Identity{}.IsOfFeed(e) && len(e.IDLines) == 0 })
 	switch {
 	case first.Ended() && (second == nil || len(compared) < judge.LeastCompared):

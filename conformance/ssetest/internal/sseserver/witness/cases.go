@@ -59,5 +59,5 @@ func Cases() []conformance.Case {
 	}
 }
 
-// witnessWaits is the time for a feed that slows down, beyond the deadline of a case.
-const witnessWaits = 20 * time.Second
+// witnessWaits is the time for a feed that slows down or pauses, beyond the deadline of a case.
+const witnessWaits = 90 * time.Second
