@@ -27,6 +27,8 @@ type Event struct {
 	others     []string // names of other fields, comments as ":"
 	At         time.Time
 	LastID     string // what a browser would send as Last-Event-ID after this event
+	// TakesID says that the event has no id line, and that a block of its own has given it LastID; see [IDPlace].
+	TakesID bool
 
 	Envelope map[string]json.RawMessage
 	Fault    string // why the data is no envelope
@@ -49,6 +51,9 @@ type blockReader struct {
 	afterCR  bool
 	begun    bool // the first line has ended
 	lastID   string
+	idPlace IDPlace
+	previous *Event
+	givenID string // the latest that an event has had
 	total    int64 // octets of the body
 	size     int   // of the block
 	events   int
@@ -68,6 +73,8 @@ type Comment struct {
 type BareID struct {
 	ID     string
 	Events int // that came before it
+	At time.Time
+	OfEvent bool // it is the id of the event before it
 }
 
 // webOpening is how many octets of a body are kept from its start.
@@ -167,13 +174,13 @@ func (r *blockReader) dispatch(at time.Time) *Event {
 		if len(e.Lines) > 0 && len(r.Comments) < maxWebComments {
 			r.Comments = append(r.Comments, Comment{strings.Join(e.Lines, "\n"), at})
 		}
-		if len(e.IDLines) > 0 && len(r.BareIDs) < maxWebComments {
-			r.BareIDs = append(r.BareIDs, BareID{r.lastID, r.events})
+		if len(e.IDLines) > 0 {
+			r.takeBareID(at)
 		}
 		return nil
 	}
 	r.events++
-	e.LastID = r.lastID
+	r.giveID(e)
 	e.open()
 	return e
 }
@@ -189,6 +196,9 @@ func (e *Event) open() {
 		e.Fault = "the data is null"
 	}
 }
+
+// HasID reports whether the server has given the event an id, as opposed to leaving it that of an earlier one.
+func (e *Event) HasID() bool { return len(e.IDLines) > 0 || e.TakesID }
 
 // Data returns the data lines joined.
 func (e *Event) Data() string { return strings.Join(e.dataLines, "\n") }

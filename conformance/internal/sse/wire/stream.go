@@ -38,8 +38,6 @@ type Stream struct {
 	AnyType bool
 	// Interpret, if set, may change each event as it arrives.
 	Interpret func(*Event)
-	// positionFollows is set by [Stream.FoldPositions].
-	positionFollows bool
 	// Heard is when the last octet of the body arrived.
 	Heard    time.Time
 	inflater *inflater // nil until a compressed body begins
@@ -189,7 +187,7 @@ func (st *Stream) Read(within time.Duration) {
 func (st *Stream) Pull(deadline time.Time) bool {
 	before := len(st.Events)
 	more := st.pull(deadline)
-	if st.positionFollows && len(st.Events) > before {
+	if st.Blocks.idPlace.Follows() && len(st.Events) > before {
 		st.awaitPosition()
 	}
 	return more

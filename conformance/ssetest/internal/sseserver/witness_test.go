@@ -103,7 +103,7 @@ func TestAWitnessAccusesNoLegalFeed(t *testing.T) {
 		{"a snapshot for a resume", "snapshot", 2},
 		{"a history for all, earlier events 50", "every stream begins with a snapshot of the latest events", 2},
 		{"a history for all, milliseconds apart 2", "every stream begins with a snapshot of the latest events", 2},
-		{"a replay in one event", "in place of the missed events", 2},
+		{"a replay in one event", "a resume gets the missed events in one event", 2},
 		{"refuses every id", "status 400", 2},
 		{"a ring of 3", "replay: ", 2},
 		{"no ids, prices up to 4", "values that repeat", 0},

@@ -69,8 +69,8 @@ func (t *T) program(explaining *conformance.T, f conformance.Finding) (*repro.Re
 // unscriptedResume says why a script could not resume as the case has.
 func (t *T) unscriptedResume() error {
 	switch {
-	case t.Resumes && t.Known.PositionFollows:
-		return errors.New("the position of the feed comes in an event of its own, which a script does not read")
+	case t.Resumes && t.Known.IDPlace.Follows():
+		return errors.New("the id of an event comes behind it, where a script does not read it")
 	case slices.ContainsFunc(t.Streams, func(s *feed.Reader) bool { return s.Query.Location != "" }):
 		return errors.New("the server redirects the stream, and a script follows no redirect")
 	}

@@ -15,7 +15,7 @@ type Identity struct {
 
 // OwnID returns the id that an event has itself, and not from an earlier one.
 func (i Identity) OwnID(e *wire.Event) string {
-	if len(e.IDLines) == 0 && !i.IDInData {
+	if !e.HasID() && !i.IDInData {
 		return ""
 	}
 	return e.LastID
@@ -144,6 +144,9 @@ func (r *Log) Number(e *wire.Event) int {
 	}
 	return 0
 }
+
+// HasOwnData reports whether no other entry has the data of entry n.
+func (r *Log) HasOwnData(n int) bool { return r.data[r.Entry(n).Data()] == n }
 
 // resembled returns the entry that a replay may have sent with other data or without its id; 0 if there is none.
 func (r *Log) resembled(e *wire.Event) int {

@@ -31,7 +31,7 @@ func (f *Feed) CutPoints(s *Reader, n int) (points []CutPoint) {
 	bare := s.Blocks.BareIDs
 	for i, e := range s.Events {
 		for ; len(bare) > 0 && bare[0].Events <= i; bare = bare[1:] {
-			add(bare[0].ID, true)
+			add(bare[0].ID, !bare[0].OfEvent)
 		}
 		numbers := f.Numbers(e)
 		n = slices.Max(append(numbers, n))
@@ -94,7 +94,7 @@ func (s *Reader) ResumePoints() map[int]*wire.Event {
 			delete(points, order[len(order)-1])
 			order = order[:len(order)-1]
 		}
-		if n := slices.Max(numbers); n > newest && (e.LastID != "" || !s.Feed.Known.PositionFollows) {
+		if n := slices.Max(numbers); n > newest && (e.LastID != "" || !s.Feed.Known.IDPlace.Follows()) {
 			points[n], newest, order = e, n, append(order, n)
 		}
 	}

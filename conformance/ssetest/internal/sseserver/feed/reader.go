@@ -118,9 +118,7 @@ func (s *Reader) dial(name string) {
 	}
 	_ = st.Conn.SetReadBuffer(readBuffer) // a connection that has failed shows that when it is read
 	st.AnyType, st.Interpret = true, s.Feed.Interpret
-	if s.Feed.Known.PositionFollows {
-		st.FoldPositions()
-	}
+	st.ReadIDsAt(s.Feed.Known.IDPlace)
 	s.Stream, s.Asked, s.subscribed = st, time.Now(), false
 	if s.Feed.Unmonitored || s.Feed.Sink == nil {
 		return
@@ -316,7 +314,7 @@ func (s *Reader) LastEventAt() time.Time {
 
 // noteSharedID notes if event i of any stream has the id of the one before. That may be rare.
 func (s *Reader) noteSharedID(i int) {
-	if i == 0 || len(s.Events[i].IDLines) == 0 || len(s.Events[i-1].IDLines) == 0 {
+	if i == 0 || !s.Events[i].HasID() || !s.Events[i-1].HasID() {
 		return
 	}
 	e, before := s.Events[i], s.Events[i-1]

@@ -18,8 +18,7 @@ type Traits struct {
 	Own      OwnEvents
 	Shown    []string // the headlines that the plainest exchange has
 
-	// PositionFollows says that http.id is not in the events themselves, but in one of its own behind each batch.
-	PositionFollows bool
+	IDPlace wire.IDPlace
 
 	HeadAtOnce bool // a stream is answered before anything is published
 }

@@ -33,7 +33,7 @@ func DivisionOf(first, second feed.Record, opening, alone int) Division {
 	}
 	// Streams with values of their own may draw their ids from one counter too, but then the first keeps its rate.
 	both := slices.SortedStableFunc(slices.Values(slices.Concat(since, others)), func(a, b *wire.Event) int { return a.At.Compare(b.At) })
-	both = slices.DeleteFunc(both, func(e *wire.Event) bool { return len(e.IDLines) == 0 || e.At.Before(since[0].At) })
+	both = slices.DeleteFunc(both, func(e *wire.Event) bool { return !e.HasID() || e.At.Before(since[0].At) })
 	if countUp(both) && 2*meanGap(since) > 3*meanGap(before) {
 		return InTurns
 	}
@@ -64,7 +64,7 @@ const LeadBatches, LeastCompared, MostCompared = 3, 3, 8
 func BatchTimes(events []*wire.Event) (times []time.Time) {
 	const together = 5 * time.Millisecond
 	for _, e := range events {
-		if (len(times) == 0 || e.At.Sub(times[len(times)-1]) > together) && (len(e.IDLines) > 0 && !feed.IsControl(e) || feed.Identity{}.IsOfFeed(e)) {
+		if (len(times) == 0 || e.At.Sub(times[len(times)-1]) > together) && (e.HasID() && !feed.IsControl(e) || feed.Identity{}.IsOfFeed(e)) {
 			times = append(times, e.At)
 		}
 	}

@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"slices"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/feed"
 )
@@ -27,4 +28,33 @@ func PositionFollows(events []*wire.Event) (follows, known bool) {
 		}
 	}
 	return false, false
+}
+
+// IDBlocksCompared is how many ids have to show where a server writes them.
+const IDBlocksCompared = 2
+
+// PlaceOfIDBlocks tells from the events from an index on, and from the ids in blocks of their own, which event each id belongs to. An id
+// is sent together with its event, so it is nearer in time to that one than to the event on its other side.
+func PlaceOfIDBlocks(events []*wire.Event, ids []wire.BareID, from int) wire.IDPlace {
+	if slices.ContainsFunc(events[from:], func(e *wire.Event) bool { return len(e.IDLines) > 0 && !feed.IsControl(e) }) {
+		return wire.InEvent
+	}
+	votes := map[wire.IDPlace]int{}
+	for i, id := range ids {
+		if id.Events <= from || id.Events >= len(events) || i > 0 && ids[i-1].ID == id.ID {
+			continue
+		}
+		switch since, until := id.At.Sub(events[id.Events-1].At), events[id.Events].At.Sub(id.At); {
+		case 2*since < until:
+			votes[wire.BlockBehind]++
+		case 2*until < since:
+			votes[wire.BlockBefore]++
+		}
+	}
+	for place, n := range votes {
+		if n >= IDBlocksCompared && 2*n > votes[wire.BlockBehind]+votes[wire.BlockBefore] {
+			return place
+		}
+	}
+	return wire.InEvent
 }

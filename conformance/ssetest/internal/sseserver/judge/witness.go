@@ -1,6 +1,9 @@
 package judge
 
 import (
+	"reflect"
+	"maps"
+	"encoding/json"
 	"slices"
 	"strings"
 
@@ -12,11 +15,39 @@ import (
 // HeldInAnother reports whether a stream has got the data of entry n inside an event of another form, as when a server sends a replay
 // as one event. That may have the id of the last event that it holds.
 func HeldInAnother(l *feed.Log, events []*wire.Event, n int) bool {
+	return slices.ContainsFunc(events, func(e *wire.Event) bool { return l.IsForeign(e) && holds(e, l.Entry(n).Event) })
+}
+
+// holds reports whether an event has the content of another, in whatever envelope.
+func holds(outer, inner *wire.Event) bool {
 	const distinctive = 6
-	data := l.Entry(n).Data()
-	return len(data) >= distinctive && slices.ContainsFunc(events, func(e *wire.Event) bool {
-		return l.IsForeign(e) && monitor.Holds(e.Data(), strings.TrimSpace(data))
-	})
+	if words := feed.WitnessWords(inner); words != nil {
+		return slices.Contains(feed.WitnessWords(outer), words[0])
+	}
+	data := strings.TrimSpace(inner.Data())
+	if len(data) >= distinctive && monitor.Holds(outer.Data(), data) {
+		return true
+	}
+	var whole, part any
+	if len(data) < distinctive || json.Unmarshal([]byte(outer.Data()), &whole) != nil || json.Unmarshal([]byte(data), &part) != nil {
+		return false
+	}
+	return hasPart(whole, part)
+}
+
+// hasPart reports whether a JSON value has another at any depth. An object may have gained members, such as its id.
+func hasPart(whole, part any) bool {
+	switch v := whole.(type) {
+	case []any:
+		return reflect.DeepEqual(whole, part) || slices.ContainsFunc(v, func(item any) bool { return hasPart(item, part) })
+	case map[string]any:
+		members, isObject := part.(map[string]any)
+		for name, value := range members {
+			isObject = isObject && reflect.DeepEqual(v[name], value)
+		}
+		return isObject && len(members) > 0 || slices.ContainsFunc(slices.Collect(maps.Values(v)), func(item any) bool { return hasPart(item, part) })
+	}
+	return reflect.DeepEqual(whole, part)
 }
 
 // HasStandIn reports whether a stream has an unknown event of the feed in the place of event n. That happens where an id describes all

@@ -90,9 +90,11 @@ func probeOver(w *wire.T) conformance.Capabilities {
 	if member := clientMember(s); member != "" && s.Newest == 0 {
 		caps.Settings = map[string]string{SettingClient: member}
 	}
-	if live && positionFollows(s) {
+	if live {
+		f.Known.IDPlace = findIDPlace(s)
+	}
+	if f.Known.IDPlace != wire.InEvent {
 		s.Close()
-		f.Known.PositionFollows = true
 		s = reopen(f)
 	}
 	caps.Software, _ = s.Resp.Field("Server")
@@ -108,7 +110,7 @@ func probeOver(w *wire.T) conformance.Capabilities {
 		probeDelivery(f, s, &caps)
 	case caps.Pointless[feed.HasPublish] == "":
 		caps.Caveat = s.DeliveryUntested()
-		probeWitness(f, s, &caps)
+		probeWitness(f, s, time.Now(), &caps)
 	}
 	if live && f.Known.Sign == feed.NoSign && caps.Missing[feed.HasPublish] == "" {
 		f.Known.Sign = feed.AnyEvent

@@ -7,7 +7,7 @@ import "github.com/assay/assay/conformance/ssetest/internal/sseserver/fe
 func probeDepth(f *feed.Feed) (depth int) {
 	for _, missed := range []int{1, 2, 8, 64} {
 		trial := f.Another()
-		trial.Known.Delay, trial.Known.PositionFollows = f.Known.Delay, f.Known.PositionFollows
+		trial.Known.Delay, trial.Known.IDPlace = f.Known.Delay, f.Known.IDPlace
 		n, _ := Replayed(trial.Join("first"), missed)
 		if n < missed && trial.IDLengthsDiffer() {
 			n, _ = Replayed(trial.Join("first"), missed) // a server that compares ids as text fails only there

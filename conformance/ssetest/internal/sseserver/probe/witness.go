@@ -21,7 +21,7 @@ const (
 const FeedNote = "feed"
 
 // probeWitness finds out whether two streams share one sequence of events.
-func probeWitness(f *feed.Feed, first *feed.Reader, caps *conformance.Capabilities) {
+func probeWitness(f *feed.Feed, first *feed.Reader, began time.Time, caps *conformance.Capabilities) {
 	lacks := func(format string, args ...any) {
 		caps.Absent[feed.HasWitness] = fmt.Sprintf(format, args...)
 		caps.Behaviour = append(caps.Behaviour, conformance.Note{Key: FeedNote, Value: caps.Absent[feed.HasWitness]})
@@ -30,10 +30,16 @@ func probeWitness(f *feed.Feed, first *feed.Reader, caps *conformance.Capabiliti
 		lacks(format, args...)
 		caps.Untried = append(caps.Untried, feed.HasWitness)
 	}
-	began, quiet := time.Now(), f.Profile().Timing().Quiet
+	quiet := f.Profile().Timing().Quiet
 	first.SkipOpening()
 	opening, watchedSince := len(first.Events), time.Now()
 	lead := AwaitBatches(first, opening, judge.LeadBatches, quiet, began)
+	if place := judge.PlaceOfIDBlocks(first.Events, first.Blocks.BareIDs, opening); place != wire.InEvent && f.Known.IDPlace == wire.InEvent && f.HTTP().ID == "" {
+		first.Close()
+		f.Known.IDPlace = place
+		probeWitness(f, reopen(f), began, caps)
+		return
+	}
 	var second *feed.Reader
 	var compared []time.Time
 	var alone int // the events of the first stream before the second
@@ -54,7 +60,7 @@ func probeWitness(f *feed.Feed, first *feed.Reader, caps *conformance.Capabiliti
 	if times := slices.Concat(lead, compared); f.Known.Sign == feed.OwnEvent && len(compared) < judge.LeastCompared {
 		f.Outage().Begin(times[len(times)-1])
 	}
-	events := slices.DeleteFunc(slices.Clone(first.Events[opening:]), func(e *wire.Event) bool { return !feed.Identity{}.IsOfFeed(e) && len(e.IDLines) == 0 })
+	events := slices.DeleteFunc(slices.Clone(first.Events[opening:]), func(e *wire.Event) bool { return !feed.Identity{}.IsOfFeed(e) && !e.HasID() })
 	switch {
 	case first.Ended() && (second == nil || len(compared) < judge.LeastCompared):
 		if second != nil && f.HTTP().Stream.Body == "" && !second.Ended() && first.Resp.Status < 300 {

@@ -35,6 +35,7 @@ func (w *witness) accountsFor(s *feed.Reader, n int) bool {
 // A replayTrait is what the plainest resume has shown of a feed.
 type replayTrait struct {
 	lacking     string // what a resume gets in place of a replay; empty if there is one
+	bundles bool // that is one event which holds the missed ones
 	faulty      bool
 	getsHistory bool // a new stream begins with earlier events
 	changesData bool // of the events that it replays
@@ -80,7 +81,7 @@ func (w *witness) keeps(n, after int) bool {
 		w.awaitReplay(control)
 		control.Close()
 		// What follows the notice of a gap is no replay, and need not leave out what a replay does.
-		if control.ByNumber[n] != nil && w.Notices(control).Sure == nil {
+		if control.ByNumber[n] != nil && w.Notices(control).Sure == nil || w.isBundled(control, n) {
 			return true
 		}
 	}
@@ -170,12 +171,15 @@ func missedEvents(t *check.T) {
 		w.requireLive(near)
 		w.requireLive(plain)
 		trait.lacking, trait.getsHistory = w.inPlaceOfReplay(far, near, plain), plain.Oldest() <= plain.Published
-		if trait.lacking != "" && t.HTTP().Ring > severalMissed*stride {
+		if trait.lacking != "" && w.judgeBundle(far, plain) {
+			trait.lacking, trait.bundles = "a resume gets the missed events in one event", true
+		}
+		if trait.lacking != "" && !trait.bundles && t.HTTP().Ring > severalMissed*stride {
 			w.t.ReportOn(far, far.After+1, conformance.Break{Law: judge.LawResume, Reason: judge.Exactly, Expected: "the events that http.ring promises", Seen: trait.lacking, Symptom: judge.NotResumed(far.Record())})
 		}
 		if trait.lacking != "" {
 			t.Note(feed.HasReplay, "%s", trait.lacking)
-			stopWithoutReplay(t, trait.lacking)
+			stopWithoutReplay(t, trait)
 		}
 		w.LearnRoutine(near)
 		w.judgeReplay(far)
@@ -187,11 +191,14 @@ func missedEvents(t *check.T) {
 }
 
 // stopWithoutReplay ends a case on a feed that sends something else in place of a replay.
-func stopWithoutReplay(t *check.T, sends string) {
-	if key := t.ReplayPromise(); key != "" {
-		t.Blocked("profile", "%s is stated, but the replay is: %s", key, sends)
+func stopWithoutReplay(t *check.T, trait *replayTrait) {
+	if trait.bundles {
+		t.CannotTest("%s, which Assay compares in full only with events of its own; set http.publish in a profile", trait.lacking)
 	}
-	t.Unsupported("%s", sends)
+	if key := t.ReplayPromise(); key != "" {
+		t.Blocked("profile", "%s is stated, but the replay is: %s", key, trait.lacking)
+	}
+	t.Unsupported("%s", trait.lacking)
 }
 
 // inPlaceOfReplay compares two resumed streams and a new one. It says what a resume gets, or nothing if that depends on its id.
@@ -225,7 +232,7 @@ func (w *witness) judgeFields(s *feed.Reader) {
 	_, got := s.MissedPart()
 	for _, n := range got {
 		switch live, again := w.Entry(n), s.ByNumber[n]; {
-		case again.LastID == "" && t.Known.PositionFollows: // a replay may have other batches
+		case again.LastID == "" && t.Known.IDPlace.Follows(): // a replay may have other batches
 		case again.LastID == "":
 			report(n, "a replayed event keeps its id", "an id", "none", judge.WithoutIDs)
 		case again.LastID != live.LastID:
@@ -270,7 +277,7 @@ func watchReplays(t *check.T, events int) *witness {
 		t.RequireAlive()
 		t.Unsupported("%s", trial.Reason)
 	case trait.lacking != "":
-		stopWithoutReplay(t, trait.lacking)
+		stopWithoutReplay(t, trait)
 	case trait.faulty:
 		t.RequireAlive()
 		t.Unsupported("even the plainest replay is wrong or undecided; see witness/missed-events")
