@@ -34,6 +34,9 @@ func (s *supervisor) unblamed(cases []CaseResult) (own []CaseResult) {
 			output = s.crashOutput(d.Crash)
 		}
 		f := s.deathFinding(d.Symptom, d.Seen)
+		if d.Expected != "" {
+			f.Reason, f.Expected = "what has worked at the start of the run works at its end", d.Expected
+		}
 		if d.Suspects != nil {
 			addDoubt(&f, unknownTrigger(d.Suspects))
 		}

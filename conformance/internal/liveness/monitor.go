@@ -68,6 +68,8 @@ type Defect struct {
 	Name    string // for its id
 	Symptom result.Symptom
 	Seen    string
+	// Expected is what the target should have done; empty: serve a new connection.
+	Expected string
 	Crash   *crash.Report // nil: the process did not crash
 	// Suspects are the cases that may have triggered it.
 	Suspects []string

@@ -21,7 +21,7 @@ func (m *Monitor) AskAgain() { m.outage.again.Store(true) }
 
 // Abandon ends the run for a reason, and blames no case. With a symptom, the target also gets a defect.
 func (m *Monitor) Abandon(reason string, symptom result.Symptom) {
-	m.outage.final.CompareAndSwap(nil, &Defect{Name: "outage", Symptom: symptom, Seen: reason})
+	m.outage.final.CompareAndSwap(nil, &Defect{Name: "outage", Symptom: symptom, Seen: reason, Expected: "the target goes on working"})
 }
 
 // waitsOn reports whether the latest health check has to be repeated.
