@@ -36,6 +36,10 @@ func (x *exhibits) Masker() *mask.Masker { return x.masker }
 
 func (x *exhibits) SetOutput(output string) { x.output = output }
 
+func (x *exhibits) Measured(limit result.Limit) {
+	x.support = &result.Support{Status: result.SupportMeasured, Limit: &limit}
+}
+
 func (x *exhibits) Reproduce(maker repro.Maker) { x.reproduce = maker }
 
 func (x *exhibits) LeaveToOthers(headline string) { x.leftToOthers = headline }

@@ -48,7 +48,7 @@ func TestFeatureThatDisappearsIsRed(t *testing.T) {
 	}
 	silent.Store(true)
 	status, text := command(t, args...)
-	if status != conformance.ExitBroken || !strings.Contains(text, "held in the baseline and can no longer be tested") || junit(t, dir).Failures == 0 {
+	if status != conformance.ExitBroken || !strings.Contains(text, "of the baseline can no longer be tested") || junit(t, dir).Failures == 0 {
 		t.Errorf("exit %d: %s", status, text)
 	}
 }

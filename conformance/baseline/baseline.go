@@ -29,9 +29,10 @@ type Baseline struct {
 	Held []string `yaml:"held,omitempty"`
 	// Defects are those that campaigns have found. Only a campaign is compared with them. It also knows the defects of Entries.
 	Defects []Defect `yaml:"defects,omitempty"`
-	// Features are those that work, and Limits the largest numbers that do, by case. Only a compatibility run is compared with them.
+	// Features are those that work, by case. Only a compatibility run is compared with them.
 	Features map[string]string `yaml:"features,omitempty"`
-	Limits   map[string]int    `yaml:"limits,omitempty"`
+	// Limits are the largest numbers that have worked, by the case that has measured them.
+	Limits map[string]int `yaml:"limits,omitempty"`
 }
 
 // A BaselineEntry describes one known deviation.
@@ -101,9 +102,9 @@ func ParseBaseline(data []byte) (*Baseline, error) {
 
 // Compare reports how cases differ from b on the given day. Cases that did not run are ignored. If the run ended early, so are
 // inconclusive and blocked cases, since their verdicts may only reflect the early end. An entry counts as fixed if its case no longer
-// deviates (unless the entry is intermittent), is unsupported, or is not in cases. A monitor's finding is known in any case if a listed
-// case shows its defect, and so is a case that a listed one blocks. A case that held and is now unsupported has changed. One that ran
-// out of time is neither new, changed nor fixed.
+// deviates (unless the entry is intermittent), or is not in cases. A monitor's finding is known in any case if a listed case shows its
+// defect, and so is a case that a listed one blocks. A case has changed if it has measured a lower limit, or if it held or is listed and is
+// now unsupported. One that ran out of time is neither new, changed nor fixed.
 func (b *Baseline) Compare(cases []result.CaseResult, today time.Time, endedEarly bool) *result.BaselineDelta {
 	b = b.spelledAs(cases)
 	entries := map[string]BaselineEntry{}
@@ -145,8 +146,11 @@ func (b *Baseline) Compare(cases []result.CaseResult, today time.Time, endedEarl
 		switch deviates := c.Verdict.Deviation(); {
 		case !listed && deviates:
 			d.New = append(d.New, c.ID)
-		case !listed && c.Verdict == result.Unsupported && b.Holds(c.ID):
+		case c.Verdict == result.Unsupported && (listed || b.Holds(c.ID)):
 			d.Changed = append(d.Changed, c.ID)
+		case b.hasShrunk(c):
+			_, was := b.listedLimit(c)
+			d.Changed, d.Listed = append(d.Changed, c.ID), append(d.Listed, result.Excuse{Case: c.ID, Reason: fmt.Sprint(was), Limit: was})
 		case !listed, !deviates && c.Sweeps != nil && e.showsInGroup(cases), !deviates && defects.crashShows(e, cases):
 		case !deviates && !e.absentFrom(c):
 			d.Fixed = append(d.Fixed, c.ID)
@@ -178,6 +182,9 @@ func (b *Baseline) Compare(cases []result.CaseResult, today time.Time, endedEarl
 func (b *Baseline) Contradicts(c result.CaseResult) bool {
 	if b == nil {
 		return false
+	}
+	if b.hasShrunk(c) {
+		return true
 	}
 	for _, e := range b.Entries {
 		if e.Case == c.ID || e.Case == spec.Display(c.ID) {
@@ -232,7 +239,7 @@ func (b *Baseline) Update(target string, cases []result.CaseResult) *Baseline {
 	for _, e := range b.Entries {
 		old[e.Case] = e
 	}
-	out := &Baseline{Target: target, Version: b.Version, Held: b.heldAfter(cases), Defects: b.Defects, Features: b.Features, Limits: b.Limits}
+	out := &Baseline{Target: target, Version: b.Version, Held: b.heldAfter(cases), Defects: b.Defects, Features: b.Features, Limits: b.limitsAfter(cases)}
 	for _, c := range cases {
 		e, listed := old[c.ID]
 		delete(old, c.ID)

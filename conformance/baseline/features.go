@@ -32,23 +32,6 @@ func unanswered(c result.CaseResult) bool {
 	return c.Verdict == result.Inconclusive || c.Verdict == result.Blocked || notSetUp && c.Support == nil
 }
 
-// limitOf returns nil for a rough limit, to which no run can be held.
-func limitOf(c result.CaseResult) *result.Limit {
-	if c.Support == nil || c.Support.Limit != nil && c.Support.Limit.Rough {
-		return nil
-	}
-	return c.Support.Limit
-}
-
-// leastOf returns the lowest limit that is as good as the listed one. A broker that limits the bytes of its messages takes a few
-// less of them once its message ids have grown longer.
-func leastOf(c result.CaseResult, listed int) int {
-	if c.Feature != nil && c.Feature.Unit == result.UnitMessages {
-		return listed - listed/20
-	}
-	return listed
-}
-
 // UpdateFeatures returns b with the features that work and the limits of a compatibility run. It keeps all that the run has left open.
 func (b *Baseline) UpdateFeatures(target string, cases []result.CaseResult) *Baseline {
 	out := *b

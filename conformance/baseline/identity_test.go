@@ -118,7 +118,7 @@ func TestAnIntermittentEntry(t *testing.T) {
 			"a fail":            {outcome(result.Fail, result.Fail, "closes"), result.ExitBroken},
 			"a fail, not again": {outcome(result.Inconclusive, result.Fail, "closes"), result.ExitBroken},
 			"a timeout":         {[]result.CaseResult{{ID: "a", Verdict: result.Inconclusive}}, result.ExitBroken},
-			"unsupported":       {[]result.CaseResult{{ID: "a", Verdict: result.Unsupported}}, result.ExitBaseline},
+			"unsupported":       {[]result.CaseResult{{ID: "a", Verdict: result.Unsupported}}, result.ExitBroken},
 		} {
 			if d := b.Compare(c.cases, time.Now(), false); d.Exit() != c.exit {
 				t.Errorf("listed as %s, %s: %+v, want exit %d", first[0].Verdict, name, d, c.exit)

@@ -42,7 +42,7 @@ const listedReason = "listed in the baseline"
 func tidyExcuse(e conformance.Excuse) conformance.Excuse {
 	return conformance.Excuse{
 		Case: oneline.Clean(e.Case, 300), Reason: oneline.Clean(e.Reason, maxText), Link: oneline.Clean(e.Link, 400),
-		OtherTrigger: oneline.Clean(e.OtherTrigger, 400),
+		OtherTrigger: oneline.Clean(e.OtherTrigger, 400), Limit: e.Limit,
 	}
 }
 
@@ -69,7 +69,9 @@ func (t *Target) difference(id string) string {
 	case slices.Contains(b.New, id):
 		return "not in the baseline"
 	case slices.Contains(b.Changed, id) && t.unsupported(id) != nil:
-		return "held in the baseline, and can no longer be tested"
+		return "is in the baseline, and can no longer be tested"
+	case slices.Contains(b.Changed, id) && t.hasShrunk(id):
+		return "has measured less than the baseline lists"
 	case slices.Contains(b.Changed, id):
 		return "deviates in another way than the baseline lists"
 	case slices.Contains(b.Expired, id):

@@ -30,7 +30,7 @@ func (t *Target) heading(name string) string {
 	return name
 }
 
-// lost returns the cases that held when the baseline was written, and are unsupported now.
+// lost returns the cases that held or deviated when the baseline was written, and are unsupported now.
 func (t *Target) lost() (cases []Case) {
 	for _, c := range t.Cases {
 		if t.Baseline != nil && c.Verdict == conformance.Unsupported && slices.Contains(t.Baseline.Changed, c.ID) {
@@ -43,7 +43,7 @@ func (t *Target) lost() (cases []Case) {
 // lostText counts the lost cases; empty if there are none.
 func (t *Target) lostText() string {
 	if lost := t.lost(); lost != nil {
-		return count(len(lost), "case") + " held in the baseline and can no longer be tested"
+		return count(len(lost), "case") + " of the baseline can no longer be tested"
 	}
 	return ""
 }
@@ -54,6 +54,11 @@ func (t *Target) unsupported(id string) *Case {
 		return &t.Cases[i]
 	}
 	return nil
+}
+
+// hasShrunk reports whether the case with that id has measured less than the baseline lists.
+func (t *Target) hasShrunk(id string) bool {
+	return slices.ContainsFunc(t.Baseline.Listed, func(e conformance.Excuse) bool { return e.Case == id && e.Limit > 0 })
 }
 
 // changeNote follows the id of a case in a list of differences from the baseline. Of a changed one it says from what to what.
@@ -67,6 +72,9 @@ func (t *Target) changeNote(id string) string {
 		return ""
 	}
 	c := t.Cases[now]
+	if t.hasShrunk(id) && c.Support != nil && c.Support.Limit != nil {
+		return fmt.Sprintf(" has measured %d events, and the baseline has %d", c.Support.Limit.Works, t.Baseline.Listed[was].Limit)
+	}
 	var headlines []string
 	for _, f := range c.Findings {
 		if headline := firstOf(f.Headline, f.Reason); f.Verdict.Deviation() && c.Verdict.Decided() && !slices.Contains(headlines, headline) {

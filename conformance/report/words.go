@@ -101,6 +101,9 @@ func exitReason(t *Target) string {
 			if len(t.lost()) == len(t.Baseline.New)+len(t.Baseline.Changed) {
 				m = firstOf(t.lostText(), m)
 			}
+			if changed := t.Baseline.Changed; t.Baseline.New == nil && len(changed) == 1 && t.hasShrunk(changed[0]) {
+				m = "a limit is lower than in the baseline"
+			}
 		case conformance.ExitInconclusive:
 			if t.Stopped != "" {
 				m = stoppedMeaning(t)

@@ -93,7 +93,8 @@ type CaseResult struct {
 	Sweeps   []Sweep  `json:"sweeps,omitempty"`
 	// Output has the last lines that a process printed which failed during the case: the target, a testee or an adapter.
 	Output []string `json:"output,omitempty"`
-	// Feature is set in a compatibility run, and Support is then the answer, if the case has one.
+	// Feature is set in a compatibility run, and Support is then the answer, if the case has one. In other runs Support is what the case
+	// has measured, such as the size of a replay buffer.
 	Feature *Feature `json:"feature,omitempty"`
 	Support *Support `json:"support,omitempty"`
 
@@ -218,7 +219,7 @@ type Break struct {
 // A BaselineDelta describes how a run differs from its baseline. An entry in New, Changed, Fixed or Expired fails the run.
 type BaselineDelta struct {
 	New     []string `json:"new,omitempty"`     // deviates and is not listed
-	Changed []string `json:"changed,omitempty"` // deviates differently from its entry, or held and is now unsupported
+	Changed []string `json:"changed,omitempty"` // deviates differently from its entry, has measured less, or is now unsupported
 	Fixed   []string `json:"fixed,omitempty"`   // listed, and no longer deviates: the entry is stale
 	Expired []string `json:"expired,omitempty"` // listed, and the entry has expired
 	Known   int      `json:"known"`             // number of deviations that match the baseline
@@ -240,6 +241,8 @@ type Excuse struct {
 	Link   string `json:"link,omitempty"`
 	// OtherTrigger is the headline of a campaign's finding that has the symptom of a listed defect under other conditions.
 	OtherTrigger string `json:"other_trigger,omitempty"`
+	// Limit is the number that the baseline lists, if the case has measured less.
+	Limit int `json:"limit,omitempty"`
 }
 
 // Exit returns the exit status of a run that was compared with a baseline.

@@ -12,6 +12,7 @@ import (
 	"github.com/assay/assay/conformance/internal/transport"
 	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/spec"
+	"github.com/assay/assay/conformance/result"
 )
 
 type key[V any] struct{}
@@ -108,6 +109,8 @@ type Evidence interface {
 	Masker() *mask.Masker
 	// SetOutput attaches the last lines of a process to the result of the case, if that is undecided.
 	SetOutput(output string)
+	// Measured records a number of events or messages that the target keeps. It changes no verdict, and a baseline holds the target to it.
+	Measured(result.Limit)
 	// Reproduce, called while a finding is explained, offers the way to a program that shows it. The runner takes it up if it writes a
 	// report and has no program for that headline yet.
 	Reproduce(repro.Maker)

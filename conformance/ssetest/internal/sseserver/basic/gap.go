@@ -9,6 +9,8 @@ import (
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/check"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/feed"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/judge"
+	"github.com/assay/assay/conformance/result"
+	"github.com/assay/assay/conformance/internal/casecontext"
 )
 
 // NoteNoRestart is the key of the note on a case that has left out a restart of the server.
@@ -65,6 +67,11 @@ func (r RingSize) String() string {
 		return fmt.Sprintf("at least %d events%s", r.Kept, pages)
 	}
 	return fmt.Sprintf("%d events%s; an evicted id gets %s", r.Kept, pages, r.Beyond)
+}
+
+// Measured records for the baseline that the server keeps so many events, and not as many as tooMany; 0: no limit was met.
+func Measured(t *check.T, kept, tooMany int) {
+	casecontext.EvidenceOf(t.Context()).Measured(result.Limit{Works: kept, Fails: tooMany})
 }
 
 // DoubtNotice records that a gap may have had no notice after all.

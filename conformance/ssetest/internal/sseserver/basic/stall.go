@@ -51,6 +51,9 @@ func NoteDrops(t *check.T, s *feed.Reader, o queuemodel.Observed) {
 		t.Note(QueueNote, "drops events while a reader is behind: %d in %d places", o.Dropped, gaps)
 	case o.Policy == queuemodel.DropOldest:
 		t.Note(QueueNote, "drops older events when it is full, and kept the newest %d", o.AfterGap)
+		if o.Dropped > 1 { // one event may be lost for any reason, and at any place
+			Measured(t, o.AfterGap, o.AfterGap+1)
+		}
 	default:
 		t.Note(QueueNote, "drops new events once %d are unread, counting those in socket buffers", o.Held)
 	}

@@ -33,6 +33,11 @@ func bufferSize(t *session) {
 		t.OutOfTime("there was no time to measure the replay buffer")
 	}
 	t.Note("replay buffer", "%s", size)
+	tooMany := 0
+	if size.Beyond != "" {
+		tooMany = size.Kept + 1
+	}
+	basic.Measured(t.T, size.Kept, tooMany)
 	t.Chose(judge.LawResume, "the standard does not say how many events are kept", size.String())
 }
 

@@ -186,8 +186,9 @@ func (w *witness) awaitEviction(m mark, limit time.Time) (answer string, kept in
 	for i := 0; kept <= t.HTTP().LimitsOrDefaults().Events; i++ {
 		s, served := w.serves(m)
 		if !served {
-			t.Trace.Claim = repro.FeedStep{Do: repro.FeedOldID, N: w.missedSince(m)}
-			return w.judgeGap(s, judge.AfterEviction, judge.EvictedSymptom(t.CursorName()), func(answer string) { w.noteBuffer(s, kept, answer) }), kept
+			missed := w.missedSince(m)
+			t.Trace.Claim = repro.FeedStep{Do: repro.FeedOldID, N: missed}
+			return w.judgeGap(s, judge.AfterEviction, judge.EvictedSymptom(t.CursorName()), func(answer string) { w.noteBuffer(s, kept, missed, answer) }), kept
 		}
 		s.Close()
 		if kept = w.missedSince(m); i > 2*t.Stride() && time.Now().After(limit) {
@@ -201,14 +202,17 @@ func (w *witness) awaitEviction(m mark, limit time.Time) (answer string, kept in
 	return "", kept
 }
 
-// noteBuffer notes the size of the buffer, if an id was seen to leave it or the server has sent all that it has.
-func (w *witness) noteBuffer(s *feed.Reader, kept int, answer string) {
+// noteBuffer notes the size of the buffer, if an id was seen to leave it or the server has sent all that it has. It was too small for
+// tooMany events.
+func (w *witness) noteBuffer(s *feed.Reader, kept, tooMany int, answer string) {
 	if i := slices.Index(s.Events, s.ByNumber[s.Published]); kept == 0 && i >= 0 {
 		kept = len(slices.DeleteFunc(slices.Clone(s.Events[:i+1]), w.IsForeign))
+		tooMany = kept + 1
 	}
 	if kept > 1 && !w.notedBuffer {
 		w.notedBuffer = true
 		w.t.Note("replay buffer", "about %s", basic.RingSize{Kept: kept, Beyond: answer})
+		basic.Measured(w.t, kept, max(tooMany, kept+1))
 	}
 }
 
