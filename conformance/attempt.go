@@ -22,6 +22,8 @@ type attempt struct {
 	rest func()
 	// listens says that it may go on listening for an answer that it has missed.
 	listens bool
+	// disturbs says that its connections would then meet a case that has to run alone, unless the case says otherwise.
+	disturbs bool
 }
 
 // play runs an attempt, and runs it again if this process has stood still meanwhile.

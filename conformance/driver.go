@@ -121,7 +121,7 @@ func (d *driver) play(ctx context.Context, a schedule.Play, rested func()) sched
 	}
 	one := attempt{in: d.instance(a), patience: a.Patience, number: a.Number}
 	// The open connections of many cases, or of one that needs the target to itself, may leave it no room for a repeat.
-	one.listens = a.Listens && (!one.in.Case.Alone || one.in.Case.Last) && d.late.count() < 2*d.cfg.Parallel
+	one.listens, one.disturbs = a.Listens && d.late.count() < 2*d.cfg.Parallel, one.in.Case.Alone && !one.in.Case.Last
 	if a.Part == schedule.ForVerdict {
 		one.rest = rested
 	}

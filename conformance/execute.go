@@ -64,7 +64,7 @@ func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
 // listenOn keeps the connections of a case that has missed an answer open. It returns nil if it leaves them to release.
 func (t *T) listenOn(faulted bool) *lateWait {
 	restsOnSilence := t.Verdict().Deviation() || t.pace.unanswered.Load()
-	if !t.pace.listens || t.pace.arrives == nil || !restsOnSilence || faulted || t.ctx.Err() != nil {
+	if !t.pace.listens || t.pace.disturbs || t.pace.arrives == nil || !restsOnSilence || faulted || t.ctx.Err() != nil {
 		return nil
 	}
 	if t.env.suite.Clients || t.children.adapted != nil || t.connections.countOpen() >= manyConnections {

@@ -15,6 +15,7 @@ type pace struct {
 	patience confirm.Patience // that timing has
 	rest     func()           // nil: the case does not stay
 	listens  bool             // see [schedule.Play]
+	disturbs bool             // see [attempt]
 	stalls   *stall.Detector
 
 	unrepeatable bool
@@ -57,6 +58,8 @@ func (p *pace) Lost(ctx context.Context, trial CaseResult) bool {
 	}
 	return originOf(trial).late.isLost(ctx)
 }
+
+func (p *pace) MayLinger() { p.disturbs = false }
 
 func (p *pace) Stalled(since time.Time) time.Duration { return p.stalls.Since(since) }
 

@@ -46,7 +46,7 @@ func newT(ctx context.Context, env *environment, a attempt) *T {
 	}
 	t := &T{
 		env: env, inst: inst, attempt: a.number, serial: env.made.Add(1), record: transcript.New(), rand: rand.New(source),
-		pace:   pace{timing: a.timing, patience: a.patience, listens: a.listens, stalls: env.stalls},
+		pace:   pace{timing: a.timing, patience: a.patience, listens: a.listens, disturbs: a.disturbs, stalls: env.stalls},
 		found:  findings{verdict: Pass},
 		shown:  exhibits{laws: env.laws, masker: env.masker},
 		server: server{env: env},

@@ -12,7 +12,6 @@ import (
 	"github.com/assay/assay/conformance/internal/transport"
 	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/spec"
-	"github.com/assay/assay/conformance/result"
 )
 
 type key[V any] struct{}
@@ -72,6 +71,8 @@ type Pace interface {
 	// arrives reads on, and reports whether the answer has come after all, or can no longer be told from a loss. If it reports false, no
 	// repeat makes the case pass. It must not use the case's T. A later call replaces an earlier one.
 	Overdue(arrives func(context.Context) bool)
+	// MayLinger has Overdue apply to a case that runs alone too: the connections that it has left open disturb no repeat.
+	MayLinger()
 	// ListenAfterTrials has the first few trials that are overdue go on listening, among those that begin before stop is called.
 	ListenAfterTrials() (stop func())
 	// Lost waits for the overdue answer of such a trial, and reports whether it has stayed away, so that no pause explains the trial.

@@ -70,7 +70,7 @@ type Defect struct {
 	Seen    string
 	// Expected is what the target should have done; empty: serve a new connection.
 	Expected string
-	Crash   *crash.Report // nil: the process did not crash
+	Crash    *crash.Report // nil: the process did not crash
 	// Suspects are the cases that may have triggered it.
 	Suspects []string
 }
