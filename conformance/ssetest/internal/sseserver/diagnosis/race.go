@@ -6,6 +6,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/internal/variation"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/basic"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/check"
@@ -37,11 +38,19 @@ func (d *diagnosis) seekRace(run func(*check.T)) {
 	if simplified {
 		run = func(c *check.T) { basic.OneSubscriber(c, 200) }
 	}
+	published := d.Memory().Published.Load() - int64(d.Last)
 	for start := time.Now(); time.Since(start) < d.Allowance()/2; {
 		e := d.control(run)
 		if f := e.found; e.failed && f.Kind == first.Kind && !f.Timed {
 			// Only the first failure had controls, which have shown what belongs in its headline.
-			if !simplified && f.Key() == first.Key() {
+			control := triage.Passes
+			if first.Conditional && !simplified {
+				var plain experiment
+				if plain, control = d.ruleOutChance(f.Kind, int(d.Memory().Published.Load()-published)); control == triage.Fails {
+					e, f = plain, plain.found
+				}
+			}
+			if !simplified && f.Key() == first.Key() && control == triage.Passes {
 				f.Headline = first.Headline
 			}
 			f.Symptom, f.Monitored = d.NoteDisorder(f.Symptom), true

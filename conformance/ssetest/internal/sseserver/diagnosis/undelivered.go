@@ -32,6 +32,12 @@ func (d *diagnosis) undelivered(b conformance.Break) {
 		}
 		return triage.Of(e.trial)
 	})
+	if names := found && e.suspect != "" || !found && d.Suspect != ""; names && control == triage.Passes && !b.Timed {
+		var plain experiment
+		if plain, control = d.ruleOutChance(b.Symptom.Kind, d.Last); control == triage.Fails {
+			e, found = plain, true
+		}
+	}
 	switch {
 	case !found:
 		b.Symptom = triage.Narrowed(b.Symptom, triage.Beside(control, d.Suspect))
