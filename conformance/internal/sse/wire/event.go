@@ -51,11 +51,11 @@ type blockReader struct {
 	afterCR  bool
 	begun    bool // the first line has ended
 	lastID   string
-	idPlace IDPlace
+	idPlace  IDPlace
 	previous *Event
-	givenID string // the latest that an event has had
-	total    int64 // octets of the body
-	size     int   // of the block
+	givenID  string // the latest that an event has had
+	total    int64  // octets of the body
+	size     int    // of the block
 	events   int
 	Comments []Comment
 	BareIDs  []BareID
@@ -71,9 +71,9 @@ type Comment struct {
 
 // A BareID is the id of a block without data. A browser dispatches no event for it, but resumes from it.
 type BareID struct {
-	ID     string
-	Events int // that came before it
-	At time.Time
+	ID      string
+	Events  int // that came before it
+	At      time.Time
 	OfEvent bool // it is the id of the event before it
 }
 

@@ -23,9 +23,6 @@ func (st *Stream) Overdue(word string) {
 
 // arrives reads on after the case has ended. A connection that ends may have taken the word with it, so that counts too.
 func (st *Stream) arrives(ctx context.Context, word string) bool {
-	if word != "" && len(st.All(Containing(word))) > 0 {
-		return true
-	}
 	for seen := st.Blocks.Rest(); ctx.Err() == nil; seen = seen[max(0, len(seen)-len(word)):] {
 		chunk, ok := st.Conn.Next(ctx, time.Now().Add(time.Minute))
 		if how, _ := st.Conn.Ending(); !ok && how != conformance.Open {

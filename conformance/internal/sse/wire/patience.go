@@ -62,5 +62,6 @@ func mayBeOfAPause(trial conformance.CaseResult) bool {
 func (st *Stream) noteUnanswered() {
 	if !st.Resp.headed() && st.Resp.End == BodyOpen {
 		casecontext.PaceOf(st.T.Context()).Unanswered()
+		st.T.Unanswered = st
 	}
 }

@@ -33,6 +33,8 @@ type T struct {
 	HTTP2 bool // requests go over HTTP/2
 	// Answered is whether any request got a response, and Served whether one succeeded.
 	Answered, Served bool
+	// Unanswered is the request whose lack of an answer has blocked the case.
+	Unanswered *Stream
 }
 
 // Protocol is the version of HTTP, as a status line has it.

@@ -263,6 +263,9 @@ func (st *Stream) Close() {
 	}
 }
 
+// IsClosed reports whether the case has called Close.
+func (st *Stream) IsClosed() bool { return st.closed }
+
 // Answer shows the response in a report, without its events.
 func (st *Stream) Answer() string {
 	if !st.Resp.headed() {

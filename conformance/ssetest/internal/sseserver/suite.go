@@ -25,7 +25,7 @@ func Suite() *conformance.Suite {
 		Probe:      probe.Run,
 		Diagnose:   diagnosis.Diagnose,
 		Alive:      wire.Run(probe.Alive),
-		Cleanup: probe.Conclude,
+		Cleanup:    probe.Conclude,
 		Responds:   wire.Run(probe.Responds),
 		Invariants: []string{ // of the monitor and the controls
 			judge.LawStatus, judge.LawType, judge.LawUTF8, judge.LawLines, judge.LawComplete, judge.LawDelivery, judge.LawData, judge.LawResume,

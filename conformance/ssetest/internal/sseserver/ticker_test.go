@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"math"
 	"math/rand/v2"
 	"net/http"
 	"slices"
@@ -65,8 +66,11 @@ func (f *ticker) restart() {
 }
 
 func (f *ticker) run(stop <-chan struct{}) {
-	for {
+	for n := 1; ; n++ {
 		wait := f.interval()
+		if n%f.number("bursts of", math.MaxInt) == 0 {
+			wait = time.Duration(f.number("seconds between bursts", 0)) * time.Second
+		}
 		if f.is("irregular") {
 			f.mu.Lock()
 			wait = time.Duration(f.random.ExpFloat64() * float64(wait))
@@ -165,6 +169,12 @@ func (f *ticker) block(e tick, replayed bool) string {
 	case f.is("empty events with ids") && e.n%5 == 0:
 		data = ""
 	}
+	switch {
+	case f.is("ids behind their events"):
+		return "data: " + data + "\n\n" + head + "\n"
+	case f.is("ids before their events"):
+		return head + "\ndata: " + data + "\n\n"
+	}
 	return head + "data: " + data + "\n\n"
 }
 
@@ -241,8 +251,11 @@ func (f *ticker) opening(id string) (blocks []string, status int) {
 		})
 	case f.is("a replay in one event"):
 		var all []json.RawMessage
+		if f.is("which lacks the first") {
+			missed = missed[min(1, len(missed)):]
+		}
 		for _, e := range missed {
-			all = append(all, fmt.Appendf(nil, `{"price":%d}`, e.price))
+			all = append(all, fmt.Appendf(nil, `{"id":%q,"price":%d}`, e.id, e.price))
 		}
 		batch, _ := json.Marshal(all)
 		return []string{fmt.Sprintf("data: %s\n\n", batch)}, http.StatusOK

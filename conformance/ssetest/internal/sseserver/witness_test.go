@@ -56,6 +56,10 @@ var tickerFaults = []struct{ traits, defect, headline string }{
 	{"drops when the queue is full, padding of 30000", "fail missing", "Loses events without notice when a subscriber falls behind"},
 	{"skips the first, milliseconds apart 1000", "fail missing:replay", ""},
 	{"skips the first, milliseconds apart 2", "fail missing:replay", ""},
+	{"skips the first, ids behind their events", "fail missing:replay", "Leaves the first missed event out of the replay"},
+	{"skips the first, ids before their events, greets", "fail missing:replay", "Leaves the first missed event out of the replay"},
+	{"a replay in one event, which lacks the first", "fail missing:replay", "Leaves the first missed event out of the replay"},
+	{"skips the first, bursts of 100, seconds between bursts 20", "fail missing:replay", ""},
 }
 
 func notesOf(res *conformance.Result) string {
@@ -126,6 +130,10 @@ func TestAWitnessAccusesNoLegalFeed(t *testing.T) {
 		{"streams up to 3", "the same on every stream", 1},
 		{"batches of 5, a ring of 5000", "at least", 6},
 		{"padding of 30000", "the same on every stream", 9},
+		{"ids behind their events, greets", "replay buffer: about 100 events", 7},
+		{"ids before their events", "replay buffer: about 100 events", 8},
+		{"bursts of 100, seconds between bursts 10", "the same on every stream", 6},
+		{"bursts of 60, seconds between bursts 45", "the same on every stream", 3},
 		{"milliseconds apart 1000", "an event every 1s", 4},
 		{"milliseconds apart 2400", "an event every 2.4s", 1},
 	}

@@ -95,6 +95,9 @@ func Learn(t *check.T, exchanges ...Exchange) {
 	}
 }
 
+// OnceInUse is the condition of a failure of age.
+const OnceInUse = "once it has been in use"
+
 // LeastAge is how many events must lie between a pass and a failure for age to be the difference.
 const LeastAge = 100
 
@@ -148,7 +151,7 @@ func reportAge(t *check.T, b Exchange, now int64, trial conformance.CaseResult, 
 		Remembered(t.Context()).ages.update(b, func(kept *ageRange) { *kept = r })
 	}
 	// The counts differ from run to run, so they stay out of what a baseline compares.
-	found.Symptom = triage.Under(found.For(""), triage.Beside(triage.If(r.firstHeld == 0), "once it has been in use"))
+	found.Symptom = triage.Under(found.For(""), triage.Beside(triage.If(r.firstHeld == 0), OnceInUse))
 	found.Monitored = true
 	found.Example = fmt.Sprintf("correct after %s events of this run, wrong after %s", humanize.Comma(r.lastHeld), humanize.Comma(r.failed))
 	found.Reason = "what held earlier in the run still holds: " + found.Reason

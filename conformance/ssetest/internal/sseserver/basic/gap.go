@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/check"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/feed"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/judge"
-	"github.com/assay/assay/conformance/result"
-	"github.com/assay/assay/conformance/internal/casecontext"
 )
 
 // NoteNoRestart is the key of the note on a case that has left out a restart of the server.

@@ -16,15 +16,22 @@ func ResumesPlainly(t *check.T) bool {
 	}
 	known := &Remembered(t.Context()).plainResume
 	if known.Load() == nil {
-		trial := t.Case().Try(check.RunControl(func(c *check.T) {
-			c.Unmonitored = true
-			PlainResume(c)
-		}))
+		try := func() conformance.CaseResult {
+			return t.Case().Try(check.RunControl(func(c *check.T) {
+				c.Unmonitored = true
+				PlainResume(c)
+			}))
+		}
+		trial := try()
 		if !trial.Verdict.Decided() {
 			return true
 		}
 		if slices.ContainsFunc(trial.Findings, func(f conformance.Finding) bool { return f.Timed }) {
 			return false // for now
+		}
+		// The resume cases may never meet a fault that comes now and then, so it is reported where it was seen.
+		if trial.Verdict == conformance.Fail && try().Verdict == conformance.Pass {
+			t.AdoptShared(trial)
 		}
 		known.Store(&trial.Verdict)
 	}
@@ -34,7 +41,7 @@ func ResumesPlainly(t *check.T) bool {
 // RequirePlainResume ends the case unless [ResumesPlainly] holds.
 func RequirePlainResume(t *check.T) {
 	if !ResumesPlainly(t) {
-		t.Unsupported("even the plainest replay is wrong; see resume/missed-events")
+		t.CannotTest("even the plainest replay is wrong; see resume/missed-events")
 	}
 }
 

@@ -20,12 +20,15 @@ import (
 func crossedCases() (cases []conformance.Case) {
 	for _, k := range crossed.Kinds {
 		title := "a value that looks like " + k.Looks + " arrives unchanged: live, at a second subscriber and in a replay"
-		cases = append(cases, crossed.Case(check.NewCase("crossed/"+k.ID, title, judge.LawData, func(t *check.T) {
+		c := check.NewCase("crossed/"+k.ID, title, judge.LawData, func(t *check.T) {
 			t.Policy.Everything, t.When = true, k.When()
 			fields := deliveredFields(t)
 			sendValues(t, k.Texts, fields)
 			resumeFromValue(t, k, fields)
-		}, feed.HasPublish)))
+		}, feed.HasPublish)
+		// It meets the defects that simpler cases show, and a baseline that lists those must not need a new entry for it.
+		c.Monitored = true
+		cases = append(cases, c)
 	}
 	return cases
 }
@@ -65,7 +68,9 @@ func sendValues(t *check.T, values []string, fields []probe.PublishedField) {
 		// Whether the right events are replayed is for other cases. What is replayed has to be what was published.
 		if replaysValues(t) {
 			s := t.Resume(at)
-			s.Reaches(t.Last, t.Timing().Quiet+t.Known.Delay)
+			if !s.Reaches(t.Last, t.Timing().Quiet+t.Known.Delay) && !s.Ended() {
+				s.Sync() // only a later event shows that the replay is over
+			}
 			s.Close()
 			t.Resumes = false
 		}

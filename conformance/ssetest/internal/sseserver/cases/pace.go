@@ -41,6 +41,6 @@ func requirePrompt(s *feed.Reader, p pace) {
 	case p.held != "":
 		s.Feed.Inconclusive("%s. %s", p.held, judge.BufferingAdvice)
 	case !p.prompt:
-		s.Feed.Unsupported("the stream does not show whether events are held back (%d arrived): ask for a longer one, or set http.publish in a profile", len(s.Events))
+		s.Feed.CannotTest("the stream does not show whether events are held back (%d arrived): ask for a longer one, or set http.publish in a profile", len(s.Events))
 	}
 }

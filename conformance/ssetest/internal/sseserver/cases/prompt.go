@@ -85,7 +85,7 @@ func eventsArrive(t *check.T) {
 func largeEventsArrive(t *check.T) {
 	s := t.Request("stream", "", "identity")
 	if !getsLoneEvent(s) {
-		t.Unsupported("a small event does not arrive by itself either")
+		t.CannotTest("a small event does not arrive by itself either")
 	}
 	arrived, most := 0, len(t.Padding("l", 90_000))
 	if most <= feed.Large {

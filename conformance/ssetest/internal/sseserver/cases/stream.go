@@ -19,7 +19,7 @@ import (
 func streamCases() []conformance.Case {
 	return []conformance.Case{
 		check.NewCase("stream/status", "a stream is answered with status 200", judge.LawStatus, func(t *check.T) {
-			status := head(t).Resp.Status
+			status := answer(t).Resp.Status
 			if r := t.HTTP().Stream; status != http.StatusOK && r.Given() && r.Method != http.MethodGet {
 				t.Chose(judge.LawStatus, "EventSource sends only GET; other clients take any successful status", fmt.Sprint(status))
 				return
@@ -29,7 +29,7 @@ func streamCases() []conformance.Case {
 			}
 		}),
 		check.NewCase("stream/media-type", "the media type is text/event-stream", judge.LawType, func(t *check.T) {
-			head(t)
+			answer(t)
 			requireChecked(t, judge.LawType)
 		}),
 		check.NewCase("stream/utf-8", "the stream is valid UTF-8", judge.LawUTF8, func(t *check.T) {
@@ -53,13 +53,26 @@ func requireChecked(t *check.T, law string) {
 	}
 }
 
-// head returns a stream whose response has begun.
-func head(t *check.T) *feed.Reader {
+// answer is head for a case that needs no event.
+func answer(t *check.T) *feed.Reader {
 	s := t.Request("stream", "", "identity")
+	if t.Known.HeadAtOnce && s.Until(t.Timing().Quiet, s.Answered) && s.Streams() {
+		return s
+	}
+	return begun(t, s)
+}
+
+// head returns a stream whose response has begun.
+func head(t *check.T) *feed.Reader { return begun(t, t.Request("stream", "", "identity")) }
+
+func begun(t *check.T, s *feed.Reader) *feed.Reader {
 	if t.CanPublish() && !s.Sync() {
 		t.Push()
 	}
 	s.Until(t.EventWait(), func() bool { return s.Typed() || s.HasEvent() })
+	if !s.Answered() {
+		s.MissedNext()
+	}
 	probe.RequireStream(s)
 	return s
 }
@@ -77,7 +90,7 @@ func sample(t *check.T) *feed.Reader {
 		s.Until(t.Profile().Timing().Reply+t.Known.Delay, func() bool { return len(s.Events) > 5000 })
 		if t.Known.Sign == feed.OwnEvent && !s.Until(t.PauseLeft(), s.HasEvent) && !s.Ended() {
 			t.Outage().Begin(s.Asked)
-			s.Overdue("data")
+			s.MissedNext()
 			t.OutOfTime("the stream has brought no event")
 		}
 	}

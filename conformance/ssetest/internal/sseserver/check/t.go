@@ -72,12 +72,22 @@ func play(run func(*T), isControl bool) func(context.Context, *conformance.T) {
 				}
 			})
 		}
-		monitor.Finally(runner, func() { monitor.Finally(runner, func() { run(t) }, t.reportHalt) }, func() {
+		review := func() {
 			t.reportMonitored()
 			t.noteUnexplained()
 			t.requireWorkingServer()
-		})
+		}
+		then(runner, func() { run(t) }, []func(){t.reportHalt, t.verifyLeftOpen, review, t.ReportOverdue})
 	}
+}
+
+// then calls first, and then each of the steps, however the one before it has ended.
+func then(runner *conformance.T, first func(), steps []func()) {
+	if len(steps) == 0 {
+		first()
+		return
+	}
+	monitor.Finally(runner, first, func() { then(runner, steps[0], steps[1:]) })
 }
 
 // reportHalt takes up a case that its feed has ended.

@@ -41,6 +41,7 @@ type Feed struct {
 	Resumes bool // a stream was asked for with Last-Event-ID
 	Behind  int  // events, before the newest such stream
 
+	overdue    overdue
 	source     source       // nil: the feed makes its own events
 	concurrent map[int]int  // for events that were in flight together, the first of them
 	idLengths  map[int]bool // of the events that streams have brought

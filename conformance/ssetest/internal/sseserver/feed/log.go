@@ -193,12 +193,19 @@ func (w Witnessed) Counts() bool {
 	return ok
 }
 
-// MissedByWitness reports whether the id of an event shows that it came while no witness was open.
+// MissedByWitness reports whether the id of an event shows that it came while no witness was open, or that the witness has skipped it.
 func (w Witnessed) MissedByWitness(e *wire.Event) bool {
-	if !w.ByID || w.IDs[e.LastID] > 0 || !w.Counts() {
+	if !w.ByID || w.IDs[e.LastID] > 0 {
 		return false
 	}
 	prefix, counter, ok := SplitCounter(e.LastID)
+	before, after := w.IDs[prefix+strconv.Itoa(counter-1)], w.IDs[prefix+strconv.Itoa(counter+1)]
+	if ok && before > 0 && after == before+1 {
+		return true
+	}
+	if !w.Counts() {
+		return false
+	}
 	ownPrefix, firstOwn, _ := SplitCounter(w.Entry(w.First).LastID)
 	return ok && prefix == ownPrefix && counter < firstOwn
 }

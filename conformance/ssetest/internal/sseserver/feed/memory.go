@@ -19,7 +19,7 @@ type Memory struct {
 
 	Published, PublishedAtRestart atomic.Int64
 
-	outage Outage
+	outage   Outage
 	perEvent atomic.Int64 // nanoseconds, in the latest long burst
 }
 

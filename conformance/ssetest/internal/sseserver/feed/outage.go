@@ -36,6 +36,9 @@ func (o *Outage) End() {
 	o.lastEvent.Store(new(time.Now()))
 }
 
+// HasSeenEvent reports whether the server has worked at any time since the probe has found its sign.
+func (o *Outage) HasSeenEvent() bool { return o.lastEvent.Load() != nil }
+
 // Lasted returns for how long the outage has gone on, if there is one.
 func (o *Outage) Lasted() (d time.Duration, ongoing bool) {
 	if since := o.since.Load(); since != nil {

@@ -160,6 +160,9 @@ func (s *Reader) Until(within time.Duration, done func() bool) bool {
 		}
 		for ; s.Next < len(s.Events); s.Next++ {
 			s.noteSharedID(s.Next)
+			if s.Feed.Known.Sign == AnyEvent {
+				s.Feed.Outage().End()
+			}
 			if s.take(s.Events[s.Next]) {
 				deadline, more = time.Now().Add(within), true
 				if s.Newest > s.Published {
@@ -168,7 +171,7 @@ func (s *Reader) Until(within time.Duration, done func() bool) bool {
 			}
 		}
 		if s.Busy() && !done() && time.Until(deadline) > within/2 {
-			s.Close()
+			s.Stream.Close()
 			time.Sleep(within / 4)
 			s.dial(s.Name)
 			more = true
@@ -229,7 +232,11 @@ func (s *Reader) take(e *wire.Event) (newer bool) {
 
 // Reaches waits for event n or a later one.
 func (s *Reader) Reaches(n int, within time.Duration) bool {
-	return s.Until(within, func() bool { return s.Newest >= n })
+	reached := s.Until(within, func() bool { return s.Newest >= n })
+	if !reached {
+		s.gaveUpOn(n, within)
+	}
+	return reached
 }
 
 // Sync publishes markers until one arrives. Nothing else shows that a subscription is in place, or that an earlier event is
@@ -251,6 +258,7 @@ func (s *Reader) Sync() bool {
 		}
 		s.noteWait(began)
 	}
+	s.missed(first, false)
 	return false
 }
 

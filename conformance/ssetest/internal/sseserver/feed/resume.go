@@ -19,7 +19,7 @@ func (f *Feed) IDsMislead() bool {
 // RequireComparableIDs ends the case if [Feed.IDsMislead] holds.
 func (f *Feed) RequireComparableIDs() {
 	if f.IDsMislead() {
-		f.Unsupported("the ids grew longer during the case, which session/longer-id has shown to break a replay")
+		f.CannotTest("the ids grew longer during the case, which session/longer-id has shown to break a replay")
 	}
 }
 

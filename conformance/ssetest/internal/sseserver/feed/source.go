@@ -1,9 +1,9 @@
 package feed
 
 import (
-	"net/http"
 	"context"
 	"fmt"
+	"net/http"
 	"strings"
 	"sync"
 	"time"
@@ -29,7 +29,7 @@ type Outcome struct {
 	Accepted   bool
 	Overdue    bool   // the answer has not ended
 	Unanswered bool   // nor has it begun
-	Throttled bool // it has the status 429
+	Throttled  bool   // it has the status 429
 	Answer     string // in words
 }
 
@@ -56,6 +56,9 @@ func (r *requestSource) publish(text string) {
 		if !accepted {
 			r.feed.Outage().Begin(began)
 		}
+		if st := r.feed.Session.T.Unanswered; !accepted && st != nil {
+			r.feed.leftUnanswered(st)
+		}
 	}()
 	r.feed.Session.PublishText(text)
 	accepted = true
@@ -63,12 +66,14 @@ func (r *requestSource) publish(text string) {
 
 func (r *requestSource) offer(text string, fields ...string) Outcome {
 	st := r.feed.Session.Offer(text, fields...)
-	st.Close()
+	if !r.feed.leftUnanswered(st) {
+		st.Close()
+	}
 	overdue := st.Resp.End == wire.BodyOpen
 	return Outcome{
-Accepted: r.feed.HTTP().Publish.Worked(st.Resp.Status), Overdue: overdue, Unanswered: overdue && st.Resp.Status == 0, Answer: st.Answer(),
-Throttled: st.Resp.Status == http.StatusTooManyRequests,
-}
+		Accepted: r.feed.HTTP().Publish.Worked(st.Resp.Status), Overdue: overdue, Unanswered: overdue && st.Resp.Status == 0, Answer: st.Answer(),
+		Throttled: st.Resp.Status == http.StatusTooManyRequests,
+	}
 }
 
 func (r *requestSource) offerTogether(texts []string, meanwhile func()) (accepted []bool) {

@@ -9,7 +9,7 @@ import (
 // Traits is what the probe tells the cases.
 type Traits struct {
 	HTTP2 bool
-	Sign Sign
+	Sign  Sign
 	Bare  bool          // an event's data is the published text and nothing else
 	Delay time.Duration // from publishing to arrival; without publishing, until the first event
 	Depth int           // how many missed events are promised or were seen to be replayed

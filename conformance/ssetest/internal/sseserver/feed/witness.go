@@ -19,9 +19,9 @@ type Witness struct {
 	// Silenced says that the case has ended because the witness got no more events, while a new stream did.
 	Silenced bool
 
-	feed *Feed
+	feed      *Feed
 	published []string // the texts, if Assay publishes
-	next int // the first event of its stream that it has not looked at
+	next      int      // the first event of its stream that it has not looked at
 }
 
 // MaxWitnessed is how many events of one stream are compared with a record.
@@ -139,7 +139,7 @@ func (w *Witness) explainSilence() {
 	f.Outage().Begin(w.lastEventAt())
 	if w.Stream.Ended() {
 		w.RequireAlive()
-		f.Unsupported("the server has ended the stream of the witness, as it may: %s", w.Stream.Resp.State())
+		f.CannotTest("the server has ended the stream of the witness, as it may: %s", w.Stream.Resp.State())
 	}
 	if f.CanPublish() {
 		w.explainMissingPublication()
@@ -165,9 +165,10 @@ func (w *Witness) explainSilence() {
 		}
 		switch repeats := slices.ContainsFunc(w.Stream.Events[heard:], w.IsOfFeed); {
 		case served && w.Notices(w.Stream).Sure != nil:
-			f.Unsupported("the server has sent the witness a notice, and then no new event")
+			f.CannotTest("the server has sent the witness a notice, and then no new event")
 		case served && !repeats:
 			w.Silenced = true
+			w.Stream.missed(f.Last+1, false)
 			f.Case().Inconclusive("the witness gets no more events, while a new stream does")
 		case served && !w.ByID:
 			f.Unsupported("the events have no ids, and their values repeat")
@@ -175,7 +176,7 @@ func (w *Witness) explainSilence() {
 	}
 	w.RequireAlive()
 	if w.Stream.Ended() {
-		f.Unsupported("the server has ended the stream of the witness, as it may: %s", w.Stream.Resp.State())
+		f.CannotTest("the server has ended the stream of the witness, as it may: %s", w.Stream.Resp.State())
 	}
 	f.OutOfTime("the feed has brought no new event for %v", time.Since(w.lastEventAt()).Round(time.Second))
 }
@@ -192,7 +193,7 @@ func (w *Witness) lastEventAt() time.Time {
 func (w *Witness) explainMissingPublication() {
 	for _, word := range w.published {
 		if !slices.ContainsFunc(w.Stream.Events, func(e *wire.Event) bool { return slices.Contains(WitnessWords(e), word) }) {
-			w.Stream.Overdue(word)
+			w.feed.overdue.request, w.feed.overdue.word = w.Stream.Stream, word
 			w.feed.Inconclusive("a published event has not reached the witness")
 		}
 	}

@@ -2,6 +2,7 @@ package judge
 
 import (
 	"slices"
+
 	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/feed"
 )

@@ -14,7 +14,7 @@ import (
 // Symptoms of a server that stands still as a whole.
 var (
 	PublishUnanswered = Loses(conformance.SymptomMissing, "answer to publish", "Stops answering requests to publish")
-	StopsDelivering = Loses(conformance.SymptomMissing, "all events for good", "Stops sending events, and still accepts what is published")
+	StopsDelivering   = Loses(conformance.SymptomMissing, "all events for good", "Stops sending events, and still accepts what is published")
 	NewStreamsSilent  = Loses(conformance.SymptomMissing, "all events", "Sends no events to new streams")
 )
 

@@ -1,9 +1,9 @@
 package judge
 
 import (
-	"reflect"
-	"maps"
 	"encoding/json"
+	"maps"
+	"reflect"
 	"slices"
 	"strings"
 

@@ -69,7 +69,9 @@ func look(w *wire.T, within time.Duration) (c feed.Condition, seen string) {
 
 // Conclude has the last health check of a run look for an event, since the server may have stopped where no case has waited for one.
 func Conclude(_ context.Context, t *conformance.T) (remains string) {
-	if server := feed.ServerOf(wire.NewT(t)); server.Known.Sign == feed.OwnEvent || server.Known.Sign == feed.PublishedEvent {
+	server := feed.ServerOf(wire.NewT(t))
+	// Where events are rare or costly, as the answers of an LLM are, one since the probe is enough.
+	if server.Known.Sign != feed.AnyEvent || !server.Outage().HasSeenEvent() {
 		feed.Kept[health](t.Context()).ending.Store(true)
 		server.Outage().Begin(time.Now())
 	}

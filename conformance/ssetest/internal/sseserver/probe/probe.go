@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/feed"
@@ -103,6 +104,7 @@ func probeOver(w *wire.T) conformance.Capabilities {
 	case !live:
 		caps.Absent[feed.HasEvents], caps.Silent = "no event arrived", "no event arrived; "+howToPublish
 		caps.Absent[feed.HasWitness] = caps.Absent[feed.HasEvents]
+		caps.Untried = append(caps.Untried, feed.HasEvents, feed.HasWitness)
 		if f.CanPublish() {
 			caps.Silent = "no published event arrived; check that http.publish in the profile causes an event on this stream"
 		}
@@ -117,6 +119,9 @@ func probeOver(w *wire.T) conformance.Capabilities {
 		if f.CanPublish() {
 			f.Known.Sign = feed.PublishedEvent
 		}
+	}
+	if s, _ := f.Overdue(); s != nil && live {
+		casecontext.PaceOf(f.Context()).Unanswered() // the stream may have stood still, and the feature be there
 	}
 	holdToPromises(f, &caps)
 	f.Known.Shown = watch.Headlines()

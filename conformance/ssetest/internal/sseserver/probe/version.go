@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/feed"
 )
@@ -37,6 +38,9 @@ func Run(_ context.Context, t *conformance.T) conformance.Capabilities {
 		}
 	}
 	t.Adopt(a.CaseResult, a.Findings...)
+	if a.Verdict == conformance.Pass && a.Unanswered {
+		casecontext.PaceOf(t.Context()).Unanswered()
+	}
 	if a.Verdict != conformance.Pass {
 		if version == "2" && !a.answered {
 			a.Reason += "; http.version is 2: does the server speak HTTP/2, by ALPN or by h2c with prior knowledge?"

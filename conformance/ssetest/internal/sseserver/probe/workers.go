@@ -2,6 +2,8 @@ package probe
 
 import (
 	"fmt"
+	"net/http"
+	"slices"
 	"time"
 
 	"github.com/assay/assay/conformance"
@@ -50,10 +52,17 @@ func FindSplit(f *feed.Feed, rounds int) string {
 		var tallies []feed.Tally
 		for _, s := range streams {
 			s.Reaches(f.Last, max(f.Timing().Quiet/10, time.Until(arrived)))
-			s.Close()
 			tallies = append(tallies, s.Tally)
 		}
-		if seen := judge.Split(tallies); seen != "" {
+		seen := judge.Split(tallies)
+		// A stream that has stood still says nothing about its worker.
+		if i := slices.IndexFunc(streams, func(s *feed.Reader) bool { return s.Newest < f.Last && s.Resp.Status == http.StatusOK }); seen == "" && i >= 0 {
+			streams[i].Sync()
+		}
+		for _, s := range streams {
+			s.Close()
+		}
+		if seen != "" {
 			return seen
 		}
 	}

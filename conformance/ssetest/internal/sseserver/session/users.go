@@ -16,6 +16,7 @@ func twoUsers(first *session) {
 	second := newSession(check.New(first.AsOther()))
 	second.Unmonitored, second.Trace = true, first.Trace
 	first.Trace.Users = append(first.Trace.Users, second.Session)
+	defer second.ReportOverdue()
 	users := []*session{first, second}
 	each := func(do func(t, other *session, name string)) {
 		for i, t := range users {
@@ -62,8 +63,8 @@ func (t *session) expectOwnEvents(s *feed.Reader, other *session, where string) 
 		user.burst(1)
 	}
 	t.AddStep(repro.FeedRead, s.Name, 0)
-	s.Reaches(t.Last, t.Timing().Quiet+t.Known.Delay)
-	if s.Query.After == "" && !s.Sync() && !s.Ended() {
+	reached, isNew := s.Reaches(t.Last, t.Timing().Quiet+t.Known.Delay), s.Query.After == ""
+	if (isNew || !reached && !s.Ended()) && !s.Sync() && isNew && !s.Ended() {
 		t.OutOfTime("a user's own event did not arrive in time: %s", s)
 	}
 	for _, e := range s.Events {

@@ -13,6 +13,13 @@ func (w *witness) isBundled(s *feed.Reader, n int) bool {
 	return w.HasOwnData(n) && judge.HeldInAnother(w.Log, s.Events, n)
 }
 
+// judgeBundles reports whether two resumed streams have got all their missed events in one. Only for the later of them may an older id still
+// be in the buffer, which shows that the server has an event that it has left out.
+func (w *witness) judgeBundles(far, near, plain *feed.Reader) bool {
+	complete := w.judgeBundle(far, plain)
+	return w.judgeBundle(near, plain) && complete
+}
+
 // judgeBundle reports whether a resumed stream has got all its missed events inside another. It ends the case if that event lacks one which
 // the server still has. What a new stream gets too is a snapshot.
 func (w *witness) judgeBundle(resumed, plain *feed.Reader) (complete bool) {

@@ -35,7 +35,7 @@ func Cases() []conformance.Case {
 			case id == "same-events":
 				dividedFeed(t)
 			default:
-				t.Unsupported("a second stream takes events from the first; see witness/same-events")
+				t.CannotTest("a second stream takes events from the first; see witness/same-events")
 			}
 		}, append([]string{feed.HasWitness}, needs...)...)
 		c.Waits = witnessWaits

@@ -140,7 +140,7 @@ func evictedFromFeed(t *check.T) {
 	t.Unmonitored = true
 	w := watchReplays(t, 0)
 	if w.hasHoles {
-		t.Unsupported("replays leave out events that the buffer has room for, so its end cannot be found; see witness/long-replay")
+		t.CannotTest("replays leave out events that the buffer has room for, so its end cannot be found; see witness/long-replay")
 	}
 	w.Await(min(4, max(2, t.EventsWithin(t.Timing().Reply))))
 	marks := w.marks()
@@ -173,7 +173,7 @@ func evictedFromFeed(t *check.T) {
 func (w *witness) marksOfNewRecord() []mark {
 	w.judgeReplay(w.Resume(w.Behind(fewMissed)))
 	if len(w.marks()) == 0 {
-		w.t.Unsupported("no event was replayed")
+		w.t.CannotTest("no event was replayed")
 	}
 	return w.marks()
 }

@@ -35,7 +35,7 @@ func (w *witness) follow(s *feed.Reader) (live bool) {
 	}
 	// A replay may be slow, and a stream that is served by another process may get events of its own.
 	if last := s.LastEventAt(); time.Since(last) < t.Timing().Reply && s.HasEvent() && !w.IsForeign(s.Events[len(s.Events)-1]) {
-		t.Unsupported("stream %s gets other events than the witness, as when each of several workers has a feed of its own", s.Name)
+		t.CannotTest("stream %s gets other events than the witness, as when each of several workers has a feed of its own", s.Name)
 	}
 	return false
 }
@@ -79,17 +79,21 @@ func (w *witness) requireLive(s *feed.Reader) bool {
 	switch {
 	case live || s.Ended() || s.Resp.Status >= 300 || w.Notices(s).Sure != nil:
 	case !s.Answered() && s.Query.After == "":
-		w.t.Unsupported("the server leaves a further stream unanswered, as it may at its limit")
+		w.t.CannotTest("the server leaves a further stream unanswered, as it may at its limit")
 	default:
 		w.t.ReportSilence(s)
 	}
 	return live
 }
 
-// judgeLive ends the case unless the readers have got what the witness has. It returns how many events they were owed.
-func (w *witness) judgeLive(conditions []triage.Condition, readers ...*feed.Reader) (owed int) {
+// judgeLive ends the case unless the readers have got what the witness has. It returns how many events they were owed. explain, if not
+// nil, finds the conditions of a failure.
+func (w *witness) judgeLive(explain func() []triage.Condition, readers ...*feed.Reader) (owed int) {
 	t := w.t
 	t.Step()
+	if explain == nil {
+		explain = func() []triage.Condition { return nil }
+	}
 	follow := func() (differs bool) {
 		for _, s := range readers {
 			w.requireLive(s)
@@ -110,14 +114,14 @@ func (w *witness) judgeLive(conditions []triage.Condition, readers ...*feed.Read
 		want, got := s.Compare()
 		owed += len(want)
 		if lost := feed.Lacking(want, got); !slices.Equal(want, got) && (lost == nil || !w.mayBeTold(s, lost[0])) {
-			w.reportLive(s, conditions, want, got)
+			w.reportLive(s, explain(), want, got)
 		}
 	}
 	if e := w.skipped(readers); e != nil {
 		w.requireLossless()
 		w.losesLive = true
 		w.t.ReportOn(readers[0], readers[0].Newest, conformance.Break{
-			Law: judge.LawDelivery, Reason: judge.InOrder, Symptom: placed(eventdiff.Lost(), conditions),
+			Law: judge.LawDelivery, Reason: judge.InOrder, Symptom: placed(eventdiff.Lost(), explain()),
 			Expected: fmt.Sprintf("the event with the id %q, which %d other streams have got", e.LastID, len(readers)), Seen: "later events, on the oldest stream",
 		})
 	}
@@ -181,7 +185,7 @@ func sameEvents(t *check.T) {
 	for range rounds(t, 1) {
 		w.Await(events)
 		if w.judgeLive(nil, readers...) < judge.LeastCompared {
-			t.Unsupported("too few events could be compared: the server has ended the streams, or the values repeat")
+			t.CannotTest("too few events could be compared: the server has ended the streams, or the values repeat")
 		}
 	}
 }
@@ -196,11 +200,12 @@ func othersLeave(t *check.T) {
 	first := w.join("older")
 	w.Await(2)
 	if w.losesLive {
-		t.Unsupported("readers lose events even if nobody leaves; see witness/same-events")
+		t.CannotTest("readers lose events even if nobody leaves; see witness/same-events")
 	}
-	control := triage.Undecided
-	if w.judgeLive(nil, first...) > 0 {
-		control = triage.Passes
+	w.judgeLive(nil, first...)
+	// A loss by count or chance shows only among as many events as the case has had.
+	explain := func() []triage.Condition {
+		return triage.Beside(triage.Of(t.Case().Try(check.RunControl(sameEvents))), "after another subscriber has disconnected")
 	}
 	for round := range rounds(t, usual) {
 		joined := w.join("leaves", "younger")
@@ -212,7 +217,7 @@ func othersLeave(t *check.T) {
 		}
 		joined[0].Close()
 		w.Await(3) // a server notices a closed stream only at its second write
-		w.judgeLive(triage.Beside(control, "after another subscriber has disconnected"), first[0], joined[1])
+		w.judgeLive(explain, first[0], joined[1])
 		joined[1].Close()
 	}
 }
@@ -226,7 +231,7 @@ func stalledReader(t *check.T) {
 	events := t.Afford(feed.FillsBuffers/size, most, 1)
 	w := watch(t)
 	if w.losesLive {
-		t.Unsupported("readers lose events even if they do not stop; see witness/same-events")
+		t.CannotTest("readers lose events even if they do not stop; see witness/same-events")
 	}
 	s := w.join("stalled")[0]
 	s.Hold()

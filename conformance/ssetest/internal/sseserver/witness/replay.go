@@ -27,7 +27,7 @@ func (w *witness) accountsFor(s *feed.Reader, n int) bool {
 		return true
 	}
 	if judge.HasStandIn(w.Witnessed, s.Record(), n) {
-		w.t.Unsupported("stream %s has other ids and data than the witness where it lacks an event, so the two cannot be compared", s.Name)
+		w.t.CannotTest("stream %s has other ids and data than the witness where it lacks an event, so the two cannot be compared", s.Name)
 	}
 	return false
 }
@@ -35,7 +35,7 @@ func (w *witness) accountsFor(s *feed.Reader, n int) bool {
 // A replayTrait is what the plainest resume has shown of a feed.
 type replayTrait struct {
 	lacking     string // what a resume gets in place of a replay; empty if there is one
-	bundles bool // that is one event which holds the missed ones
+	bundles     bool   // that is one event which holds the missed ones
 	faulty      bool
 	getsHistory bool // a new stream begins with earlier events
 	changesData bool // of the events that it replays
@@ -171,7 +171,7 @@ func missedEvents(t *check.T) {
 		w.requireLive(near)
 		w.requireLive(plain)
 		trait.lacking, trait.getsHistory = w.inPlaceOfReplay(far, near, plain), plain.Oldest() <= plain.Published
-		if trait.lacking != "" && w.judgeBundle(far, plain) {
+		if trait.lacking != "" && w.judgeBundles(far, near, plain) {
 			trait.lacking, trait.bundles = "a resume gets the missed events in one event", true
 		}
 		if trait.lacking != "" && !trait.bundles && t.HTTP().Ring > severalMissed*stride {
@@ -280,7 +280,7 @@ func watchReplays(t *check.T, events int) *witness {
 		stopWithoutReplay(t, trait)
 	case trait.faulty:
 		t.RequireAlive()
-		t.Unsupported("even the plainest replay is wrong or undecided; see witness/missed-events")
+		t.CannotTest("even the plainest replay is wrong or undecided; see witness/missed-events")
 	}
 	return watch(t)
 }
@@ -388,7 +388,7 @@ func duringAReplay(t *check.T) {
 	usual := t.Afford(missed+2*perRound, missed+8*perRound, 8) / perRound
 	w := watchReplays(t, 0)
 	if w.losesLive {
-		t.Unsupported("even streams that were not resumed lose events; see witness/same-events")
+		t.CannotTest("even streams that were not resumed lose events; see witness/same-events")
 	}
 	crowd := 12
 	if limit := t.HTTP().Subscribers; limit > 0 || !t.MayExhaust() {
@@ -420,7 +420,7 @@ func duringAReplay(t *check.T) {
 		t.Streams = nil
 	}
 	if judged == 0 {
-		t.Unsupported("the server has refused or ended the resumed streams")
+		t.CannotTest("the server has refused or ended the resumed streams")
 	}
 }
 
