@@ -1,0 +1,189 @@
+package sseserver
+
+import (
+	"bufio"
+	"bytes"
+	"fmt"
+	"io"
+	"iter"
+	"math/rand/v2"
+	"net/http"
+	"net/http/httputil"
+	"path"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/sabotage"
+	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/ssetest/internal/simulation"
+	"github.com/assay/assay/conformance/ssetest/internal/sseserver/basic"
+	"github.com/assay/assay/conformance/ssetest/internal/sseserver/feed"
+	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/spec/testtier"
+)
+
+// responses is the [sabotage.Protocol] of a server whose streams are chunked, and whose connections carry one request. Each block of a
+// stream becomes a chunk of its own.
+func responses(r *bufio.Reader) iter.Seq[sabotage.Unit] {
+	return func(yield func(sabotage.Unit) bool) {
+		head, err := readThrough(r, "\r\n\r\n")
+		if err != nil {
+			return
+		}
+		if !bytes.Contains(head, []byte("Transfer-Encoding: chunked")) {
+			// The answer to a request to publish says nothing of what a stream gets, and so may go on among noise.
+			body, _ := io.ReadAll(r)
+			yield(sabotage.Unit{Bytes: append(head, body...), Role: sabotage.Greeting})
+			return
+		}
+		if !yield(sabotage.Unit{Bytes: head, Role: sabotage.Greeting, Noise: chunk([]byte(": noise\n\n"))}) {
+			return
+		}
+		// Nobody can tell the loss of a stream's first event from a subscription that has begun later.
+		role := sabotage.Answer
+		for body := bufio.NewReader(httputil.NewChunkedReader(r)); ; {
+			block, err := readThrough(body, "\n\n")
+			unit := sabotage.Unit{Bytes: chunk(block), Role: sabotage.Filler}
+			switch {
+			case err == io.EOF:
+				yield(sabotage.Unit{Bytes: chunk(nil), Role: sabotage.Answer})
+				return
+			case err != nil:
+				return
+			case bytes.HasPrefix(block, []byte("id:")):
+				unit.Role, role = role, sabotage.Message
+			case bytes.Contains(block, []byte("data:")):
+				unit.Role = sabotage.Answer
+			}
+			if !yield(unit) {
+				return
+			}
+		}
+	}
+}
+
+func readThrough(r *bufio.Reader, end string) (read []byte, err error) {
+	for err == nil && !bytes.HasSuffix(read, []byte(end)) {
+		var line []byte
+		line, err = r.ReadBytes('\n')
+		read = append(read, line...)
+	}
+	return read, err
+}
+
+func chunk(p []byte) []byte { return fmt.Appendf(nil, "%x\r\n%s\r\n", len(p), p) }
+
+// A soundServer starts a server that obeys every law, and returns its address and its profile.
+type soundServer func(t *testing.T) (string, wire.HTTP)
+
+func serveUntilTheEnd(t *testing.T, h http.Handler) (address string) {
+	address, stop, err := Serve(virtual.TargetContext(t), h)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(stop)
+	return address
+}
+
+func takesEvents(t *testing.T) (string, wire.HTTP) {
+	ref, err := reference(virtual.TargetContext(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(ref.Stop)
+	return ref.Address, conformance.SectionOf[wire.Section](ref.Profile).HTTP
+}
+
+func makesEvents(t *testing.T) (string, wire.HTTP) {
+	f, stop := &ticker{}, make(chan struct{})
+	f.restart()
+	go f.run(stop)
+	t.Cleanup(func() { close(stop) })
+	return serveUntilTheEnd(t, f), wire.HTTP{}
+}
+
+// sabotaged plays a suite on a new server behind a saboteur.
+func sabotaged(t *testing.T, start soundServer, f sabotage.Fault, suite *conformance.Suite, cfg conformance.Config) (run *sabotage.Run, units int) {
+	s := sabotage.New(f)
+	address, p := start(t)
+	cfg.Target, cfg.Profile.Sections = suitetest.Target(t, "http://"+s.Relay(t, address, responses)), []conformance.Section{wire.Section{HTTP: p}}
+	return s.Run(t, suite, cfg), s.Units()
+}
+
+// lightCases returns some cases that apply to a server, and neither move megabytes nor publish a thousand events.
+func lightCases(r *rand.Rand, suite *conformance.Suite, publishes bool) []string {
+	heavy := []string{"buffer-size", "churn", "longer-id", "keep-alive", "stalled-reader", "no-silent-gap", "growth", "sessions", "recoveries"}
+	return simulation.Some(r, 3, slices.DeleteFunc(slices.Clone(suite.Cases), func(c conformance.Case) bool {
+		group := path.Base(path.Dir(c.ID))
+		if slices.Contains(heavy, path.Base(c.ID)) || slices.Contains([]string{"stall", "leak", "llm", "once"}, group) {
+			return true
+		}
+		if publishes {
+			return slices.Contains(c.Needs.Options, feed.HasWitness)
+		}
+		return slices.Contains(c.Needs.Options, feed.HasPublish) || path.Base(c.ID) == "workers"
+	}))
+}
+
+// sabotageOnce plays some cases calmly and then with a fault, and holds the second run to the rules.
+func sabotageOnce(t *testing.T, r *rand.Rand, kind sabotage.Kind, suite *conformance.Suite, cfg conformance.Config, publishes bool) {
+	start := soundServer(makesEvents)
+	if publishes {
+		start = takesEvents
+	}
+	if cfg.Accept = r.IntN(3) == 0; cfg.Accept {
+		cfg.Baseline = &conformance.Baseline{}
+	}
+	cfg.Selection.Only = lightCases(r, suite, publishes)
+	calm, units := sabotaged(t, start, sabotage.Fault{}, suite, cfg)
+	if calm.Footer.Exit != conformance.ExitHeld && calm.Footer.Counts[conformance.Inconclusive] > 0 {
+		t.Fatalf("without a fault: %+v", calm.Footer)
+	}
+	run, _ := sabotaged(t, start, sabotage.Draw(r, kind, 1, units), suite, cfg)
+	for i, c := range run.Cases {
+		if c.Verdict != conformance.NotRun {
+			t.Log(c.ID, c.Verdict, c.Attempts, c.Reason)
+		}
+		// The fault does begin only after some use.
+		for j := range run.Cases[i].Findings {
+			f := &run.Cases[i].Findings[j]
+			f.Conditional = f.Conditional && f.When != basic.OnceInUse
+		}
+	}
+	// Streams get events for which nobody waits: those of a feed, and markers that others have been sent.
+	if !publishes || kind == sabotage.Drop {
+		run.OnlyAwaited(calm, time.Second)
+	}
+	run.Check(t, calm, calm.Took+90*time.Second)
+}
+
+func TestSabotagedRuns(t *testing.T) {
+	testtier.Slow(t)
+	t.Parallel()
+	for name, c := range map[string]struct {
+		suite     *conformance.Suite
+		cfg       conformance.Config
+		publishes bool
+		seeds     uint64
+	}{
+		"test, publish": {Suite(), conformance.Config{}, true, testtier.Seeds(2, 100)},
+		"test, feed":    {Suite(), conformance.Config{}, false, testtier.Seeds(2, 100)},
+		"fuzz, publish": {Suite().Campaign(), conformance.Config{For: 1, Sessions: 2}, true, testtier.Seeds(1, 30)},
+		"fuzz, feed":    {Suite().Campaign(), conformance.Config{For: 1}, false, testtier.Seeds(1, 30)},
+	} {
+		for i, kind := range sabotage.Kinds() {
+			t.Run(name+" "+string(kind), func(t *testing.T) {
+				t.Parallel()
+				virtual.Simulate(t, c.seeds, func(t *testing.T, r *rand.Rand) {
+					r = rand.New(rand.NewPCG(r.Uint64(), uint64(i)))
+					cfg := c.cfg
+					cfg.Seed = r.Uint64()
+					sabotageOnce(t, r, kind, c.suite, cfg, c.publishes)
+				})
+			})
+		}
+	}
+}
