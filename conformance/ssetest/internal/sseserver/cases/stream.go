@@ -88,7 +88,7 @@ func sample(t *check.T) *feed.Reader {
 	} else {
 		// The window is the same in every repeat, which must see the same part of the stream.
 		s.Until(t.Profile().Timing().Reply+t.Known.Delay, func() bool { return len(s.Events) > 5000 })
-		if t.Known.Sign == feed.OwnEvent && !s.Until(t.PauseLeft(), s.HasEvent) && !s.Ended() {
+		if t.Known.Sign == feed.OwnEvent && !s.Until(t.NextEventWait(), s.HasEvent) && !s.Ended() {
 			t.Outage().Begin(s.Asked)
 			s.MissedNext()
 			t.OutOfTime("the stream has brought no event")
