@@ -16,8 +16,14 @@ type outage struct {
 	final atomic.Pointer[Defect]
 }
 
-// AskAgain has the running health check repeated, so that no case begins yet.
-func (m *Monitor) AskAgain() { m.outage.again.Store(true) }
+// AskAgain has the running health check repeated, so that no case begins yet. If the target turns out to hang, a restart lets the run
+// go on.
+func (m *Monitor) AskAgain() {
+	m.outage.again.Store(true)
+	if m.Restart != nil {
+		m.Doubt()
+	}
+}
 
 // Abandon ends the run for a reason, and blames no case. With a symptom, the target also gets a defect.
 func (m *Monitor) Abandon(reason string, symptom result.Symptom) {
