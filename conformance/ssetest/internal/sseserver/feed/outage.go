@@ -98,7 +98,7 @@ func (f *Feed) Look(within time.Duration) (c Condition, seen string) {
 	works := func() bool { return s.Newest > 0 || s.showsSign(opening) }
 	for wait := reply / 64; f.Context().Err() == nil; wait = min(2*wait, reply/2) {
 		if f.Known.Sign == PublishedEvent {
-			if o := f.Offer("", ""); !o.Accepted && !s.Until(0, works) {
+			if o := f.Offer("", ""); !o.Accepted {
 				return o.condition(), "a request to publish gets " + o.Answer
 			}
 		}
