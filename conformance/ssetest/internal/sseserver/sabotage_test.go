@@ -49,7 +49,7 @@ func responses(r *bufio.Reader) iter.Seq[sabotage.Unit] {
 			unit := sabotage.Unit{Bytes: chunk(block), Role: sabotage.Filler}
 			switch {
 			case err == io.EOF:
-				yield(sabotage.Unit{Bytes: chunk(nil), Role: sabotage.Answer})
+				yield(sabotage.Unit{Bytes: chunk(nil), Role: sabotage.Filler}) // the server ends a stream only when its client has left
 				return
 			case err != nil:
 				return
@@ -156,6 +156,10 @@ func sabotageOnce(t *testing.T, r *rand.Rand, kind sabotage.Kind, suite *conform
 	// Streams get events for which nobody waits: those of a feed, and markers that others have been sent.
 	if !publishes || kind == sabotage.Drop {
 		run.OnlyAwaited(calm, time.Second)
+	}
+	// A generator plays its inputs as trials, after which nobody listens. So it takes a single silence or loss that no input repeats for a pause.
+	if cfg.For > 0 && (kind == sabotage.Drop || kind == sabotage.Freeze) {
+		run.OnlyAwaited(calm, time.Hour)
 	}
 	run.Check(t, calm, calm.Took+90*time.Second)
 }
