@@ -64,7 +64,7 @@ else:
     store = redis.from_url(f"redis://{os.environ['ASSAY_REDIS']}/{1 if KIND == 'redis-table' else 2 + NUMBERS[0]}", decode_responses=True)
 
 if KIND == "redis-stream":
-    serve(KIND, {"replay-buffer": (RedisStream, {"count": 8, "signalsGaps": True, "concurrent": True})})
+    serve(KIND, {"replay-buffer": (RedisStream, {"count": 8, "signalsGaps": True, "concurrent": True, "volume": 1000})})
 else:
-    contract = {"retentionMs": NUMBERS[0], "forgetsAfterMs": NUMBERS[0], "survivesKill": True, "concurrent": True}
+    contract = {"retentionMs": NUMBERS[0], "forgetsAfterMs": NUMBERS[0], "survivesKill": True, "concurrent": True, "volume": 1000}
     serve(KIND, {"dedupe-table": (SQLTable if KIND == "sql-table" else RedisTable, contract)})

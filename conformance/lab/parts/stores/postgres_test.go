@@ -40,7 +40,7 @@ func testSQLTable(t *testing.T, stated, ttl time.Duration) {
 		t.Fatal(err)
 	}
 	partstest.TestDedupeTable(t, func(testing.TB) partstest.DedupeTable { return sqlTable{pool, partstest.Namespace(), ttl} },
-		partstest.DedupeContract{Retention: stated, ForgetsAfter: stated, Releases: true, Concurrent: true})
+		partstest.DedupeContract{Retention: stated, ForgetsAfter: stated, Releases: true, Concurrent: true, Volume: 1000})
 }
 
 func TestSQLTable(t *testing.T) { testSQLTable(t, time.Second, time.Second) }

@@ -38,7 +38,7 @@ func (r redisTable) Claim(scope, id string) (bool, error) {
 func testRedisTable(t *testing.T, stated, ttl time.Duration) {
 	client := redisClient(t)
 	partstest.TestDedupeTable(t, func(testing.TB) partstest.DedupeTable { return redisTable{client, partstest.Namespace(), ttl} },
-		partstest.DedupeContract{Retention: stated, ForgetsAfter: stated, Concurrent: true})
+		partstest.DedupeContract{Retention: stated, ForgetsAfter: stated, Concurrent: true, Volume: 1000})
 }
 
 func TestRedisTable(t *testing.T) { testRedisTable(t, time.Second, time.Second) }
@@ -76,7 +76,7 @@ func (s redisStream) After(id string) (events []partstest.Event, gap bool, err e
 func testRedisStream(t *testing.T, maxLen int64) {
 	client := redisClient(t)
 	partstest.TestReplayBuffer(t, func(testing.TB) partstest.ReplayBuffer { return redisStream{client, partstest.Namespace(), maxLen} },
-		partstest.ReplayContract{Count: 8, SignalsGaps: true, NoticesRestarts: true, Topics: true, Concurrent: true})
+		partstest.ReplayContract{Count: 8, SignalsGaps: true, NoticesRestarts: true, Topics: true, Concurrent: true, Volume: 1000})
 }
 
 func TestRedisStream(t *testing.T) { testRedisStream(t, 8) }
