@@ -32,7 +32,11 @@ func (w *sweep) reliability(shown int) string {
 	if !w.going() {
 		return ""
 	}
-	return fmt.Sprintf("; this schedule showed it again in %d of %d repeats", shown, repeats)
+	text := fmt.Sprintf("; this schedule showed it again in %d of %d repeats", shown, repeats)
+	if shown == 0 {
+		text += ", so it may also come by count or chance, whatever the schedule"
+	}
+	return text
 }
 
 func (w *sweep) showing(outcomes []*play.Outcome, a deliverymodel.Anomaly) []*play.Outcome {
