@@ -23,7 +23,7 @@ func (k Check) allScripts(c Contract) [][]Step {
 		return k.scripts(c)
 	}
 	var smaller [][]Step
-	if 2*c.Volume() < c.FullVolume() {
+	if 4*c.Volume() < c.FullVolume() {
 		smaller = k.scripts(c)
 	}
 	c.volume = 0

@@ -45,10 +45,12 @@ func (c *checkRun) run() {
 	if why := c.check.Inapplicable(c.part.Contract); why != "" {
 		c.untested(why, c.check.WaitsForExpiry(c.part.Contract))
 	}
-	out := c.search(c.sequences())
+	out := c.search(c.part.Contract, c.sequences())
 	if c.check.Concurrent() && !c.explores && out.Failure == nil && out.Undecided == nil && !out.Reached[c.check.Laws[0]] {
 		// On a busy machine threads seldom run at the same time.
-		out = c.search(c.check.Sequences(c.part.Contract, rand.New(rand.NewPCG(2, 2)), math.MaxInt))
+		brief := c.part.Contract
+		brief.StatedVolume = 1 // so that the search ends at the first overlap
+		out = c.search(brief, c.check.Sequences(c.part.Contract, rand.New(rand.NewPCG(2, 2)), math.MaxInt))
 	}
 	if f := out.Failure; f != nil && endsProcess(f) && f.Threads == nil {
 		out.Failure = c.repeat(c.part.Contract, f)
@@ -228,10 +230,10 @@ func (c *checkRun) searchDeadline() time.Time {
 	return deadline
 }
 
-func (c *checkRun) search(sequences iter.Seq[[]parts.Step]) (out parts.Outcome) {
+func (c *checkRun) search(contract parts.Contract, sequences iter.Seq[[]parts.Step]) (out parts.Outcome) {
 	coverage := casecontext.SearchOf(c.t.Context()).Coverage
 	err := c.inProcess(c.searchDeadline(), func(r *remote) {
-		out = c.check.Search(c.part.Contract, sequences, func(steps []parts.Step) parts.Outcome {
+		out = c.check.Search(contract, sequences, func(steps []parts.Step) parts.Outcome {
 			played := r.play(steps)
 			if !c.explores {
 				return played
