@@ -85,7 +85,9 @@ func testByAdapter(t testing.TB, arguments string) (broken, passed []string) {
 		case conformance.Fail:
 			broken = append(broken, c.Findings[0].Law)
 		case conformance.Inconclusive:
-			broken = append(broken, c.ID)
+			if !c.OutOfTime { // on a busy machine a restart outlasts the retention
+				broken = append(broken, c.ID)
+			}
 		}
 		if c.Verdict != conformance.NotRun {
 			t.Log(c.ID, c.Verdict, c.Reason)

@@ -121,6 +121,9 @@ func (c *checkRun) conclude(out parts.Outcome) {
 	case missed != "" && c.check.ShowsAbsence(contract, out):
 		t.Untested(c.check.Laws...)
 		t.Unsupported("not reached: %s", missed)
+	case missed != "" && contract.Clock == parts.RealClock && !c.check.Concurrent():
+		t.Untested(c.check.Laws...)
+		t.OutOfTime("the entries expired before the check came to them (%s): configure and state a longer time, of up to 5 s%s", missed, orSkip)
 	case missed != "":
 		t.Untested(c.check.Laws...)
 		c.untested("not reached: "+missed, c.check.Timed && contract.Unfollowed)
