@@ -93,6 +93,7 @@ func (y echoing) connect(ctx context.Context, e deliverytest.Endpoint, lines <-c
 				select {
 				case line = <-lines:
 				case <-ctx.Done():
+					return
 				}
 			}
 			// A delivery that no byte has preceded would look as if it went around the proxy.
