@@ -172,7 +172,9 @@ func expectDefect(t *testing.T, res *conformance.Result, want string) {
 		other := func(f conformance.Finding) bool {
 			return f.Verdict.Deviation() && string(f.Verdict)+" "+f.Key() != want
 		}
-		if c.Verdict == conformance.Inconclusive || c.Verdict == conformance.Blocked && want == "" || slices.ContainsFunc(c.Findings, other) {
+		// A fault that is a race may silence a stream of any case, and not again in its repeat.
+		undecided := c.Verdict == conformance.Inconclusive && (want == "" || !c.Intermittent || len(c.Findings) > 0)
+		if undecided || c.Verdict == conformance.Blocked && want == "" || slices.ContainsFunc(c.Findings, other) {
 			t.Errorf("%s is %.700s", c.ID, suitetest.Told(c))
 		}
 	}
