@@ -266,7 +266,7 @@ func (t *trial) works() bool {
 }
 
 // mayHaveMetLoss reports whether one lost message, or one connection that stands still, would explain why it does not work.
-func (t *trial) mayHaveMetLoss() bool { return t.conns != nil && t.refusal == "" && !t.works() }
+func (t *trial) mayHaveMetLoss() bool { return t.destination != "" && t.refusal == "" && !t.works() }
 
 // undecided reports whether a first message may still come, or a topic's copy for its other subscriber.
 func (t *trial) undecided() bool {
