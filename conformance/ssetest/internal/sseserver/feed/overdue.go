@@ -69,9 +69,9 @@ func (s *Server) HasSpareStream() bool {
 }
 
 // Close ends the connection. One that lacks an overdue event stays open if the server has room for it, since only that connection can show
-// whether the event is late or lost.
+// whether the event is late or lost. One that has never had an event may be beyond a limit, and would take the next free slot.
 func (s *Reader) Close() {
-	if f := s.Feed; f.overdue.stream != s || !f.overdue.lacksEvent() || !f.HasSpareStream() {
+	if f := s.Feed; f.overdue.stream != s || !f.overdue.lacksEvent() || !f.HasSpareStream() || !s.HasEvent() {
 		s.Stream.Close()
 	}
 }

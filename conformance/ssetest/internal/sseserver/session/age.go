@@ -67,7 +67,7 @@ func basicsAgain(t *session) {
 	t.Resumes = true
 	trials := basic.SuspectAge(t.T)
 	if len(trials) == 0 {
-		t.Unsupported("no plain exchange has held %d or more events ago", basic.LeastAge)
+		t.CannotTest("no plain exchange has held %d or more events ago", basic.LeastAge)
 	}
 	for _, trial := range trials {
 		switch trial.Verdict {
