@@ -31,8 +31,6 @@ func (s *server) Overdue() { s.env.health.Overdue() }
 
 func (s *server) Restart() bool { return s.env.restart != nil && s.env.restart() }
 
-func (s *server) GiveUp(why string) { s.env.health.Stop(why) }
-
 func (s *server) MaskOutput(hide func(string) string) { s.env.maskOutput = hide }
 
 func (s *server) AskAgain() { s.env.health.AskAgain() }

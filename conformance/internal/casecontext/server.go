@@ -24,14 +24,13 @@ type Server interface {
 	Overdue()
 	// Restart brings back a target that has died, and reports whether it has done so. Only a probe may call it.
 	Restart() bool
-	// GiveUp ends the run, for a target that has stopped working in a way which no health check sees.
-	GiveUp(why string)
 	// MaskOutput has the target's output pass through hide too, for secrets that the suite learns as it runs. Only a probe may call it.
 	MaskOutput(hide func(string) string)
 	// AskAgain is for a health check that passes, although the target does not give what the cases need. The check is repeated before
 	// any case begins.
 	AskAgain()
-	// Abandon ends the run on such a target, and blames no case. A symptom with a headline is reported as a defect of the process.
+	// Abandon ends the run on a target that has stopped working without dying, and blames no case. A symptom with a headline is reported
+	// as a defect of the process.
 	Abandon(reason string, symptom result.Symptom)
 }
 

@@ -67,7 +67,7 @@ func (c *checkRun) run() {
 
 func (c *checkRun) giveUpIfHopeless() {
 	if why := c.answers.hopeless(); why != "" {
-		casecontext.ServerOf(c.t.Context()).GiveUp(why)
+		casecontext.ServerOf(c.t.Context()).Abandon(why, conformance.Symptom{})
 	}
 }
 
