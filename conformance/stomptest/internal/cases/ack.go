@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/stomptest/internal/check"
 	"github.com/assay/assay/conformance/stomptest/internal/judge"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
@@ -170,12 +171,13 @@ func comeBack(s *check.T, q string, due ...string) map[string]bool {
 	}
 }
 
-// requireStillServed ends the case if a subscriber gets no further message. The controls show that one message comes back. That a second
-// one stays away is the doing of an ACK only if the subscriber has not stalled.
+// requireStillServed ends the case if a subscriber gets no further message. That a message stays away is the doing of an ACK or a NACK
+// only if the subscriber has not stalled.
 func requireStillServed(s *check.T, subscriber *check.Conn, q string) {
 	subscriber.Deliver(q, "fresh")
-	if subscriber.Watch(wire.HasBody("fresh"), s.Timing().Reply) == nil {
-		s.Inconclusive("the subscriber that takes over gets no new message either, so a settled message cannot be told from one that is held up")
+	if subscriber.Await(wire.HasBody("fresh"), s.Timing().Reply).Frame == nil {
+		casecontext.PaceOf(s.Context()).Unanswered()
+		s.Inconclusive("the subscriber gets no new message either, so a settled message cannot be told from one that is held up")
 	}
 }
 

@@ -133,7 +133,7 @@ func ackSettles(s *check.T) {
 func nackActs(mode string) func(*check.T) {
 	return func(s *check.T) {
 		if effect, seen := nackEffect(s, mode); !seen {
-			s.Unsupported("NACK shows no effect: %s", effect)
+			s.Unsupported("NACK shows no effect on a message: %s", effect)
 		}
 	}
 }

@@ -99,6 +99,10 @@ func nackEffect(s *check.T, mode string) (effect string, seen bool) {
 	if other.Watch(wire.HasBody("m"), s.Timing().Quiet) != nil {
 		return "kept in the queue for another session", true
 	}
+	// That the message stays away says something of NACK only if the connection still gets others. Its own subscription may be full.
+	elsewhere := s.Place()
+	p.Subscribe("elsewhere", elsewhere, "auto")
+	requireStillServed(s, p, elsewhere)
 	if !s.Has(traits.Redelivery) || !s.Has(traits.Queues) {
 		return "it is not redelivered, but neither is a message that gets no answer", false
 	}

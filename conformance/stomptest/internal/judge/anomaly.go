@@ -295,7 +295,8 @@ func (l *Ledger) Judge(a *Arrival, header string) *Anomaly {
 		found.Symptom, found.Class = monitor.CompareBody(string(s.Body), string(a.Body)), WrongBody
 		found.Named, found.Evidence = names(found.Symptom), BodyLine(a.Body)
 		// A line break that was not escaped turns the rest of the headers into the body.
-		if slices.ContainsFunc(s.Headers, func(h codec.Header) bool { return strings.Contains(h.Name+h.Value, "\n") }) && bytes.HasSuffix(a.Body, s.Body) {
+		before, isWhole := bytes.CutSuffix(a.Body, s.Body)
+		if isWhole && bytes.HasSuffix(before, []byte("\n")) && slices.ContainsFunc(s.Headers, func(h codec.Header) bool { return strings.Contains(h.Name+h.Value, "\n") }) {
 			found.Symptom, found.Named = monitor.Unescaped("LF"), true
 		} else {
 			found.Change = change{monitor.Bodies, string(s.Body), string(a.Body)}

@@ -348,3 +348,17 @@ func TestTwoFaultsAreTwoDefects(t *testing.T) {
 		})
 	}
 }
+
+func TestTextBeforeABodyIsNotTakenForALineBreakInAHeader(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		prefixes := fault{apply: on("MESSAGE", func(_ *link, f *passing) {
+			if f.anyUser(func(h wire.Header) bool { return strings.Contains(h.Value, "\n") }) {
+				f.setBody("x" + string(f.Body))
+			}
+		})}
+		defects := defectsOf(t, []string{"stomp/server/escape/in-values*@1.2"}, prefixes)
+		if found := headlines(defects); len(defects) == 0 || strings.Contains(found, "escape the headers") {
+			t.Errorf("defects:%s", found)
+		}
+	})
+}

@@ -85,3 +85,17 @@ func TestAStalledSubscriberIsNotTakenForAnAckThatCoversMore(t *testing.T) {
 		}
 	})
 }
+
+func TestAStalledSubscriberIsNotTakenForANackWithoutEffect(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		stallsAfterNack := fault{apply: perLink(func(nacked *bool, _ *link, f *passing) {
+			*nacked = *nacked || f.is("NACK")
+			f.drop = *nacked && f.is("MESSAGE")
+		})}
+		cfg := conformance.Config{Target: faulty(t, stallsAfterNack)}
+		res, defects := withSettings(t, Suite(), cfg, "nack/cumulative-in-client-mode@1.2")
+		if len(defects) > 0 || res.Footer.Counts[conformance.Inconclusive] != 1 || res.UnfitForBaseline() == "" {
+			t.Errorf("%v, no baseline since %q:%s", res.Footer.Counts, res.UnfitForBaseline(), headlines(defects))
+		}
+	})
+}
