@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -124,6 +125,26 @@ func TestVerdicts(t *testing.T) {
 		}
 		if cut.Verdict != want.verdict || !said {
 			t.Errorf("defects %q, want %s: %s\n%s", headlines, want.verdict, want.says, told(res))
+		}
+	})
+}
+
+func TestAnAnomalyThatNoRepeatShowsIsNotPutDownToAFault(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		cfg := config(suitetest.InGo(), sound)
+		cfg.Selection.Only, cfg.Sessions = []string{"delivery/sender-link/cut"}, 8
+		cut := func(y toy, headline string) conformance.CaseResult {
+			res, headlines := run(t, deliverytest.SuiteFor(y), cfg)
+			if !slices.Equal(headlines, []string{headline}) {
+				t.Fatalf("defects %q, want %s\n%s", headlines, headline, told(res))
+			}
+			return res.Cases[slices.IndexFunc(res.Cases, func(c conformance.CaseResult) bool { return c.Verdict == conformance.Fail })]
+		}
+		steady := cut(toy{noDedupe: true}, "Delivers a message twice"+onTheLink)
+		once := cut(toy{onceTwice: new(atomic.Bool)}, "Delivers a message twice in some runs")
+		if once.Fingerprint() != steady.Fingerprint() || once.Findings[0].Cause != steady.Findings[0].Cause {
+			t.Errorf("a baseline would not know\n%+v as\n%+v", once.Findings, steady.Findings)
 		}
 	})
 }

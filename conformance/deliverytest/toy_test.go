@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/assay/assay/conformance/deliverytest"
@@ -43,6 +44,7 @@ type toy struct {
 	resendsAfter          time.Duration // a message that is not acknowledged by then is written again
 	expires               time.Duration // at a reconnect so long after the last send, what is queued is acknowledged and dropped
 	direct                *sync.Map     // by run: the receiver's own address
+	onceTwice             *atomic.Bool  // of all runs, one hands a message of a later connection over twice; set once it has
 }
 
 func (y toy) Receiver(ctx context.Context, e deliverytest.Endpoint, events deliverytest.Events) error {
@@ -91,7 +93,7 @@ func (y toy) Receiver(ctx context.Context, e deliverytest.Endpoint, events deliv
 				held = append(held, text)
 			case (fresh || y.noDedupe) && !deaf && !(y.dropThirdSilently && n == 3):
 				events.Got(text)
-				if y.alwaysTwice {
+				if y.alwaysTwice || again && y.onceTwice != nil && !y.onceTwice.Swap(true) {
 					events.Got(text)
 				}
 			}

@@ -62,7 +62,7 @@ func (c circumstance) simpler() (all []circumstance) {
 		return nil
 	}
 	all = []circumstance{{worn: true}}
-	if !c.none() || c.competing || c.aged || c.bystander {
+	if !c.plain() {
 		all = append(all, circumstance{})
 	}
 	if !c.bystander {
@@ -107,6 +107,11 @@ func (c circumstance) law(a deliverymodel.Anomaly) string {
 }
 
 func (c circumstance) none() bool { return c.crash == nil && c.hold == nil && c.links == nil }
+
+// plain reports whether c claims nothing about what an anomaly needs.
+func (c circumstance) plain() bool {
+	return c.none() && !c.competing && !c.aged && !c.worn && !c.bystander
+}
 
 var afterWorkerFault = map[string]string{
 	"": "after a worker is killed", play.Stop: "after a worker is stopped with SIGTERM", play.Pause: "after a worker is paused",

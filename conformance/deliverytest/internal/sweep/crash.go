@@ -169,7 +169,7 @@ func (w *sweep) roundsAtOnce(schedules []play.Schedule) int {
 // repeatCrash is repeat for a crash or a long wait, without shrinking, since each try would take one.
 // The smallest schedule may have shown the
 // anomaly by a race. So a few candidates share one restart, and the most reliable is reported.
-func (w *sweep) repeatCrash(a deliverymodel.Anomaly, bad tally) (best *play.Outcome, again string) {
+func (w *sweep) repeatCrash(a deliverymodel.Anomaly, bad tally) (best *play.Outcome, again recurrence) {
 	candidates := crashCandidates(bad, max(1, w.RoundSize()/repeats))
 	var schedules []play.Schedule
 	for _, o := range candidates {

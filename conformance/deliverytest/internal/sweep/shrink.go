@@ -13,7 +13,7 @@ import (
 )
 
 // repeat shrinks the schedule of an outcome, and says how reliable the result is.
-func (w *sweep) repeat(a deliverymodel.Anomaly, least *play.Outcome) (shrunk *play.Outcome, again string) {
+func (w *sweep) repeat(a deliverymodel.Anomaly, least *play.Outcome) (shrunk *play.Outcome, again recurrence) {
 	shown := func(o *play.Outcome) int {
 		return len(w.showing(w.playAll(slices.Repeat([]play.Schedule{o.Schedule}, repeats), nil), a))
 	}
@@ -28,12 +28,26 @@ func (w *sweep) repeat(a deliverymodel.Anomaly, least *play.Outcome) (shrunk *pl
 	return shrunk, w.reliability(n)
 }
 
-func (w *sweep) reliability(shown int) string {
+// A recurrence is how often the repeats of a schedule have shown its anomaly. The zero value says that they were not played in full.
+type recurrence struct{ shown, played int }
+
+func (w *sweep) reliability(shown int) recurrence {
 	if !w.going() {
+		return recurrence{}
+	}
+	return recurrence{shown, repeats}
+}
+
+// never reports whether the repeats give no ground to blame the schedule.
+func (r recurrence) never() bool { return r.played > 0 && r.shown == 0 }
+
+// remark continues the sentence that says what was seen.
+func (r recurrence) remark() string {
+	if r.played == 0 {
 		return ""
 	}
-	text := fmt.Sprintf("; this schedule showed it again in %d of %d repeats", shown, repeats)
-	if shown == 0 {
+	text := fmt.Sprintf("; this schedule showed it again in %d of %d repeats", r.shown, r.played)
+	if r.never() {
 		text += ", so it may also come by count or chance, whatever the schedule"
 	}
 	return text
@@ -167,7 +181,7 @@ func (w *sweep) simpler(s play.Schedule) (all []play.Schedule) {
 
 // reduceAndConfirm returns the simplest outcome of a campaign's anomaly; nil if it is not confirmed. The tries of reduce give a stall
 // up early and may take a late message for lost, so the result is played again and waited out.
-func (w *sweep) reduceAndConfirm(a deliverymodel.Anomaly, bad tally) (least *play.Outcome, again string) {
+func (w *sweep) reduceAndConfirm(a deliverymodel.Anomaly, bad tally) (least *play.Outcome, again recurrence) {
 	if w.crash == play.Receiver || w.competing {
 		w.leastWait = max(w.Patience/3, w.Redelivery+w.timing.Reply)
 	}
@@ -188,15 +202,15 @@ func (w *sweep) reduceAndConfirm(a deliverymodel.Anomaly, bad tally) (least *pla
 	shown := tally(w.showing(w.playAll(slices.Repeat([]play.Schedule{least.Schedule}, repeats), nil), a))
 	w.confirmed[least.Stall], w.group = confirmed, group
 	if len(shown) == 0 && least.Stall == play.Unready {
-		return nil, "" // another program may have taken its port
+		return nil, recurrence{} // another program may have taken its port
 	}
 	if proof := append(shown, least).where(waitedOut); len(proof) > 0 {
 		return proof[0], w.reliability(len(shown))
 	}
 	if proof := bad.where(waitedOut); len(proof) > 0 {
-		return proof[0], ""
+		return proof[0], recurrence{}
 	}
-	return nil, ""
+	return nil, recurrence{}
 }
 
 // withoutCrash plays only what the crashes of a run do to the links. It returns a run that shows the anomaly all the same, or nil.

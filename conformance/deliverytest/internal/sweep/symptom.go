@@ -92,7 +92,7 @@ func symptom(a deliverymodel.Anomaly, c circumstance) conformance.Symptom {
 var digits = regexp.MustCompile(`\d+`)
 
 // diagnose returns the symptom of the run that is reported for an anomaly, among all that the case has played.
-func (w *sweep) diagnose(a deliverymodel.Anomaly, least *play.Outcome, played []*play.Outcome) conformance.Symptom {
+func (w *sweep) diagnose(a deliverymodel.Anomaly, least *play.Outcome, played []*play.Outcome, again recurrence) conformance.Symptom {
 	c := before(least, a)
 	s := symptom(a, c)
 	smallerWorks := func(o *play.Outcome) bool { return o.Clean() && compareSize(o.Schedule, least.Schedule) < 0 }
@@ -130,6 +130,10 @@ func (w *sweep) diagnose(a deliverymodel.Anomaly, least *play.Outcome, played []
 		if w.held != play.Sender {
 			s = s.After(symptom(a, circumstance{hold: &play.Hold{Side: play.Sender}}))
 		}
+	}
+	// The cause keeps the circumstance, since baselines know the defect by it, and another case may repeat it.
+	if again.never() && !c.plain() {
+		s.Headline = wording[a].headline + " in some runs"
 	}
 	s.Headline, s.When = c.numbered(w.refined(s.Headline, a, least), least), c.numbered(s.When, least)
 	return s

@@ -252,7 +252,7 @@ func (w *sweep) reportAllowed(played tally) {
 
 // fail reports an anomaly by its smallest schedule, and returns the schedules that repeat it. bad is sorted by size.
 func (w *sweep) fail(a deliverymodel.Anomaly, bad, played tally) []play.Schedule {
-	least, again, shown := bad[0], "", true
+	least, again, shown := bad[0], recurrence{}, true
 	searched := w.generated && w.t.Replaying() == nil && w.going()
 	switch {
 	case least.Worn > 0, least.Schedule.Bystander:
@@ -283,25 +283,26 @@ func (w *sweep) fail(a deliverymodel.Anomaly, bad, played tally) []play.Schedule
 	default:
 		least, again = w.repeat(a, least)
 	}
-	if again == "" && !w.going() {
-		again = "; the run ended before this schedule could be shrunk and repeated"
+	remark := again.remark()
+	if remark == "" && !w.going() {
+		remark = "; the run ended before this schedule could be shrunk and repeated"
 	}
 	// Baselines know a finding by its law and reason, and a replay has to fit its case, whatever the anomaly turns out to need.
 	law, reason, replay := w.law(a), rule(a, before(least, a)), least.Schedule
-	s := w.diagnose(a, least, played)
+	s := w.diagnose(a, least, played, again)
 	if w.generated {
 		law = before(least, a).law(a)
 	} else if cut := w.withoutCrash(a, least); cut != nil && (lacksOutbox(a, cut) || !w.provesCut(a, cut)) {
 		s = s.After(symptom(a, before(cut, a)))
 	} else if cut != nil {
-		least, again, shown = cut, "; a cut link alone does the same, as shown here", w.smallestSoFar(a, cut)
-		s = w.diagnose(a, cut, played)
+		least, remark, shown = cut, "; a cut link alone does the same, as shown here", w.smallestSoFar(a, cut)
+		s = w.diagnose(a, cut, played, recurrence{})
 	}
 	if c := before(least, a); a == deliverymodel.Lost && c.crashes > 1 && c.ofReceiver() {
-		again += "; if the system gives a message up after a few attempts by design, raise that limit"
+		remark += "; if the system gives a message up after a few attempts by design, raise that limit"
 	}
 	w.t.Broken(conformance.Break{
-		Law: law, Reason: reason, Expected: wording[a].expected, Seen: w.seen(a, least) + ", " + w.shareOfBad(a, bad, played) + again,
+		Law: law, Reason: reason, Expected: wording[a].expected, Seen: w.seen(a, least) + ", " + w.shareOfBad(a, bad, played) + remark,
 		Symptom: s, Recorded: true,
 	})
 	w.t.Exhibit(s.Headline, least.Exchange(least.Shows[a][0]))
