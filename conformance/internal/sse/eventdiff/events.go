@@ -93,7 +93,7 @@ func Compare(sent, got []Event) conformance.Symptom {
 }
 
 // Resumed is Compare for a stream that was asked for with Last-Event-ID. seen ends with the event that the id names, missed were
-// sent before the request, and live after it.
+// sent before the request, and live after it. What could happen on any stream is explained by that defect, if a run finds it.
 func Resumed(seen, missed, live, got []Event) conformance.Symptom {
 	sent := slices.Concat(missed, live)
 	lost, extra := without(sent, got), without(got, sent)
@@ -107,8 +107,9 @@ func Resumed(seen, missed, live, got []Event) conformance.Symptom {
 	case s.Kind == "" || s.Subject != "":
 		return s
 	case s.Kind != conformance.SymptomMissing:
-		s = At(OnResumedStream, s)
+		s = At(OnResumedStream, s).After(s)
 	case len(without(lost, missed)) > 0:
+		s = s.After(s)
 		s.Headline = "Loses new events on a resumed stream"
 	case len(lost) == len(missed):
 		s = NotReplayed()
@@ -122,6 +123,9 @@ func Resumed(seen, missed, live, got []Event) conformance.Symptom {
 	s.Subject = replay
 	return s
 }
+
+// OfResume reports whether a symptom is one of [Resumed] that blames the resume.
+func OfResume(s conformance.Symptom) bool { return s.Subject == replay }
 
 // NotReplayed is the symptom of a resumed stream that brings none of the missed events.
 func NotReplayed() conformance.Symptom {

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"math/rand/v2"
 	"net/http"
 	"regexp"
 	"slices"
@@ -27,7 +28,15 @@ type faulty struct {
 	variant // for its log
 	faults  []string
 
-	streams int // under variant.mu
+	// Under variant.mu:
+	streams int
+	repeats func() bool // if not nil, it is asked for each event of each stream whether that is sent twice
+}
+
+func (f *faulty) repeatsThisOne() bool {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return f.repeats != nil && f.repeats()
 }
 
 func (f *faulty) is(fault string) bool { return slices.Contains(f.faults, fault) }
@@ -108,7 +117,7 @@ func (f *faulty) block(id int, text string, replayed bool) string {
 		return ": zur\xfcck\n" + block
 	case f.is("drops null") && text == "null", f.is("drops empty") && text == "", f.is("drops 1 to 2 KB") && len(text) > 1000 && len(text) <= 2000:
 		return ""
-	case f.is("twice"), f.is("large twice") && len(text) > 50_000:
+	case f.is("twice"), f.is("large twice") && len(text) > 50_000, f.repeatsThisOne():
 		return block + block
 	case f.is("every tenth") && id%10 == 0, f.is("drops large") && len(text) > 50_000:
 		return ""
@@ -242,6 +251,30 @@ func TestTheMarkedLineIsOneThatDiffers(t *testing.T) {
 			if !regexp.MustCompile(c.mark).MatchString(mark) {
 				t.Errorf("%s marks %.80q, want %s", defect.Headline, mark, c.mark)
 			}
+		}
+	}
+}
+
+func TestADuplicateByChanceIsOneDefectOnAnyStream(t *testing.T) {
+	testtier.Slow(t)
+	t.Parallel()
+	for _, oneIn := range []int{50, 200} {
+		for seed := range testtier.Seeds(3, 20) {
+			t.Run(fmt.Sprintf("one in %d, seed %d", oneIn, seed), func(t *testing.T) {
+				r := rand.New(rand.NewPCG(seed, 0))
+				server := &faulty{repeats: func() bool { return r.IntN(oneIn) == 0 }}
+				cfg := conformance.Config{Selection: conformance.Selection{Only: []string{"eventbus/sse/{delivery/*,resume/while-*,session/mixed}"}}}
+				var headlines []string
+				res := judgeWith(t, Suite(), server, byForm, cfg)
+				for _, d := range report.Join(nil, res).Summary().Targets[0].Defects {
+					headlines = append(headlines, d.Headline)
+				}
+				// A rare duplicate may come in no repeat, and is then shown as unconfirmed.
+				unconfirmed := headlines == nil && oneIn > 50 && res.Footer.Exit == conformance.ExitInconclusive
+				if want := []string{"Delivers events more than once"}; !slices.Equal(headlines, want) && !unconfirmed {
+					t.Errorf("defects %q and exit %d, want %q", headlines, res.Footer.Exit, want)
+				}
+			})
 		}
 	}
 }

@@ -8,9 +8,9 @@ import (
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/feed"
 )
 
-// ruleOutChance is the last control before a headline names a condition. A fault that comes by count or chance meets any case that
-// publishes enough, so the plainest exchange has to pass with several times the events among which the failure has come. It returns the
-// experiment that has failed in the same way, if one has.
+// ruleOutChance is the last control before a headline names a condition or a resume. A fault that comes by count or chance meets any case
+// that publishes enough, so the plainest exchange has to pass with several times the events among which the failure has come. It returns
+// the experiment that has failed in the same way, if one has.
 func (d *diagnosis) ruleOutChance(kind conformance.SymptomKind, events int) (e experiment, outcome triage.Outcome) {
 	for left := max(2*events, min(8*events, feed.MaxFill)); left > 0; {
 		before := d.Memory().Published.Load()

@@ -77,5 +77,15 @@ func (d *diagnosis) control(run func(*check.T)) (e experiment) {
 
 // named returns the symptom of an experiment that has failed, by the outcome of the plainer ones.
 func (e experiment) named(control triage.Outcome) conformance.Symptom {
-	return triage.Narrowed(e.found.Symptom, triage.Beside(control, e.suspect))
+	return narrowed(e.found.Symptom, control, e.suspect)
+}
+
+// narrowed returns a symptom with its condition. A rare fault can pass every control by luck, so the bare symptom explains it if another
+// case finds that.
+func narrowed(bare conformance.Symptom, control triage.Outcome, suspect string) conformance.Symptom {
+	s := triage.Narrowed(bare, triage.Beside(control, suspect))
+	if s.Headline == bare.Headline {
+		return s
+	}
+	return s.After(bare)
 }

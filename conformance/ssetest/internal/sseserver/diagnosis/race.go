@@ -44,7 +44,7 @@ func (d *diagnosis) seekRace(run func(*check.T)) {
 		if f := e.found; e.failed && f.Kind == first.Kind && !f.Timed {
 			// Only the first failure had controls, which have shown what belongs in its headline.
 			control := triage.Passes
-			if first.Conditional && !simplified {
+			if !simplified {
 				var plain experiment
 				if plain, control = d.ruleOutChance(f.Kind, int(d.Memory().Published.Load()-published)); control == triage.Fails {
 					e, f = plain, plain.found

@@ -32,7 +32,11 @@ func (d *diagnosis) undelivered(b conformance.Break) {
 		}
 		return triage.Of(e.trial)
 	})
-	if names := found && e.suspect != "" || !found && d.Suspect != ""; names && control == triage.Passes && !b.Timed {
+	symptom, suspect := b.Symptom, d.Suspect
+	if found {
+		symptom, suspect = e.found.Symptom, e.suspect
+	}
+	if (suspect != "" || eventdiff.OfResume(symptom)) && control == triage.Passes && !b.Timed {
 		var plain experiment
 		if plain, control = d.ruleOutChance(b.Symptom.Kind, d.Last); control == triage.Fails {
 			e, found = plain, true
@@ -40,7 +44,7 @@ func (d *diagnosis) undelivered(b conformance.Break) {
 	}
 	switch {
 	case !found:
-		b.Symptom = triage.Narrowed(b.Symptom, triage.Beside(control, d.Suspect))
+		b.Symptom = narrowed(b.Symptom, control, d.Suspect)
 		b.Symptom.Example = d.Example
 		if d.SharedCheck && b.Symptom.Key() == eventdiff.Lost().Key() {
 			b.Symptom = b.Symptom.After(droppedWhenFull)
