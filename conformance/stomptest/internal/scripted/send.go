@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -163,6 +164,10 @@ func (x *player) sendRaw(p *conn, st *scenario.Step) {
 		if p.answer.Timed {
 			x.unanswered++
 			x.Untested("STOMP-SEND-001") // the target may yet close without an ERROR
+		}
+		// A silence that comes again in the repeat is how the target treats these bytes, and other steps judge what it does with them.
+		if !asks && casecontext.PaceOf(x.Context()).Patient() {
+			p.TakeSilenceAsAnswer()
 		}
 	}
 }

@@ -118,3 +118,28 @@ func TestAStalledBrokerPassesNoSplit(t *testing.T) {
 		}
 	})
 }
+
+func TestASilenceAfterAnInvalidFrameLeavesOnlyTheCasesAboutItsAnswerUndecided(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		id, invalid string
+		want        conformance.Verdict
+	}{
+		{"frame/crlf-command-before-1.2@1.0", "SEND\r\n", conformance.Pass},
+		{"escape/undefined-escape-in-any-command@1.2", `x:\t`, conformance.Inconclusive},
+	} {
+		virtual.Run(t, c.id, func(t *testing.T) {
+			stopsReading := func(read, _ []byte) (fatal bool) {
+				if bytes.Contains(read, []byte(c.invalid)) {
+					<-t.Context().Done()
+					return true
+				}
+				return false
+			}
+			cfg := conformance.Config{Target: readingLate(t, stopsReading)}
+			if got := suitetest.One(t, Suite(), cfg, "stomp/server/"+c.id); got.Verdict != c.want {
+				t.Errorf("want %s, got %s", c.want, suitetest.Told(got))
+			}
+		})
+	}
+}

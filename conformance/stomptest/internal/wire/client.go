@@ -27,7 +27,6 @@ type Client struct {
 	forMarkers  string // empty: a fresh topic
 	asWritten   bool
 	heldUp      bool // flow control has ended the case
-	unconfirmed bool
 	unanswered  bool      // a connection has not answered a frame that was written aside
 	busyUntil   time.Time // by when a slow target can have worked off what was sent
 }

@@ -12,9 +12,10 @@ import (
 
 // An overdueAnswer is one for which a wait of a whole reply deadline has run out.
 type overdueAnswer struct {
-	conn  *Conn
-	match Match
-	came  bool // after all
+	conn    *Conn
+	match   Match
+	came    bool // after all
+	decides bool // whether the target has taken some bytes
 }
 
 func (p *Conn) noteOverdue(match Match, waited time.Duration) {

@@ -2,6 +2,7 @@ package wire
 
 import (
 	"bytes"
+	"slices"
 	"strings"
 	"time"
 
@@ -41,8 +42,11 @@ func (p *Conn) Behind(octets string) Reply {
 		return f.Command == "RECEIPT" && (strings.Contains(octets, "\nreceipt:") || f.Get("receipt-id") == id)
 	}
 	if s.Receipts("SEND") {
+		before := len(s.overdue)
 		o := p.Await(answers, s.Patience())
-		s.unconfirmed = s.unconfirmed || o.Timed
+		if len(s.overdue) > before {
+			s.overdue[before].decides = true
+		}
 		return o
 	}
 	for deadline := time.Now().Add(s.Patience()); time.Now().Before(deadline) && s.Context().Err() == nil; {
@@ -103,8 +107,23 @@ func (p *Conn) Barrier() Reply {
 	return p.Behind("")
 }
 
-// LeftUnconfirmed reports whether the target has answered bytes of [Conn.Behind] with neither a RECEIPT, nor an ERROR, nor a close.
-func (s *Client) LeftUnconfirmed() bool { return s.unconfirmed }
+// LeftUnconfirmed reports whether the target has answered bytes of [Conn.Behind] with neither a RECEIPT, nor an ERROR, nor a close, not
+// even late.
+func (s *Client) LeftUnconfirmed() bool {
+	return slices.ContainsFunc(s.overdue, func(o overdueAnswer) bool {
+		how, _ := o.conn.Socket.Ending()
+		return o.decides && !o.came && (how == conformance.Open || how == conformance.Ours)
+	})
+}
+
+// TakeSilenceAsAnswer is for a case whose verdict does not rest on how the target answers the bytes of [Conn.Behind] on p.
+func (p *Conn) TakeSilenceAsAnswer() {
+	for i := range p.Client.overdue {
+		if o := &p.Client.overdue[i]; o.conn == p {
+			o.decides = false
+		}
+	}
+}
 
 // Ask sends f and returns whether the target took it: by its receipt where it gives one, otherwise by going on.
 func (p *Conn) Ask(f *Frame) Reply {
