@@ -48,7 +48,10 @@ func (s *T) doubtSilence() {
 	}
 	// A session that has fallen silent has not accepted an invalid frame, and has not refused it either.
 	if s.LeftUnconfirmed() && s.Verdict() == conformance.Pass && !s.Generated {
-		casecontext.PaceOf(s.Context()).Unanswered()
+		// A silence that comes again in the repeat is how the target treats that frame, which a baseline may list.
+		if pace := casecontext.PaceOf(s.Context()); !pace.Patient() {
+			pace.Unanswered()
+		}
 		s.Inconclusive("a frame got no RECEIPT and no ERROR within %v, and its connection stayed open", s.Timing().Reply)
 	}
 }

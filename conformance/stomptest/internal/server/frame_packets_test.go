@@ -137,7 +137,7 @@ func TestASilenceAfterAnInvalidFrameLeavesOnlyTheCasesAboutItsAnswerUndecided(t 
 				return false
 			}
 			cfg := conformance.Config{Target: readingLate(t, stopsReading)}
-			if got := suitetest.One(t, Suite(), cfg, "stomp/server/"+c.id); got.Verdict != c.want {
+			if got := suitetest.One(t, Suite(), cfg, "stomp/server/"+c.id); got.Verdict != c.want || got.BarsBaseline {
 				t.Errorf("want %s, got %s", c.want, suitetest.Told(got))
 			}
 		})
