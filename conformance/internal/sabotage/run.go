@@ -84,6 +84,15 @@ func (r *Run) OnlyAwaited(calm *Run, wait time.Duration) {
 	maps.DeleteFunc(r.missed, func(id string, _ Unit) bool { return r.longest[id] < calm.longest[id]+wait })
 }
 
+// Forgive is for the cases that have had no way to notice what they have missed.
+func (r *Run) Forgive(blind func(c conformance.CaseResult, missed Unit) bool) {
+	for _, c := range r.Cases {
+		if blind(c, r.missed[c.ID]) {
+			delete(r.missed, c.ID)
+		}
+	}
+}
+
 // Check fails the test for each breach of the rules. calm is the same run without a fault, and bound is how long this one may take.
 func (r *Run) Check(t testing.TB, calm *Run, bound time.Duration) {
 	t.Helper()

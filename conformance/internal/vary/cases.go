@@ -119,7 +119,11 @@ func (s *search) run() {
 		}
 	}
 	if decided == 0 {
-		s.t.Unsupported("none of %d varied cases could be judged", len(outcomes))
+		end := s.t.Unsupported
+		if slices.ContainsFunc(outcomes, func(o outcome) bool { return o.Verdict != conformance.Unsupported || o.Applies }) {
+			end = s.t.CannotTest // the target may have all that they need
+		}
+		end("none of %d varied cases could be judged", len(outcomes))
 	}
 	s.t.Step()
 }

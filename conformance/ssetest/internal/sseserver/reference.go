@@ -26,9 +26,14 @@ func Serve(ctx context.Context, h http.Handler) (address string, stop func(), er
 		return "", nil, err
 	}
 	server := &http.Server{Handler: h, ReadHeaderTimeout: 10 * time.Second}
-	server.BaseContext = func(net.Listener) context.Context { return context.WithoutCancel(ctx) }
+	// Closing a connection does not end the context of a request from which net/http has stopped reading.
+	requests, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	server.BaseContext = func(net.Listener) context.Context { return requests }
 	go func() { _ = server.Serve(l) }() // ends with Close
-	return l.Addr().String(), func() { _ = server.Close() }, nil
+	return l.Addr().String(), func() {
+		_ = server.Close()
+		cancel()
+	}, nil
 }
 
 var referenceHTTP = wire.HTTP{

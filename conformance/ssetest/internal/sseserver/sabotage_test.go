@@ -25,21 +25,23 @@ import (
 	"github.com/assay/assay/spec/testtier"
 )
 
-// responses is the [sabotage.Protocol] of a server whose streams are chunked, and whose connections carry one request. Each block of a
+// responses is the [sabotage.Protocol] of a server whose streams are chunked, and whose other answers have a length. Each block of a
 // stream becomes a chunk of its own.
 func responses(r *bufio.Reader) iter.Seq[sabotage.Unit] {
 	return func(yield func(sabotage.Unit) bool) {
 		head, err := readThrough(r, "\r\n\r\n")
-		if err != nil {
-			return
-		}
-		if !bytes.Contains(head, []byte("Transfer-Encoding: chunked")) {
+		for ; err == nil && !bytes.Contains(head, []byte("Transfer-Encoding: chunked")); head, err = readThrough(r, "\r\n\r\n") {
+			length := 0
+			if _, value, found := bytes.Cut(head, []byte("Content-Length:")); found {
+				fmt.Sscan(string(value), &length)
+			}
+			body, _ := io.ReadAll(io.LimitReader(r, int64(length)))
 			// The answer to a request to publish says nothing of what a stream gets, and so may go on among noise.
-			body, _ := io.ReadAll(r)
-			yield(sabotage.Unit{Bytes: append(head, body...), Role: sabotage.Greeting})
-			return
+			if !yield(sabotage.Unit{Bytes: append(head, body...), Role: sabotage.Greeting}) {
+				return
+			}
 		}
-		if !yield(sabotage.Unit{Bytes: head, Role: sabotage.Greeting, Noise: chunk([]byte(": noise\n\n"))}) {
+		if err != nil || !yield(sabotage.Unit{Bytes: head, Role: sabotage.Greeting, Noise: chunk([]byte(": noise\n\n"))}) {
 			return
 		}
 		// Nobody can tell the loss of a stream's first event from a subscription that has begun later.
@@ -161,6 +163,15 @@ func sabotageOnce(t *testing.T, r *rand.Rand, kind sabotage.Kind, suite *conform
 	if cfg.For > 0 && (kind == sabotage.Drop || kind == sabotage.Freeze) {
 		run.OnlyAwaited(calm, time.Hour)
 	}
+	run.Forgive(func(c conformance.CaseResult, missed sabotage.Unit) bool {
+		// If every other event is dropped, the witness and a second stream have none in common, as with workers that each have a feed.
+		apart := !publishes && kind == sabotage.Drop && run.Fault.Every == 2 && c.Verdict == conformance.Unsupported
+		// Nobody reads the streams that are only there to leave. The case is repeated if another one stands still.
+		unread := kind == sabotage.Freeze && path.Base(c.ID) == "together" && c.Attempts == 1
+		// A server may hold up a request to publish, so an answer that stays away once says nothing of its streams.
+		heldUp := kind == sabotage.Freeze && bytes.Contains(missed.Bytes, []byte("Content-Length:"))
+		return apart || unread || heldUp
+	})
 	run.Check(t, calm, calm.Took+90*time.Second)
 }
 

@@ -16,7 +16,7 @@ type Memory struct {
 	FailedAt atomic.Int64
 
 	ages        ages
-	plainResume atomic.Pointer[conformance.Verdict]
+	plainResume atomic.Pointer[conformance.CaseResult]
 }
 
 // Remembered returns that of a run.

@@ -27,15 +27,20 @@ func ResumesPlainly(t *check.T) bool {
 			return true
 		}
 		if slices.ContainsFunc(trial.Findings, func(f conformance.Finding) bool { return f.Timed }) {
+			t.LeaveToOthers(trial)
 			return false // for now
 		}
 		// The resume cases may never meet a fault that comes now and then, so it is reported where it was seen.
 		if trial.Verdict == conformance.Fail && try().Verdict == conformance.Pass {
 			t.AdoptShared(trial)
 		}
-		known.Store(&trial.Verdict)
+		known.Store(&conformance.CaseResult{Verdict: trial.Verdict, Findings: trial.Findings})
 	}
-	return *known.Load() != conformance.Fail
+	if known.Load().Verdict != conformance.Fail {
+		return true
+	}
+	t.LeaveToOthers(*known.Load())
+	return false
 }
 
 // RequirePlainResume ends the case unless [ResumesPlainly] holds.

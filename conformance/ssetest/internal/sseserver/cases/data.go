@@ -67,6 +67,12 @@ func cannotForge(t *basic.Texts, eol string) {
 	word := t.Unique("forged")
 	text := strings.Join([]string{"", "event: " + word, "id: " + word, "", "data: " + word, ""}, eol)
 	s, n := t.Deliver(judge.LawForge, "", text)
+	// A server that holds the text back does so again. One that delivers it now has lost an event.
+	if s != nil && s.ByNumber[n] == nil {
+		if s, n = t.Deliver(judge.LawForge, "", text); s != nil && s.ByNumber[n] != nil && !t.HTTP().Lossy {
+			t.VerifyOpen(s, "")
+		}
+	}
 	if s == nil {
 		return
 	}

@@ -25,6 +25,11 @@ func watchPace(s *feed.Reader) pace {
 	if judge.Flushes(all) >= enough {
 		return pace{prompt: true}
 	}
+	// A feed whose pace is known should have brought more, so the stream may have stood still since its first events.
+	if gap := f.Known.Own.Interval; gap > 0 && !s.Ended() && time.Since(s.LastEventAt()) > f.Timing().Quiet+3*gap {
+		f.Outage().Begin(s.LastEventAt())
+		s.MissedNext()
+	}
 	for _, b := range all {
 		bulk := b.Events > feed.FewEvents || b.Events > 1 && len(all) == 1 || b.Cut && b.Octets >= judge.LeastBuffer
 		// The threshold is the same in every repeat, which must read the same stream in the same way.

@@ -159,6 +159,7 @@ func eventsArriveWithGzip(t *check.T) {
 		}
 	}
 	if s.Resp.Status != 0 && !s.Gzipped() {
+		s.MissedNext()
 		t.Inconclusive("no event arrived, though the server does not compress: %s", s)
 	}
 	t.Broken(conformance.Break{

@@ -162,7 +162,9 @@ func requireReplay(t *check.T) {
 	if t.HTTP().Ring == 0 {
 		return // the probe has seen replay; a promise it takes on trust
 	}
-	if ok, _ := honoursIDs(t.Another().Join("first")); !ok {
+	control := t.Another()
+	defer t.TakeOverdue(control)
+	if ok, _ := honoursIDs(control.Join("first")); !ok {
 		t.Blocked("eventbus/sse/resume/missed-events", "%s is ignored", t.CursorName())
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net/http"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -82,8 +83,12 @@ func sample(t *check.T) *feed.Reader {
 	s := head(t)
 	if t.CanPublish() {
 		t.Offer("", " gr\u00f6\u00dfe \u65e5\u672c")
-		if !s.Sync() && !s.Ended() && t.Known.Sign == feed.PublishedEvent {
+		switch {
+		case s.Sync() || s.Ended():
+		case t.Known.Sign == feed.PublishedEvent:
 			t.Inconclusive("published events have stopped arriving on the stream: %s", s)
+		case onlyComments(s.Lines()):
+			t.CannotTest("what was published has not arrived, and the stream has had only comments")
 		}
 	} else {
 		// The window is the same in every repeat, which must see the same part of the stream.
@@ -95,6 +100,10 @@ func sample(t *check.T) *feed.Reader {
 		}
 	}
 	return s
+}
+
+func onlyComments(lines []string) bool {
+	return len(lines) > 0 && !slices.ContainsFunc(lines, func(line string) bool { return line != "" && line[0] != ':' })
 }
 
 // sampleLines returns the lines of a sample, of which there is at least one.

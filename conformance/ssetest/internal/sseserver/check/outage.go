@@ -23,7 +23,9 @@ func (t *T) requireWorkingServer() {
 	if t.Known.Sign == feed.OwnEvent {
 		within = max(within, t.PauseLeft()) // a repeat would meet the next pause of the feed
 	}
+	asked := time.Now()
 	if c, seen := t.Another().Look(within); c != feed.Works && !t.MayBeALimit(c) {
 		t.OutOfTime("the server sends no events any more, so the case has shown nothing: %s", seen)
 	}
+	t.sawPause = time.Since(asked) > 2*t.Timing().Quiet+t.Known.Delay+3*t.Known.Own.Interval
 }

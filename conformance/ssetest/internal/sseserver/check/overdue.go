@@ -1,6 +1,7 @@
 package check
 
 import (
+	"context"
 	"slices"
 
 	"github.com/assay/assay/conformance"
@@ -44,8 +45,14 @@ func (t *T) ReportOverdue() {
 	if !t.Verdict().Deviation() {
 		casecontext.PaceOf(t.Context()).Unanswered()
 	}
-	if t.HasSpareStream() {
-		casecontext.PaceOf(t.Context()).MayLinger()
-		st.Overdue(word)
+	if !t.HasSpareStream() {
+		return
 	}
+	casecontext.PaceOf(t.Context()).MayLinger()
+	// A stream that had to make room for another can no longer show that its event was only late.
+	if st.IsClosed() && word != "" && !t.sawPause {
+		casecontext.PaceOf(t.Context()).Overdue(func(context.Context) bool { return false })
+		return
+	}
+	st.Overdue(word)
 }

@@ -97,6 +97,13 @@ func (t *T) AdoptShared(trial conformance.CaseResult) {
 	t.Stop()
 }
 
+// LeaveToOthers is for a trial whose deviation another case is to report. If none does, this case is undecided.
+func (t *T) LeaveToOthers(trial conformance.CaseResult) {
+	if i := slices.IndexFunc(trial.Findings, func(f conformance.Finding) bool { return f.Verdict.Deviation() }); i >= 0 {
+		casecontext.EvidenceOf(t.Context()).LeaveToOthers(trial.Findings[i].Headline)
+	}
+}
+
 // ChoseOnce records a choice that several texts of a case may show.
 func (t *T) ChoseOnce(law, reason, seen string) {
 	if !slices.Contains(t.choices, reason) {

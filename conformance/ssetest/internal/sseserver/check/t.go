@@ -35,6 +35,8 @@ type T struct {
 	changed int      // the event whose text the monitor has found changed; 0: none
 	choices []string // reasons that ChoseOnce has recorded
 	noted   []string // what noteOnce has noted
+
+	sawPause bool // a new stream had to wait for its first event too
 }
 
 // Circumstances are what a failure of the current check may be due to.

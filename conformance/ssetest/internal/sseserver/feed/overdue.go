@@ -30,9 +30,16 @@ func (f *Feed) Overdue() (st *wire.Stream, word string) {
 	case !o.lacksEvent():
 		return o.request, o.word
 	case o.exact:
-		return o.stream.Stream, f.Token(o.n)
+		return o.stream.Stream, o.stream.Feed.Token(o.n)
 	default:
 		return o.stream.Stream, AnyData
+	}
+}
+
+// TakeOverdue has f answer for what another feed of its case has awaited in vain.
+func (f *Feed) TakeOverdue(other *Feed) {
+	if st, _ := f.Overdue(); st == nil {
+		f.overdue = other.overdue
 	}
 }
 

@@ -156,10 +156,14 @@ func probeDelivery(f *feed.Feed, s *feed.Reader, caps *conformance.Capabilities)
 		f.Inconclusive("http.base64 says that events are in base64, but they hold the text as it is: %.200q", first.Raw)
 	}
 	f.Known.Bare = strings.TrimSpace(first.Data()) == f.Token(s.Newest)
+	marker := f.Last + 1
 	if s.Sync() {
 		f.Known.Delay = time.Since(start)
 	}
-	caps.RTT = f.Known.Delay
+	// The wait for a marker that was lost is no round trip, and would stretch every deadline of the run.
+	if s.ByNumber[marker] != nil || f.HTTP().Lossy {
+		caps.RTT = f.Known.Delay
+	}
 	second := s.ByNumber[s.Newest]
 	if probeWorkers(f, s, caps) {
 		return

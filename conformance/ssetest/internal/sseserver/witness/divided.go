@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/check"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/judge"
@@ -41,6 +42,7 @@ func dividedFeed(t *check.T) {
 		b.Symptom.Effect = "each client sees a part of the feed; if that is meant, as in a work queue, list fan-out as unsupported in a profile"
 		t.Loose(b)
 	default:
-		t.Unsupported("a second stream has taken events from the first in the probe, and not now")
+		casecontext.PaceOf(t.Context()).BarBaseline() // the other cases have not run
+		t.Inconclusive("a second stream has taken events from the first in the probe, and not now")
 	}
 }

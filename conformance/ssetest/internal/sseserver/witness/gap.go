@@ -91,6 +91,9 @@ func longReplay(t *check.T) {
 		marks := w.marks()
 		i := w.oldestServed(marks)
 		if i >= len(marks)-severalMissed {
+			if silent, _ := t.Overdue(); silent != nil {
+				t.CannotTest("a resumed stream has stayed silent, so it is not known how many events the server keeps")
+			}
 			t.Unsupported("the server keeps too few events for a longer replay than witness/missed-events has")
 		}
 		s := w.Resume(marks[i].N)

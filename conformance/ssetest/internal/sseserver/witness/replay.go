@@ -268,21 +268,44 @@ func watchReplays(t *check.T, events int) *witness {
 		basic.RequirePlainResume(t)
 		return watch(t)
 	}
-	var trial conformance.CaseResult
 	if remembered(t).replay.Load() == nil {
-		trial = t.Case().Try(check.Run(missedEvents))
+		tryPlainReplay(t)
 	}
 	switch trait := remembered(t).replay.Load(); {
-	case trait == nil:
-		t.RequireAlive()
-		t.Unsupported("%s", trial.Reason)
-	case trait.lacking != "":
+	case trait != nil && trait.lacking != "":
 		stopWithoutReplay(t, trait)
-	case trait.faulty:
+	case trait == nil || trait.faulty:
 		t.RequireAlive()
+		if trial := remembered(t).trial.Load(); trial != nil {
+			t.LeaveToOthers(*trial)
+		}
 		t.CannotTest("even the plainest replay is wrong or undecided; see witness/missed-events")
 	}
 	return watch(t)
+}
+
+// tryPlainReplay finds the replay trait for a run that has not yet. It ends the case unless it finds one, or a fault.
+func tryPlainReplay(t *check.T) {
+	trial := t.Case().Try(check.Run(missedEvents))
+	remembered(t).trial.Store(&conformance.CaseResult{Findings: trial.Findings})
+	if trial.Unanswered {
+		casecontext.PaceOf(t.Context()).Unanswered()
+	}
+	trait := remembered(t).replay.Load()
+	if trial.Verdict.Deviation() || trait != nil && (!trait.faulty || trait.lacking != "") {
+		return
+	}
+	remembered(t).replay.Store(nil) // a repeat has to try again
+	t.RequireAlive()
+	switch {
+	case trial.OutOfTime:
+		t.OutOfTime("%s", trial.Reason)
+	case trial.Verdict != conformance.Unsupported:
+		t.Inconclusive("%s", trial.Reason)
+	case trial.Applies:
+		t.CannotTest("%s", trial.Reason)
+	}
+	t.Unsupported("%s", trial.Reason)
 }
 
 func newestID(t *check.T) {

@@ -3,6 +3,7 @@ package witness
 import (
 	"sync/atomic"
 
+	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/check"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/feed"
 )
@@ -28,6 +29,8 @@ type faults struct {
 type memory struct {
 	replay atomic.Pointer[replayTrait]
 	faults atomic.Pointer[faults]
+	// trial has found the replay trait in place of the case that is about it.
+	trial atomic.Pointer[conformance.CaseResult]
 }
 
 func remembered(t *check.T) *memory { return feed.Kept[memory](t.Context()) }
