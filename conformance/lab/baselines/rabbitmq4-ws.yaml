@@ -396,6 +396,12 @@ entries:
   checks: "STOMP-SUBSCRIBE-001#3/lax STOMP-SUBSCRIBE-010#3"
   reason: a MESSAGE has a subscription header, whatever subscriptions a server lets be made
   link: STOMP-SUBSCRIBE-010
+- case: stomp/server/varied/paths
+  verdict: fail
+  checks: "STOMP-RECEIPT-001#missing:RECEIPT-for-SEND"
+  reason: Sends no RECEIPT for a SEND to a topic whose subscriber is just leaving
+  link: STOMP-RECEIPT-001
+  intermittent: true
 - case: stomp/server/websocket/text-is-utf-8
   verdict: fail
   fingerprint: 7a599d7dea65

@@ -188,6 +188,12 @@ entries:
   checks: "STOMP-ESC-010#11 STOMP-ESC-010#12 STOMP-ESC-010#5 STOMP-ESC-010#6"
   reason: a 1.0 session has no escapes, whatever the sender's version has
   link: STOMP-ESC-010
+- case: stomp/server/escape/every-octet-behind-a-backslash@1.1
+  verdict: inconclusive
+  reason: after an undefined escape the connection stays open, and answers nothing
+- case: stomp/server/escape/every-octet-behind-a-backslash@1.2
+  verdict: inconclusive
+  reason: after an undefined escape the connection stays open, and answers nothing
 - case: stomp/server/escape/in-names-of-1.1@1.1
   verdict: fail
   fingerprint: dcc853507049
@@ -218,6 +224,12 @@ entries:
   checks: "STOMP-ESC-006#6"
   reason: "1.1 has no escape for CR: it is written raw, never as \\r"
   link: STOMP-ESC-006
+- case: stomp/server/escape/undefined-escape-in-any-command@1.1
+  verdict: inconclusive
+  reason: after an undefined escape the connection stays open, and answers nothing
+- case: stomp/server/escape/undefined-escape-in-any-command@1.2
+  verdict: inconclusive
+  reason: after an undefined escape the connection stays open, and answers nothing
 - case: stomp/server/escape/undefined-escape-in-name@1.1
   verdict: fail
   fingerprint: 1b142a3526bf
