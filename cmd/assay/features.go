@@ -14,6 +14,7 @@ import (
 	"github.com/assay/assay/cmd/assay/internal/exit"
 	"github.com/assay/assay/cmd/assay/internal/labrun"
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/baseline"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/stomptest"
 	"github.com/assay/assay/spec"
@@ -77,11 +78,10 @@ func (c *featuresCommand) Run(ctx context.Context, s streams) error {
 		return exit.Usage(err)
 	}
 	results := app.watches
-	var known *conformance.Baseline
 	var failed error
 	for _, together := range app.together(brokers) {
-		some, baseline, err := c.probeAll(ctx, s, app, together)
-		if results, known, failed = append(results, some...), baseline, errors.Join(failed, err); ctx.Err() != nil {
+		some, err := c.probeAll(ctx, s, app, together)
+		if results, failed = append(results, some...), errors.Join(failed, err); ctx.Err() != nil {
 			break
 		}
 	}
@@ -90,7 +90,7 @@ func (c *featuresCommand) Run(ctx context.Context, s streams) error {
 	}
 	status, err := c.print(s, results)
 	if err = errors.Join(failed, err); err == nil && c.WriteBaseline {
-		err = c.writeBaseline(s, known, results[len(results)-1])
+		err = c.writeBaseline(s, results[len(results)-1])
 	}
 	return cmp.Or(err, exit.Code(status))
 }
@@ -178,13 +178,13 @@ type startedBroker struct {
 }
 
 // probeAll starts some brokers, plays the application on them, and then tries the features on one after the other.
-func (c *featuresCommand) probeAll(ctx context.Context, s streams, app application, brokers []runFlags) (results []*conformance.Result, known *conformance.Baseline, failed error) {
+func (c *featuresCommand) probeAll(ctx context.Context, s streams, app application, brokers []runFlags) (results []*conformance.Result, failed error) {
 	var started []*startedBroker
 	for _, flags := range brokers {
 		b, err := c.start(ctx, s, flags)
 		if failed = errors.Join(failed, err); err == nil {
 			defer b.stop()
-			started, known = append(started, b), b.cfg.Baseline
+			started = append(started, b)
 		}
 	}
 	if app.recordings != nil && started != nil {
@@ -204,7 +204,7 @@ func (c *featuresCommand) probeAll(ctx context.Context, s streams, app applicati
 			results = append(results, res)
 		}
 	}
-	return results, known, failed
+	return results, failed
 }
 
 // start starts one broker if that is asked for.
@@ -273,12 +273,14 @@ func (c *featuresCommand) print(s streams, results []*conformance.Result) (statu
 	return report.Join(laws, results...).Exit(), err
 }
 
-func (c *featuresCommand) writeBaseline(s streams, known *conformance.Baseline, res *conformance.Result) error {
+func (c *featuresCommand) writeBaseline(s streams, res *conformance.Result) error {
 	if why := res.UnfitForBaseline(); why != "" {
 		return fmt.Errorf("%s is not written: %s", c.Baseline, why)
 	}
-	known = known.UpdateFeatures(res.Header.Target, res.Cases)
-	if err := known.Write(c.Baseline); err != nil {
+	known, err := baseline.UpdateFile(c.Baseline, func(b *conformance.Baseline) *conformance.Baseline {
+		return b.UpdateFeatures(res.Header.Target, res.Cases)
+	})
+	if err != nil {
 		return err
 	}
 	fmt.Fprintf(s.err, "assay: wrote %s, with %d spellings that work and %d limits\n", c.Baseline, len(known.Features), len(known.Limits))

@@ -10,6 +10,7 @@ import (
 
 	"github.com/assay/assay/cmd/assay/internal/exit"
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/baseline"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/spec"
 )
@@ -124,14 +125,17 @@ func (c *runFlags) concludeWithBaseline(s streams, cfg conformance.Config, res *
 	if why := res.UnfitForBaseline(); why != "" {
 		return fmt.Errorf("%s is not written: %s", c.Baseline, why)
 	}
-	known := cfg.Baseline.Update(res.Header.Target, res.Cases)
+	update := (*conformance.Baseline).Update
+	if cfg.For > 0 {
+		update = (*conformance.Baseline).UpdateDefects
+	}
+	known, err := baseline.UpdateFile(c.Baseline, func(b *conformance.Baseline) *conformance.Baseline { return update(b, res.Header.Target, res.Cases) })
+	if err != nil {
+		return err
+	}
 	excused := fmt.Sprint(len(known.Entries), " cases")
 	if cfg.For > 0 {
-		known = cfg.Baseline.UpdateDefects(res.Header.Target, res.Cases)
 		excused = fmt.Sprint(len(known.Defects), " defects")
-	}
-	if err := known.Write(c.Baseline); err != nil {
-		return err
 	}
 	for _, d := range defectsOf(res) {
 		fmt.Fprintf(s.err, "excused: %-4s %s\n", d.Verdict, d.Headline)

@@ -148,7 +148,7 @@ func (c *runFlags) baseline(cfg *conformance.Config) error {
 	cfg.Baseline, err = conformance.LoadBaseline(c.Baseline)
 	switch missing := errors.Is(err, os.ErrNotExist); {
 	case missing && c.WriteBaseline:
-		cfg.Baseline, err = &conformance.Baseline{Target: cfg.Target.Spec}, nil
+		cfg.Baseline, err = &conformance.Baseline{Target: cfg.Target.Spec, File: c.Baseline}, nil
 	case missing:
 		err = fmt.Errorf("%w; --write-baseline makes it", err)
 	}

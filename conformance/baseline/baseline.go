@@ -13,9 +13,6 @@ import (
 	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/spec"
 
-	"github.com/goccy/go-yaml"
-	"github.com/google/renameio/v2/maybe"
-
 	"github.com/assay/assay/conformance/internal/input"
 )
 
@@ -33,6 +30,8 @@ type Baseline struct {
 	Features map[string]string `yaml:"features,omitempty"`
 	// Limits are the largest numbers that have worked, by the case that has measured them.
 	Limits map[string]int `yaml:"limits,omitempty"`
+	// File is the file that the baseline was read from, if any.
+	File string `yaml:"-"`
 }
 
 // A BaselineEntry describes one known deviation.
@@ -60,6 +59,7 @@ func LoadBaseline(file string) (*Baseline, error) {
 	if err != nil {
 		return nil, fmt.Errorf("baseline %s: %w", file, err)
 	}
+	b.File = file
 	return b, nil
 }
 
@@ -274,19 +274,4 @@ func (b *Baseline) Update(target string, cases []result.CaseResult) *Baseline {
 	}
 	slices.SortFunc(out.Entries, func(a, b BaselineEntry) int { return strings.Compare(a.Case, b.Case) })
 	return out
-}
-
-// Write writes b to a file atomically and preserves the file's comments.
-func (b *Baseline) Write(file string) error {
-	data, err := yaml.MarshalWithOptions(b, yaml.IndentSequence(false))
-	if err != nil {
-		return fmt.Errorf("baseline: %w", err)
-	}
-	if old, err := input.ReadFile(file, input.MaxYAML); err == nil {
-		data = input.KeepComments(old, data)
-	}
-	if err := maybe.WriteFile(file, data, 0o644); err != nil {
-		return fmt.Errorf("baseline: %w", err)
-	}
-	return nil
 }

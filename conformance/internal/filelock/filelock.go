@@ -5,6 +5,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"time"
 
 	"github.com/gofrs/flock"
 )
@@ -35,6 +36,15 @@ func Acquire(file string) (release func(), err error) {
 			}, nil
 		}
 		_ = lock.Unlock()
+	}
+}
+
+// Await is [Acquire] for a lock that is held only for a moment. It waits for a minute at most.
+func Await(file string) (release func(), err error) {
+	for deadline := time.Now().Add(time.Minute); ; time.Sleep(10 * time.Millisecond) {
+		if release, err = Acquire(file); err != ErrHeld || time.Now().After(deadline) {
+			return release, err
+		}
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/assay/assay/cmd/assay/internal/exit"
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/baseline"
 	"github.com/assay/assay/conformance/lab"
 )
 
@@ -55,13 +56,13 @@ func (c *Test) loadBaseline(name string, p conformance.Profile) (b *conformance.
 	return b, own, nil
 }
 
-func (c *Test) writeBaseline(b *conformance.Baseline, name, version string, res *conformance.Result) error {
-	if err := os.MkdirAll(c.Baselines, 0o755); err != nil {
-		return err
-	}
-	b = b.Update(name, res.Cases)
-	b.Version = version
-	return b.Write(filepath.Join(c.Baselines, name+".yaml"))
+func (c *Test) writeBaseline(name, version string, res *conformance.Result) error {
+	_, err := baseline.UpdateFile(filepath.Join(c.Baselines, name+".yaml"), func(b *conformance.Baseline) *conformance.Baseline {
+		b = b.Update(name, res.Cases)
+		b.Version = version
+		return b
+	})
+	return err
 }
 
 // otherVersion returns why a baseline says nothing about the installed version; nil if it does.

@@ -199,7 +199,7 @@ func (c *Test) judge(of, name, version, endpoint string, cfg conformance.Config)
 		fmt.Fprintf(c.Stderr, "assay: the baseline of %s is not written: %s\n", name, report.Line(why))
 		return res, nil
 	}
-	return res, c.writeBaseline(baseline, baselineName, version, res)
+	return res, c.writeBaseline(baselineName, version, res)
 }
 
 // exitStatus is that of a result. One without a comparison is not red for what it found, only for ending early or seeing nothing.

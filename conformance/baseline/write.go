@@ -1,0 +1,47 @@
+package baseline
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"path/filepath"
+
+	"github.com/goccy/go-yaml"
+	"github.com/google/renameio/v2/maybe"
+
+	"github.com/assay/assay/conformance/internal/filelock"
+	"github.com/assay/assay/conformance/internal/input"
+)
+
+// UpdateFile applies update to the baseline that a file holds now, or to an empty one, and writes the result there. Runs that share the
+// file, as shards do, take turns, so that none overwrites what another has written meanwhile.
+func UpdateFile(file string, update func(*Baseline) *Baseline) (*Baseline, error) {
+	release, err := filelock.Await(filepath.Join(filepath.Dir(file), "."+filepath.Base(file)+".lock"))
+	if err != nil {
+		return nil, fmt.Errorf("baseline %s: %w", file, err)
+	}
+	defer release()
+	b, err := LoadBaseline(file)
+	if errors.Is(err, fs.ErrNotExist) {
+		b = &Baseline{}
+	} else if err != nil {
+		return nil, err
+	}
+	b = update(b)
+	return b, b.Write(file)
+}
+
+// Write writes b to a file atomically and preserves the file's comments.
+func (b *Baseline) Write(file string) error {
+	data, err := yaml.MarshalWithOptions(b, yaml.IndentSequence(false))
+	if err != nil {
+		return fmt.Errorf("baseline: %w", err)
+	}
+	if old, err := input.ReadFile(file, input.MaxYAML); err == nil {
+		data = input.KeepComments(old, data)
+	}
+	if err := maybe.WriteFile(file, data, 0o644); err != nil {
+		return fmt.Errorf("baseline: %w", err)
+	}
+	return nil
+}
