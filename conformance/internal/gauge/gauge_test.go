@@ -61,7 +61,36 @@ func text(body string) http.HandlerFunc {
 func TestPagesAreRead(t *testing.T) {
 	const prometheus = "# TYPE feed_streams gauge\r\nfeed_streams{b=\"2\",a=\"1\"} 7\r\n# TYPE feed_opened counter\r\nfeed_opened 9\r\n" +
 		"# TYPE jvm_memory_used_bytes gauge\r\njvm_memory_used_bytes 1e6\r\nratio NaN"
+	const openMetrics = `# TYPE build info
+# HELP build The \"version\".
+build_info{version="1 # {2}"} 1
+# TYPE door stateset
+door{door="open"} 1
+# TYPE streams_open counter
+streams_open_total 9 1700000000.25 # {trace_id="a}b"} 1 1700000000.125
+streams_open_created 1.7e9
+# TYPE wait_seconds histogram
+# UNIT wait_seconds seconds
+wait_seconds_bucket{le="+Inf"} 3 # {} 0.5
+wait_seconds_count 3
+wait_seconds_sum 1.5
+# TYPE streams gauge
+streams{topic="a \" } b"} 7 1700000000.5
+# TYPE listeners unknown
+listeners 4
+# EOF
+`
 	for body, want := range map[string]Reading{
+		openMetrics: {
+			`build_info{version="1 # {2}"}`: {Meaning: Counter},
+			`door{door="open"}`:             {Meaning: Counter},
+			"streams_open_total":            {Meaning: Counter},
+			"streams_open_created":          {Meaning: Counter},
+			"wait_seconds":                  {Meaning: Counter},
+			`streams{topic="a \" } b"}`:     {Value: 7, Meaning: Held},
+			"listeners":                     {Value: 4, Meaning: Held},
+			Series:                          {Value: 7, Meaning: Held},
+		},
 		prometheus: {
 			`feed_streams{a="1",b="2"}`: {Value: 7, Meaning: Held, Lazy: true},
 			"feed_opened":               {Meaning: Counter, Lazy: true},

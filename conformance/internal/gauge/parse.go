@@ -1,7 +1,6 @@
 package gauge
 
 import (
-	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -18,12 +17,12 @@ import (
 const Series = "series of the metrics page"
 
 func parsePrometheus(body []byte) (Reading, error) {
-	text := withoutRepeatedComments(append(bytes.ReplaceAll(body, []byte("\r\n"), []byte("\n")), '\n'))
+	text, types := plainPage(body)
 	parser := expfmt.NewTextParser(model.UTF8Validation)
-	families, err := parser.TextToMetricFamilies(bytes.NewReader(text))
+	families, err := parser.TextToMetricFamilies(strings.NewReader(text))
 	if invalid, ok := errors.AsType[expfmt.ParseError](err); ok {
 		// The parser's message quotes the page, which may be anything.
-		return nil, fmt.Errorf("it is not JSON, and line %d is not in the text format of Prometheus", invalid.Line)
+		return nil, fmt.Errorf("it is not JSON, and line %d is not in the text format of Prometheus or OpenMetrics", invalid.Line)
 	} else if err != nil {
 		return nil, err
 	}
@@ -34,11 +33,11 @@ func parsePrometheus(body []byte) (Reading, error) {
 	for metric, family := range families {
 		for _, series := range family.GetMetric() {
 			name, g := metric+labelsOf(series), Gauge{Meaning: Counter}
-			switch family.GetType() {
-			case dto.MetricType_GAUGE:
+			switch kind := family.GetType(); {
+			case kind == dto.MetricType_GAUGE:
 				g = byName(name, true)
 				g.Value = series.GetGauge().GetValue()
-			case dto.MetricType_UNTYPED:
+			case kind == dto.MetricType_UNTYPED && !isPartOfCounter(metric, types):
 				g = byName(name, false)
 				g.Value = series.GetUntyped().GetValue()
 			}
@@ -51,22 +50,6 @@ func parsePrometheus(body []byte) (Reading, error) {
 		r[Series] = Gauge{Value: float64(len(r)), Meaning: Held}
 	}
 	return r, nil
-}
-
-// withoutRepeatedComments empties each further TYPE or HELP line of a metric. Prometheus itself takes such a page, and this parser does not.
-func withoutRepeatedComments(page []byte) (text []byte) {
-	seen := map[string]bool{}
-	for line := range bytes.Lines(page) {
-		if words := strings.Fields(string(line)); len(words) > 2 && words[0] == "#" {
-			key := words[1] + " " + words[2]
-			if seen[key] {
-				line = []byte("\n")
-			}
-			seen[key] = true
-		}
-		text = append(text, line...)
-	}
-	return text
 }
 
 func labelsOf(series *dto.Metric) string {
