@@ -39,7 +39,7 @@ type access struct {
 }
 
 type tlsFlags struct {
-	CA   string `suites:"dialled" key:"tls.ca" file:"" help:"PEM file of the authorities to trust." placeholder:"FILE"`
+	CA   string `suites:"dialled" key:"tls.ca" file:"" help:"PEM file of the authorities to trust, or of the target's own certificate." placeholder:"FILE"`
 	Cert string `suites:"dialled" key:"tls.cert" file:"" help:"PEM file of a client certificate." placeholder:"FILE"`
 	Key  string `suites:"dialled" key:"tls.key" file:"" help:"PEM file of its private key." placeholder:"FILE"`
 }

@@ -4,11 +4,9 @@ import (
 	"cmp"
 	"context"
 	"crypto/tls"
-	"crypto/x509"
 	"fmt"
 	"net"
 	"net/http"
-	"os"
 
 	"github.com/assay/assay/conformance/internal/network"
 )
@@ -52,23 +50,9 @@ func NewDialer(target Address, o Options) (*Dialer, error) {
 	if !target.secure() {
 		return d, nil
 	}
-	d.tls = &tls.Config{MinVersion: tls.VersionTLS12, ServerName: cmp.Or(o.ServerName, target.URL.Hostname())}
-	if o.CA != "" {
-		pem, err := os.ReadFile(o.CA)
-		if err != nil {
-			return nil, fmt.Errorf("tls.ca: %w", err)
-		}
-		d.tls.RootCAs = x509.NewCertPool()
-		if !d.tls.RootCAs.AppendCertsFromPEM(pem) {
-			return nil, fmt.Errorf("tls.ca: %s: no certificate in the CA file", o.CA)
-		}
-	}
-	if o.Cert != "" || o.Key != "" {
-		pair, err := tls.LoadX509KeyPair(o.Cert, cmp.Or(o.Key, o.Cert))
-		if err != nil {
-			return nil, fmt.Errorf("tls.cert and tls.key: %w", err)
-		}
-		d.tls.Certificates = []tls.Certificate{pair}
+	var err error
+	if d.tls, err = clientTLS(cmp.Or(o.ServerName, target.URL.Hostname()), o); err != nil {
+		return nil, err
 	}
 	transport.TLSClientConfig = d.tls
 	return d, nil
