@@ -84,7 +84,7 @@ func (r *recorder) header(ctx context.Context, probed bool) {
 		Behaviour: r.caps.Behaviour,
 		Started:   r.started.UTC(), Seed: r.cfg.Seed, Nonce: r.cfg.Nonce, Timing: r.timing,
 		Selection: r.cfg.Selection.Strings(), Command: r.cfg.commandLine(r.cfg.Selection), Scope: Scope, Laws: lawTexts(r.suite.Laws),
-		Calibration: Calibration{Laws: r.laws.Hash(), Platform: platform(), Reference: "notrun"},
+		Calibration: Calibration{Laws: r.laws.Hash(), Platform: platform(), Reference: "notrun"}, SetupFile: r.cfg.setupFile(),
 	}
 	switch {
 	case r.cfg.Target.Reference():

@@ -137,21 +137,30 @@ func TestTranscriptColumnsAlign(t *testing.T) {
 }
 
 // A law's file is looked for in Assay's tree, never in that of who judges; nothing that says nothing is written.
-func TestSARIFPointsIntoAssay(t *testing.T) {
-	out := write(t, "sarif", mixed("Alpha"))
+func TestSARIFPointsIntoTheUsersRepository(t *testing.T) {
+	res := mixed("Alpha")
+	res.Header.SetupFile = "ci/known defects.yaml"
+	for _, c := range res.Cases {
+		for i := range c.Findings {
+			c.Findings[i].Seen = "[update](https://example.com)"
+		}
+	}
+	out := write(t, "sarif", res)
 	log, err := sarif.FromString(out)
 	if err != nil {
 		t.Fatal(err)
 	}
 	run := log.Runs[0]
 	for _, r := range run.Results {
-		at := r.Locations[0].PhysicalLocation.ArtifactLocation
-		if at.URIBaseID == nil || *run.OriginalUriBaseIds[*at.URIBaseID].URI == "" {
-			t.Errorf("%s is looked for in the reader's own tree", *at.URI)
+		if at := r.Locations[0].PhysicalLocation.ArtifactLocation; at.URIBaseID != nil || *at.URI != "ci/known%20defects.yaml" {
+			t.Errorf("a finding is shown in %s", *at.URI)
 		}
 	}
-	if len(run.VersionControlProvenance) != 1 || run.Tool.Driver.Rules[0].HelpURI == nil {
-		t.Error("the log does not tell where the laws are")
+	if len(run.VersionControlProvenance) != 0 || run.Tool.Driver.Rules[0].HelpURI == nil {
+		t.Error("the log names Assay's repository as the one that was tested, or does not tell where the laws are")
+	}
+	if strings.Contains(out, "](") || !strings.Contains(out, "[update]") {
+		t.Error("the target's text is missing, or has become a link")
 	}
 	if strings.Contains(out, "[]") || strings.Contains(out, ": -1") {
 		t.Error("the log holds empty lists or offsets of -1")

@@ -5,11 +5,13 @@ import (
 	"encoding/hex"
 	"fmt"
 	"io"
+	"net/url"
 	"strings"
 
 	"github.com/owenrumney/go-sarif/v3/pkg/report/v210/sarif"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/oneline"
 )
 
 // SARIF writes one SARIF 2.1.0 run for each target, for code-scanning views. A rule is a law; a result is
@@ -30,16 +32,13 @@ func SARIF(w io.Writer, o Options, results ...*conformance.Result) error {
 	return err
 }
 
-// Laws stand in files of Assay's own tree, which is not that of who judges: without a base a viewer would look for them, or
-// find other files of these names, in its own.
-const (
-	sarifBase  = "ASSAY"
-	repository = "https://github.com/assay/assay"
-	sourceTree = repository + "/blob/main/"
-)
+const repository = "https://github.com/assay/assay"
+
+// maxSARIFDescription leaves room for the mark of a cut within the 1,000 characters that GitHub takes of a rule's description.
+const maxSARIFDescription = 970
 
 func (m *Matrix) sarifRun(t *Target) *sarif.Run {
-	driver := sarif.NewToolComponent().WithName("Assay").WithShortDescription(
+	driver := sarif.NewToolComponent().WithName("Assay").WithInformationURI(repository).WithShortDescription(
 		sarif.NewMultiformatMessageString().WithText("Judges messaging software by numbered laws."))
 	if t.Header.Assay != "" {
 		driver.WithVersion(t.Header.Assay)
@@ -47,9 +46,6 @@ func (m *Matrix) sarifRun(t *Target) *sarif.Run {
 	run := sarif.NewRun().WithTool(sarif.NewTool().WithDriver(driver))
 	run.WithAutomationDetails(sarif.NewRunAutomationDetails().WithID(m.sarifCategory(t)))
 	run.AddInvocation(m.sarifInvocation(t))
-	run.WithOriginalUriBaseIds(map[string]sarif.ArtifactLocation{sarifBase: *sarif.NewArtifactLocation().WithURI(sourceTree)})
-	run.AddVersionControlProvenance(sarif.NewVersionControlDetails().WithRepositoryURI(repository).
-		WithMappedTo(sarif.NewArtifactLocation().WithURIBaseID(sarifBase)))
 	rules, seen := map[string]int{}, map[string]int{}
 	for _, v := range []conformance.Verdict{conformance.Fail, conformance.Lax, conformance.Info} {
 		for _, d := range m.Deviations(t, v) {
@@ -133,12 +129,12 @@ func sarifRule(id string, d Deviation) *sarif.ReportingDescriptor {
 	}
 	rule := sarif.NewRule(id)
 	if l.File != "" {
-		rule.WithHelpURI(sourceTree + "spec/" + l.File)
+		rule.WithHelpURI(fmt.Sprintf("%s/blob/main/spec/%s#L%d", repository, l.File, max(1, l.Line)))
 	}
 	return rule.
 		WithName(strings.ReplaceAll(id, "-", "")).
-		WithShortDescription(sarif.NewMultiformatMessageString().WithText(firstOf(l.Title, id))).
-		WithFullDescription(sarif.NewMultiformatMessageString().WithText(d.Sentence())).
+		WithShortDescription(sarif.NewMultiformatMessageString().WithText(oneline.Clean(firstOf(l.Title, id), maxSARIFDescription))).
+		WithFullDescription(sarif.NewMultiformatMessageString().WithText(oneline.Clean(d.Sentence(), maxSARIFDescription))).
 		WithHelp(sarif.NewMultiformatMessageString().WithText(help)).
 		WithProperties(properties)
 }
@@ -166,19 +162,11 @@ func sarifResult(id string, index int, d Deviation) *sarif.Result {
 	if command != "" {
 		text += "\nRun again: " + command
 	}
-	// Code-scanning views show a result only at a line of a file: the one that states the law.
-	file, line := sarif.NewArtifactLocation().WithURI("result.jsonl"), 1
-	if d.Law.File != "" {
-		file, line = sarif.NewArtifactLocation().WithURI("spec/"+d.Law.File).WithURIBaseID(sarifBase), max(1, d.Law.Line)
-	}
-	location := sarif.NewLocation().
-		WithPhysicalLocation(sarif.NewPhysicalLocation().
-			WithArtifactLocation(file).
-			WithRegion(sarif.NewRegion().WithStartLine(line))).
+	location := sarif.NewLocation().WithPhysicalLocation(sarifPlace(d.Target)).
 		AddLogicalLocation(sarif.NewLogicalLocation().WithFullyQualifiedName(c.ID).WithKind("function"))
 	hash := sha256.Sum256([]byte(strings.Join([]string{d.Target.Label, c.ID, id, string(f.Verdict), f.Reason}, "\x00")))
 	result := sarif.NewRuleResult(id).WithRuleIndex(index).WithKind("fail").WithLevel(sarifLevel(f.Verdict)).
-		WithMessage(sarif.NewTextMessage(text)).AddLocation(location).
+		WithMessage(sarif.NewTextMessage(withoutSARIFLinks(text))).AddLocation(location).
 		WithPartialFingerprints(map[string]string{"assayFinding/v1": hex.EncodeToString(hash[:16])})
 	properties := sarif.NewPropertyBag().Add("case", c.ID).Add("verdict", string(f.Verdict)).Add("step", f.Step)
 	if c.Replay != "" {
@@ -189,3 +177,15 @@ func sarifResult(id string, index int, d Deviation) *sarif.Result {
 	}
 	return result.WithProperties(properties)
 }
+
+// sarifPlace returns where a target's findings are shown. GitHub needs a line of a file, and looks for that file in the repository to
+// which the log is uploaded. Assay does not know the target's source, so it takes the file that sets up the run, or else its result.
+func sarifPlace(t *Target) *sarif.PhysicalLocation {
+	file := url.URL{Path: firstOf(t.Header.SetupFile, "result.jsonl")}
+	return sarif.NewPhysicalLocation().
+		WithArtifactLocation(sarif.NewArtifactLocation().WithURI(file.String())).
+		WithRegion(sarif.NewRegion().WithStartLine(1).WithStartColumn(1).WithEndLine(1).WithEndColumn(1))
+}
+
+// withoutSARIFLinks keeps a target's text from becoming a link, which even a plain message may hold (SARIF 2.1.0, 3.11.6).
+func withoutSARIFLinks(text string) string { return strings.ReplaceAll(text, "](", "] (") }

@@ -37,6 +37,8 @@ type Header struct {
 	Command     string         `json:"command,omitempty"`   // repeats this run from the same working directory
 	Watched     bool           `json:"watched,omitempty"`   // the cases are laws that other people's traffic was held to; see conformance.Watch
 	Scope       string         `json:"scope"`               // the limits of the result (STOMP-INTEROP-003)
+	// SetupFile is the run's baseline, or else its profile, as a path from the root of the Git repository that holds it.
+	SetupFile string `json:"setup_file,omitempty"`
 	// Laws are those that the suite has brought, so that a program which does not know the suite can report on them.
 	Laws []LawText `json:"laws,omitempty"`
 	// Usage is what the clients of a watch have relied on.
