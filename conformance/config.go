@@ -86,8 +86,6 @@ type Config struct {
 	Keep string
 	// Accept means that the caller will update Baseline from this run. The result is then compared with the updated baseline.
 	Accept bool
-	// NewTriggers makes it a new defect if a campaign finds a symptom that Baseline lists, under conditions that it does not.
-	NewTriggers bool
 	// AllowRemote permits cases that may exhaust a server, although it is not on loopback and Assay cannot restart it.
 	AllowRemote bool
 

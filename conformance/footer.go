@@ -101,9 +101,6 @@ func (r *recorder) compare(endedEarly bool) (delta *BaselineDelta, exit int) {
 		b, today = update(b, "", cases), time.Time{}
 	}
 	delta = compare(b, cases, today, endedEarly)
-	if r.cfg.NewTriggers {
-		rejectOtherTriggers(delta)
-	}
 	// What Assay cannot decide differs from run to run, and is no sign that the target has changed.
 	differing := slices.Concat(delta.New, delta.Changed)
 	shown := func(c CaseResult) bool {

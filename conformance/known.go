@@ -15,7 +15,7 @@ func (e *environment) listed(f Finding) bool {
 		return false
 	}
 	how := e.cfg.Baseline.Knows(f)
-	return how == baseline.SameDefect || how == baseline.SameSymptom && !e.cfg.Accept && !e.cfg.NewTriggers
+	return how == baseline.SameDefect || how == baseline.SameSymptom && !e.cfg.Accept
 }
 
 // allListed reports whether a result has deviations, and only listed ones.
@@ -34,18 +34,4 @@ func (e *environment) withoutRepeat(res CaseResult) CaseResult {
 	}
 	res.Notes = append(res.Notes, Note{Key: "confirmation", Value: "not repeated: the baseline lists it"})
 	return res
-}
-
-// rejectOtherTriggers makes those findings new that have only the symptom of a listed defect.
-func rejectOtherTriggers(delta *BaselineDelta) {
-	var kept []Excuse
-	for _, excuse := range delta.Excused {
-		if excuse.OtherTrigger == "" {
-			kept = append(kept, excuse)
-		} else {
-			delta.New = append(delta.New, excuse.Case)
-		}
-	}
-	delta.Excused, delta.Known = kept, len(kept)
-	slices.Sort(delta.New)
 }

@@ -19,10 +19,9 @@ type fuzzCommand struct {
 
 // searchFlags are those that only fuzz has.
 type searchFlags struct {
-	For         time.Duration `again:"" help:"Search for this long. Confirming findings takes further time." default:"1m" placeholder:"D"`
-	Corpus      string        `help:"Keep findings, position and the sessions that reached something new in this folder, and resume from it." placeholder:"DIR"`
-	Dict        []string      `suites:"words" strict:"" again:"" help:"Also draw names, values and bodies from this dictionary, in the format of AFL." placeholder:"FILE" sep:"none"`
-	NewTriggers bool          `help:"Be red also for a symptom that --baseline lists, if other conditions trigger it."`
+	For    time.Duration `again:"" help:"Search for this long. Confirming findings takes further time." default:"1m" placeholder:"D"`
+	Corpus string        `help:"Keep findings, position and the sessions that reached something new in this folder, and resume from it." placeholder:"DIR"`
+	Dict   []string      `suites:"words" strict:"" again:"" help:"Also draw names, values and bodies from this dictionary, in the format of AFL." placeholder:"FILE" sep:"none"`
 }
 
 // Help is shown below the flags.
@@ -42,9 +41,6 @@ Exit status: 0 nothing new found; 1 a law is broken; 2 inconclusive; 3 a defect 
 func (c *fuzzCommand) Run(ctx context.Context, s streams) error {
 	if c.For <= 0 {
 		return exit.Usage(errors.New("--for takes a positive time, such as 30s"))
-	}
-	if c.NewTriggers && c.Baseline == "" {
-		return exit.Usage(errors.New("--new-triggers needs --baseline FILE"))
 	}
 	whole, err := findSuite("fuzz", c.Protocol)
 	if err != nil {
@@ -71,7 +67,7 @@ func (c *fuzzCommand) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
-	cfg.For, cfg.Corpus, cfg.NewTriggers, cfg.Words = c.For, c.Corpus, c.NewTriggers, words
+	cfg.For, cfg.Corpus, cfg.Words = c.For, c.Corpus, words
 	broker, _ := labrun.ForFeatures(whole.Name, c.lab) // start reports a wrong name
 	stop, err := (&starter{lab: lab.Options{Persistent: broker.Stores}}).start(ctx, s, &c.runFlags, suite, &cfg)
 	if err != nil {

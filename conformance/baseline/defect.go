@@ -17,7 +17,7 @@ import (
 // A Defect is one that a campaign has found.
 type Defect struct {
 	Headline string `yaml:"headline"`
-	// Key is the [result.Symptom.Key] of its findings. Any finding with that key is excused, whatever triggers it.
+	// Key is the [result.Symptom.Key] of its findings. Two bugs may share it, so a finding also has to need what the defect needs.
 	Key string `yaml:"key,omitempty"`
 	// Cause is what other findings of the defect share with it, whatever their headline; see [result.Symptom].
 	Cause   string         `yaml:"cause,omitempty"`
@@ -25,6 +25,10 @@ type Defect struct {
 	Reason  string         `yaml:"reason,omitempty"`
 	Link    string         `yaml:"link,omitempty"`
 	Expires string         `yaml:"expires,omitempty"`
+	// Intermittent says that no experiment has told what triggers it, as with a race.
+	Intermittent bool `yaml:"intermittent,omitempty"`
+
+	check string // the id of the check that shows it, if an entry of a case lists it
 }
 
 func validateDefects(defects []Defect) error {
@@ -48,15 +52,19 @@ type sighting struct {
 	explainedBy     []string
 	base            string // its headline without conditions
 	conditional     bool   // its headline names what it was seen to need
+	namesFrame      bool   // its subject names a trigger that its key leaves out, as in "RECEIPT for ACK"
 	crash, untraced bool   // it is a crash with a key, and one whose trigger is not known
 }
 
 func sightingOf(f result.Finding) sighting {
-	d := Defect{Headline: cmp.Or(f.Headline, f.Reason), Key: f.Key(), Verdict: f.Verdict, Link: f.Law}
+	d := Defect{Headline: cmp.Or(f.Headline, f.Reason), Key: f.Key(), Verdict: f.Verdict, Link: f.Law, Intermittent: f.Unexplained, check: f.Check}
 	if name := defectName(f.Symptom); name != d.Headline {
 		d.Cause = name
 	}
-	return sighting{d, strings.Split(f.ExplainedBy, "\n"), f.Base(), f.Conditional, f.Crash != "", f.Crash != "" && f.When == ""}
+	return sighting{
+		Defect: d, explainedBy: strings.Split(f.ExplainedBy, "\n"), base: f.Base(), conditional: f.Conditional,
+		namesFrame: strings.Contains(f.Subject, " for "), crash: f.Crash != "", untraced: f.Crash != "" && f.When == "",
+	}
 }
 
 // sightings returns one for each deviation of a result. A generator that could judge nothing stands for itself.
@@ -73,35 +81,6 @@ func sightings(c result.CaseResult) (all []sighting) {
 }
 
 func (d Defect) name() string { return cmp.Or(d.Cause, d.Headline) }
-
-// isCaseOf reports whether d is the defect with that headline, narrowed by conditions.
-func (d Defect) isCaseOf(headline string) bool { return strings.HasPrefix(d.Cause, headline+" needs ") }
-
-// A Match says how well a baseline knows a finding of a campaign.
-type Match int
-
-// The degrees of a match.
-const (
-	Unlisted    Match = iota
-	SameSymptom       // a listed defect has its key or its trigger, but not both
-	SameDefect        // one has its headline or its cause, or explains it
-)
-
-func (d Defect) match(s sighting) Match {
-	switch {
-	case s.Verdict == result.Fail && d.Verdict != result.Fail:
-		return Unlisted
-	case s.crash && d.listsCrash(s.Key), s.untraced && d.isUnkeyedDeath():
-		return SameDefect
-	case d.Cause != "" && d.Cause == s.Cause && d.Key != "" && d.Key != s.Key:
-		return SameSymptom // two bugs may need the same input
-	case d.Headline == s.Headline || d.name() == s.name() || slices.Contains(s.explainedBy, d.name()):
-		return SameDefect
-	case d.Key != "" && d.Key == s.Key, slices.ContainsFunc(s.explainedBy, d.isCaseOf):
-		return SameSymptom
-	}
-	return Unlisted
-}
 
 // allDefects returns those that campaigns have found, and those that the entries show.
 func (b *Baseline) allDefects() []Defect {
@@ -121,6 +100,7 @@ func (b *Baseline) allDefects() []Defect {
 			id, isLax := strings.CutSuffix(id, "/"+string(result.Lax))
 			kind, subject, _ := strings.Cut(id, ":")
 			one := whole
+			one.check = id
 			one.Key = result.Symptom{Kind: result.SymptomKind(kind), Subject: subject}.Key()
 			if isLax {
 				one.Verdict = result.Lax
@@ -139,11 +119,6 @@ func closest(defects []Defect, s sighting) (best Defect, how Match) {
 		}
 	}
 	return best, how
-}
-
-// addsTo reports whether a sighting names a condition, or has a headline that no defect with its key has. A race names no condition.
-func (s sighting) addsTo(defects []Defect) bool {
-	return s.conditional || !slices.ContainsFunc(defects, func(d Defect) bool { return d.Key == s.Key && strings.HasPrefix(d.Headline, s.base) })
 }
 
 // Knows says how well b knows a finding of a campaign. A nil baseline knows none.
@@ -189,14 +164,14 @@ func (b *Baseline) CompareDefects(cases []result.CaseResult, today time.Time, en
 }
 
 // excusing returns the defects that excuse the deviations of a result; nil unless each has one. otherTrigger is the headline of a
-// deviation that has only the symptom of its defect.
+// deviation that may yet be another defect.
 func excusing(defects []Defect, c result.CaseResult) (listed []Defect, otherTrigger string) {
 	for _, s := range sightings(c) {
 		d, how := closest(defects, s)
 		if how == Unlisted {
 			return nil, ""
 		}
-		if how == SameSymptom && s.addsTo(defects) {
+		if how == SameSymptom {
 			otherTrigger = s.Headline
 		}
 		listed = append(listed, d)
@@ -223,12 +198,15 @@ func (b *Baseline) add(s sighting) {
 	matching := slices.DeleteFunc(b.allDefects(), func(d Defect) bool { return d.match(s) == Unlisted })
 	_, how := closest(matching, s)
 	hasKey := s.Key == "" || slices.ContainsFunc(matching, func(d Defect) bool { return d.Key == s.Key })
-	if hasKey && (how == SameDefect || how == SameSymptom && !s.addsTo(matching)) {
+	if hasKey && how == SameDefect {
 		return
 	}
 	// It may be listed with a lesser verdict, or by a release that had no keys.
-	i := slices.IndexFunc(b.Defects, func(d Defect) bool { return d.name() == s.name() && (d.Key == "" || d.Key == s.Key) })
+	i := slices.IndexFunc(b.Defects, func(d Defect) bool {
+		return d.name() == s.name() && (d.Key == "" || d.Key == s.Key) && !d.isOfOtherFrame(s)
+	})
 	if i < 0 {
+		s.check = ""
 		b.Defects = append(b.Defects, s.Defect)
 		return
 	}

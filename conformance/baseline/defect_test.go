@@ -2,6 +2,7 @@ package baseline
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -39,7 +40,7 @@ func TestCampaignIsComparedByDefect(t *testing.T) {
 	}
 }
 
-func TestACampaignKnowsADefectByItsKey(t *testing.T) {
+func TestACampaignKnowsTheDefectOfAnEntryByItsCheck(t *testing.T) {
 	noReceipt := result.Symptom{Kind: result.SymptomMissing, Subject: "RECEIPT", Headline: "Sends no RECEIPT", Cause: "needs a size"}.If("the body is large")
 	b, err := ParseBaseline([]byte(`entries:
 - {case: a, verdict: fail, checks: "L-1#missing:RECEIPT-for-ACK L-2#refused:SEND/lax L-3#crash", reason: typed by its owner}`))
@@ -54,12 +55,59 @@ func TestACampaignKnowsADefectByItsKey(t *testing.T) {
 		roundWith("other subject", result.Fail, result.Symptom{Kind: result.SymptomMissing, Headline: "Loses a message"}),
 		roundWith("crash", result.Fail, result.Symptom{Kind: result.SymptomCrash, Headline: "Stops"}),
 	}
+	night[1].Findings[0].Check = "refused:SEND"
 	delta := b.CompareDefects(night, time.Now(), false)
-	if !slices.Equal(delta.New, []string{"crash", "other subject", "worse"}) || delta.Excused[0].OtherTrigger != noReceipt.Headline {
+	if !slices.Equal(delta.New, []string{"crash", "key", "other subject", "worse"}) {
 		t.Errorf("%+v", delta)
 	}
 	delta = b.UpdateDefects("", night).CompareDefects(night, time.Now(), false)
 	if delta.New != nil || slices.ContainsFunc(delta.Excused, func(e result.Excuse) bool { return e.OtherTrigger != "" }) {
 		t.Errorf("after an update: %+v", delta)
+	}
+}
+
+func TestAKeyAloneExcusesNoOtherBug(t *testing.T) {
+	noReceipt := func(command string) result.Symptom {
+		return result.Symptom{Kind: result.SymptomMissing, Subject: "RECEIPT for " + command, Headline: "Sends no RECEIPT"}.For("for " + command)
+	}
+	needing := func(s result.Symptom, families ...string) result.Symptom {
+		for _, family := range families {
+			s = s.After(result.Symptom{Cause: "needs " + family})
+		}
+		s = s.If(strings.Join(families, " and "))
+		s.Cause = s.Base() + " needs " + strings.Join(families, ", ")
+		return s
+	}
+	racy := func(s result.Symptom) result.Symptom {
+		s = s.For(s.When + " in some sessions").After(s)
+		s.Unexplained = true
+		return s
+	}
+	ack, send := noReceipt("ACK"), noReceipt("SEND")
+	for name, c := range map[string]struct {
+		listed, found result.Symptom
+		excused       bool
+	}{
+		"the same frame":                {ack, ack, true},
+		"the same frame, now and then":  {ack, racy(ack), true},
+		"another frame":                 {ack, send, false},
+		"a count, and not the frame":    {ack, needing(ack, "many frames"), false},
+		"a race, and not the frame":     {ack, racy(send), false},
+		"the same need":                 {needing(ack, "many frames"), needing(send, "many frames"), true},
+		"that need and more":            {needing(ack, "size"), needing(ack, "padding", "size"), true},
+		"another need":                  {needing(ack, "size"), needing(ack, "padding"), false},
+		"no need at all":                {needing(ack, "size"), ack, false},
+		"a need that has not been told": {needing(ack, "size"), racy(send), true},
+		"a race on another frame":       {racy(ack), racy(send), true},
+		"steady beside a race":          {racy(ack), send, false},
+	} {
+		b := new(Baseline).UpdateDefects("", []result.CaseResult{roundWith("first", result.Fail, c.listed)})
+		night := []result.CaseResult{roundWith("second", result.Fail, c.found)}
+		if delta := b.CompareDefects(night, time.Now(), false); (delta.New == nil) != c.excused {
+			t.Errorf("%s: %+v", name, delta)
+		}
+		if delta := b.UpdateDefects("", night).CompareDefects(night, time.Now(), false); delta.New != nil {
+			t.Errorf("%s, after an update: %+v", name, delta)
+		}
 	}
 }

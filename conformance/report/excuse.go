@@ -116,7 +116,7 @@ func changeCounts(t *Target) string {
 	return text
 }
 
-// otherTriggerLines lists what a campaign has excused by its symptom alone, since two bugs can have the same one.
+// otherTriggerLines lists what a campaign has excused although it differs from the listed defect, since it may be another bug.
 func otherTriggerLines(t *Target) (lines []string) {
 	for _, c := range t.Cases {
 		if c.Excuse == nil || c.Excuse.OtherTrigger == "" {

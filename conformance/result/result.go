@@ -241,7 +241,7 @@ type Excuse struct {
 	Case   string `json:"case"`
 	Reason string `json:"reason"`
 	Link   string `json:"link,omitempty"`
-	// OtherTrigger is the headline of a campaign's finding that has the symptom of a listed defect under other conditions.
+	// OtherTrigger is the headline of a campaign's finding that no experiment has told from a listed defect, although it differs.
 	OtherTrigger string `json:"other_trigger,omitempty"`
 	// Limit is the number that the baseline lists, if the case has measured less.
 	Limit int `json:"limit,omitempty"`

@@ -30,6 +30,8 @@ type Symptom struct {
 	When string `json:"when,omitempty"`
 	// Conditional means that the symptom shows only under When, so that the headline would claim too much without it.
 	Conditional bool `json:"conditional,omitempty"`
+	// Unexplained means that the symptom needs something, and no experiment has told what. A race is like that.
+	Unexplained bool `json:"unexplained,omitempty"`
 	// ExplainedBy names more basic defects that would also cause this symptom, by their Cause or [Symptom.Base], one per line.
 	ExplainedBy string `json:"explained_by,omitempty"`
 	// Always means that even the simplest exchange shows the symptom.

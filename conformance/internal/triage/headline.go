@@ -31,7 +31,7 @@ func Ending(conditions []Condition) string {
 		}
 		words = append(words, n.When)
 	}
-	if slices.ContainsFunc(conditions, func(c Condition) bool { return c.need.When == "" }) {
+	if slices.ContainsFunc(conditions, isUnnamed) {
 		words = append(words, UnknownCondition)
 	}
 	return strings.Join(words, " ")
@@ -43,9 +43,14 @@ func Under(s conformance.Symptom, conditions []Condition) conformance.Symptom {
 		return s
 	}
 	s = s.For(strings.TrimSpace(s.When + " " + Ending(conditions)))
-	s.Conditional = Clauses(conditions) != nil
+	s.Conditional, s.Unexplained = Clauses(conditions) != nil, slices.ContainsFunc(conditions, isUnnamed)
 	return s
 }
+
+// Unexplained returns a symptom that needs something unknown.
+func Unexplained(s conformance.Symptom) conformance.Symptom { return Under(s, []Condition{{}}) }
+
+func isUnnamed(c Condition) bool { return c.need.When == "" }
 
 // Narrowed is like Under for a symptom that says too little by itself, such as "Loses events". The conditions become a part of what
 // identifies the defect, if any of them is named.

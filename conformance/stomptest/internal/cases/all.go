@@ -48,6 +48,7 @@ func All(features []*scenario.Scenario) (cases, generated []conformance.Case, er
 	))
 	varied := vary.Cases{
 		Group: "stomp/server/varied", Law: "STOMP-SEND-004", All: written, Dimensions: dimensions(), Versions: traits.AllVersions, Sampled: 30, AtOnce: 20,
+		Conditioned: conditionedByHistory,
 	}
 	ofSettings := append([]conformance.Case{property.SettingGenerator(settings)}, settingGenerators(written, features, settings)...)
 	// Saved fuzz inputs choose among the written cases by place, so these stay out of that list.

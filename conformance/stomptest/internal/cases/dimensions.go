@@ -65,7 +65,7 @@ func reduceHistory(value string, shows func(string) bool) (least string, needs [
 	})
 	for _, e := range wire.Episodes() {
 		if slices.Contains(names, e.Name) {
-			needs = append(needs, triage.Need{When: e.When, Family: "history " + e.Name, Laws: e.Laws})
+			needs = append(needs, triage.Need{When: e.When, Family: historyFamily + e.Name, Laws: e.Laws})
 		}
 	}
 	return strings.Join(names, " "), needs
@@ -165,4 +165,17 @@ func reduceBystander(value string, shows func(string) bool) (string, []triage.Ne
 		who = "another"
 	}
 	return comes + " " + goes, []triage.Need{{When: who + " subscriber of the topic " + wire.Departures[goes], Family: "bystander " + goes}}
+}
+
+// historyFamily begins the family of what a connection has done before its case.
+const historyFamily = "history "
+
+// conditionedByHistory is [triage.Conditioned], but knows that every history also adds frames. If the target has a fault that counts
+// frames, that explains a finding which needs nothing but a history.
+func conditionedByHistory(f conformance.Finding, conditions []triage.Condition) conformance.Finding {
+	isOther := func(n triage.Need) bool { return !strings.HasPrefix(n.Family, historyFamily) }
+	if len(conditions) > 0 && !slices.ContainsFunc(triage.Needs(conditions), isOther) {
+		f.Symptom = f.After(property.ByManyFrames(f.Symptom))
+	}
+	return triage.Conditioned(f, conditions)
 }

@@ -3,7 +3,6 @@ package diagnosis
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"sync/atomic"
 
 	"github.com/assay/assay/conformance"
@@ -85,10 +84,10 @@ func explain(x judge.Suspicion, s *wire.Client, law string) explanation {
 	if d == nil {
 		if fallback.Symptom == x.Symptom && (x.Class == judge.Refusal || x.Absent()) {
 			// Without a condition, the headline would say that the target always does so.
-			fallback.Symptom = x.For(strings.TrimSpace(x.When + " " + triage.UnknownCondition))
+			fallback.Symptom = triage.Unexplained(x.Symptom)
 		}
 		if x.UnconfirmedBefore() != nil && traits.Synchronises(&x.Step.Frame) {
-			fallback.Symptom = stopsAnswering(x.Symptom, x.UnconfirmedBefore()).For(triage.UnknownCondition)
+			fallback.Symptom = triage.Unexplained(stopsAnswering(x.Symptom, x.UnconfirmedBefore()).For(""))
 		}
 		// How bytes fall into packets is chance, so that a fault of that kind may not come again.
 		for _, n := range append([]need{splitNeed}, spellingNeeds...) {

@@ -1,8 +1,10 @@
 package property
 
 import (
+	"cmp"
 	"slices"
 
+	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/triage"
 )
 
@@ -58,4 +60,9 @@ func framesOf(moves []move) (frames [maxPeers]int) {
 		}
 	}
 	return frames
+}
+
+// ByManyFrames returns the defect that a symptom is if all it needs is that a connection has carried many frames.
+func ByManyFrames(s conformance.Symptom) conformance.Symptom {
+	return conformance.Symptom{Cause: cmp.Or(s.Cause, s.Base()) + " needs " + manyFrames.Family}
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance"
@@ -333,7 +332,7 @@ func textTraitsIn(moves []move) (features []feature) {
 
 func (c counterexample) name(f conformance.Finding) conformance.Finding {
 	if c.Racy && f.Headline != "" {
-		f.Symptom = f.For(strings.TrimSpace(f.When + " " + triage.UnknownCondition))
+		f.Symptom = triage.Unexplained(f.Symptom)
 	}
 	if c.Racy && f.Kind == conformance.SymptomRefused {
 		// Which frame was the last before a refusal is chance, and another run may have found conditions for the same ERROR.

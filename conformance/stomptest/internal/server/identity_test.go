@@ -160,7 +160,7 @@ func TestTheBaselineOfOneSeedExcusesTheOthers(t *testing.T) {
 	single := []fault{losesTheNinthReceipt()}
 	for name := range strings.FieldsSeq(`twice truncates abort-commits send-outside-transaction ignores-ack lower-case-names refuses-nack
 		drops-user-headers drops-large-messages refuses-nul receipts-twice commit-aborts latin-1-headers appends-lf refuses-abort
-		trims cuts-at-nul ignores-unsubscribe does-not-escape`) {
+		trims cuts-at-nul ignores-unsubscribe does-not-escape no-receipt-for-unsubscribe`) {
 		single = append(single, faultNamed(name))
 	}
 	second := faultNamed("receipt-with-body")
@@ -187,6 +187,22 @@ func TestTheBaselineOfOneSeedExcusesTheOthers(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestANewBugWithTheKeyOfAListedOneIsRed(t *testing.T) {
+	testtier.Slow(t)
+	t.Parallel()
+	known := faultNamed("no-receipt-for-unsubscribe")
+	virtual.Test(t, func(t *testing.T) {
+		cfg := conformance.Config{Seed: 1, Sessions: 200, Selection: conformance.Selection{Only: []string{"fuzz/sessions@1.2"}}}
+		first, _ := night(t, cfg, known)
+		cfg.Baseline, cfg.Seed = new(conformance.Baseline).UpdateDefects("", first.Cases), 2
+		for want, faults := range map[int][]fault{conformance.ExitHeld: {known}, conformance.ExitBroken: {known, losesTheNinthReceipt()}} {
+			if res, defects := night(t, cfg, faults...); res.Footer.Exit != want || len(defects) == 0 {
+				t.Errorf("%d faults exit %d:%s\nlisted: %v", len(faults), res.Footer.Exit, headlines(defects), cfg.Baseline.Defects)
+			}
+		}
+	})
 }
 
 func TestARefusedAckIsNotPutDownToAHeaderThatItDoesNotUse(t *testing.T) {
