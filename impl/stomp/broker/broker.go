@@ -21,9 +21,12 @@
 // In auto mode a message counts as received once it is in the connection's write buffer, so a broken connection can lose up to
 // Limits.Credit bytes of messages. Nothing is stored on disk.
 //
-// [Limits] bounds the memory that peers can make the broker use. A connection that would exceed a limit gets an ERROR and is closed. A
-// slow consumer never blocks others. While it has Limits.Credit unread bytes it gets no more messages from queues, which go to other
-// consumers or wait. Topics do not buffer, so a subscriber with a backlog of Limits.Outbound bytes gets an ERROR and is closed.
+// [Limits] bounds the memory that peers can make the broker use. A frame that would exceed a limit gets an ERROR, and its connection is
+// closed. While a consumer has Limits.Credit unread bytes it gets no more messages from queues, which go to other consumers or wait.
+//
+// The subscribers of a topic share each message. A subscriber may fall behind by Limits.Outbound bytes, and all together by
+// Limits.Backlog. Beyond that the broker stops reading from those who send to its topics, so a subscriber that goes on reading loses
+// nothing. One that has stalled for Config.StallTimeout gets an ERROR and is closed, and the senders go on.
 //
 // Package brokertest starts a broker in one line; package hub is the broker's logic without networking.
 package broker
@@ -198,8 +201,12 @@ func (b *Broker) stop(do func()) {
 func (b *Broker) abort() {
 	b.mu.Lock()
 	open := make([]transport, 0, len(b.conns))
-	for _, c := range b.conns {
+	for s, c := range b.conns {
 		open = append(open, c.transport)
+		if s.Paused() {
+			// Its reader would not notice the close, and another paused one may wait for it.
+			b.hub.Drain(s)
+		}
 	}
 	b.mu.Unlock()
 	// Some take their time to say goodbye.
@@ -240,6 +247,9 @@ func (b *Broker) unlock(self *conn) {
 		}
 		if s.Problem() != nil {
 			c.hurry()
+		}
+		if c.paused {
+			notify(c.resumed)
 		}
 		if c != self {
 			c.signal()

@@ -49,6 +49,9 @@ type Config struct {
 	Tolerance time.Duration
 	// ConnectTimeout is how long a peer has to send CONNECT, in whole milliseconds. Default 10 s.
 	ConnectTimeout time.Duration
+	// StallTimeout is how long a full connection has to read, or to acknowledge, the next Limits.Credit bytes while a
+	// sender waits for it, in whole milliseconds. Default 2 s.
+	StallTimeout time.Duration
 	// WriteTimeout is how long one write may block before the connection is closed. Default 60 s.
 	WriteTimeout time.Duration
 	// LingerTimeout is how long the broker keeps reading after its last frame, so that the peer receives that frame
@@ -80,6 +83,7 @@ func (c Config) Validate() error {
 	}{
 		{"tolerance", c.Tolerance},
 		{"connect timeout", c.ConnectTimeout},
+		{"stall timeout", c.StallTimeout},
 		{"write timeout", c.WriteTimeout},
 		{"linger timeout", c.LingerTimeout},
 	} {
@@ -93,11 +97,14 @@ func (c Config) Validate() error {
 	if c.ConnectTimeout > 0 && c.ConnectTimeout < time.Millisecond {
 		errs = append(errs, fmt.Errorf("connect timeout: %v is less than a millisecond", c.ConnectTimeout))
 	}
+	if c.StallTimeout > 0 && c.StallTimeout < time.Millisecond {
+		errs = append(errs, fmt.Errorf("stall timeout: %v is less than a millisecond", c.StallTimeout))
+	}
 	if c.LingerBytes < 0 {
 		errs = append(errs, fmt.Errorf("linger bytes: %d is negative", c.LingerBytes))
 	}
 	inner := c.hub("")
-	inner.Tolerance, inner.ConnectTimeout = max(inner.Tolerance, 0), max(inner.ConnectTimeout, 0)
+	inner.Tolerance, inner.ConnectTimeout, inner.StallTimeout = max(inner.Tolerance, 0), max(inner.ConnectTimeout, 0), max(inner.StallTimeout, 0)
 	errs = append(errs, inner.Validate())
 	return errors.Join(errs...)
 }
@@ -111,6 +118,7 @@ func (c Config) hub(instance string) hub.Config {
 		HeartBeat:      c.HeartBeat,
 		Tolerance:      c.Tolerance.Milliseconds(),
 		ConnectTimeout: c.ConnectTimeout.Milliseconds(),
+		StallTimeout:   c.StallTimeout.Milliseconds(),
 		MaxDeliveries:  c.MaxDeliveries,
 		DeadLetter:     c.DeadLetter,
 		Limits:         c.Limits,

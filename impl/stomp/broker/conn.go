@@ -9,6 +9,7 @@ import (
 	"math"
 	"strings"
 	"sync/atomic"
+	"time"
 
 	"github.com/assay/assay/impl/stomp/broker/hub"
 	"github.com/assay/assay/impl/stomp/frame"
@@ -29,8 +30,10 @@ type conn struct {
 	session   *hub.Session
 	decoder   *frame.Decoder
 	wake      chan struct{} // one slot: the writer has something to do
+	resumed   chan struct{} // one slot: the session may be paused no longer
 	lost      chan struct{} // closed when the peer is gone and nothing can be written any more
 	hurried   atomic.Int64  // when set, the Unix nanoseconds by which all must be written
+	paused    bool          // the reader waits for resumed; guarded by broker.mu
 	failed    error         // of the writer; read when it has ended
 
 	// These belong to whoever is between Take and Written.
@@ -95,8 +98,9 @@ func (b *Broker) admit(t transport) (*conn, error) {
 	limits.Events = largeRead
 	c := &conn{
 		broker: b, transport: t, session: s,
-		wake: make(chan struct{}, 1),
-		lost: make(chan struct{}),
+		wake:    make(chan struct{}, 1),
+		resumed: make(chan struct{}, 1),
+		lost:    make(chan struct{}),
 	}
 	c.decoder, err = frame.NewDecoder(frame.DecoderConfig{
 		Version: s.Version(),
@@ -210,9 +214,37 @@ func (c *conn) handle(ctx context.Context, f *frame.Frame) bool {
 		b.mu.Lock()
 		b.hub.Handle(c.session, f)
 	}
+	if c.session.Paused() {
+		c.pause(ctx)
+	}
 	ended := c.session.Ended()
 	b.mu.Unlock()
 	return !ended
+}
+
+// pause reads nothing while the session is paused, so that the transport slows the peer down. It minds the time itself, since the
+// writer may be stuck in a write. The caller holds the lock.
+func (c *conn) pause(ctx context.Context) {
+	b := c.broker
+	c.paused = true
+	for {
+		if ctx.Err() != nil {
+			b.hub.Drain(c.session)
+		}
+		now := b.now()
+		b.hub.Tick(c.session, now)
+		if !c.session.Paused() {
+			c.paused = false
+			return
+		}
+		wait := time.Duration(b.hub.Deadline(c.session, now)-now) * time.Millisecond
+		b.unlock(nil)
+		select {
+		case <-c.resumed:
+		case <-time.After(wait):
+		}
+		b.mu.Lock()
+	}
 }
 
 // denied asks whether the peer may connect, without holding up anybody else.

@@ -20,6 +20,7 @@ func TestConfigIsValidated(t *testing.T) {
 		"versions":         {Versions: []frame.Version{77}},
 		"tolerance":        {Tolerance: -1},
 		"connect timeout":  {ConnectTimeout: -1},
+		"stall timeout":    {StallTimeout: -1},
 		"write timeout":    {WriteTimeout: -1},
 		"linger timeout":   {LingerTimeout: -1},
 		"linger bytes":     {LingerBytes: -1},
@@ -273,7 +274,7 @@ func TestSlowConsumerLeavesTheQueueToOthers(t *testing.T) {
 
 func TestSlowConsumerOfATopicIsClosed(t *testing.T) {
 	// STOMP-LIMIT-019
-	b, addr := serve(t, broker.Config{Limits: broker.Limits{Outbound: 50000, Unacked: 8}})
+	b, addr := serve(t, broker.Config{StallTimeout: 200 * time.Millisecond, Limits: broker.Limits{Outbound: 50000, Unacked: 8}})
 	for mode, why := range map[string]string{"auto": "octets wait to be written", "client": "messages wait for ACK"} {
 		slow, ended := pipe(t, b)
 		slow.open("1.2")
@@ -309,7 +310,7 @@ func TestSlowConsumerOfATopicIsClosed(t *testing.T) {
 
 func TestUnreadReceiptsEndTheSession(t *testing.T) {
 	// STOMP-LIMIT-019
-	b, _ := serve(t, broker.Config{Limits: broker.Limits{OutboundFrames: 100}})
+	b, _ := serve(t, broker.Config{StallTimeout: time.Millisecond, Limits: broker.Limits{OutboundFrames: 100}})
 	p, ended := pipe(t, b)
 	p.open("1.2")
 	for range 400 {

@@ -9,9 +9,11 @@ import (
 )
 
 // signal tells the writer to look.
-func (c *conn) signal() {
+func (c *conn) signal() { notify(c.wake) }
+
+func notify(slot chan<- struct{}) {
 	select {
-	case c.wake <- struct{}{}:
+	case slot <- struct{}{}:
 	default:
 	}
 }
@@ -77,6 +79,10 @@ func (c *conn) writing() {
 		if err := c.drain(); err != nil {
 			c.failed = err
 			c.transport.close()
+			// The reader may be paused, and then does not notice.
+			b.mu.Lock()
+			b.hub.Drain(c.session)
+			b.unlock(c)
 			return
 		}
 		b.mu.Lock()

@@ -31,6 +31,9 @@ type Config struct {
 	Tolerance int64
 	// ConnectTimeout is how many milliseconds a peer has to send CONNECT. Default 10000.
 	ConnectTimeout int64
+	// StallTimeout is how many milliseconds a full connection has to read, or to acknowledge, the next Limits.Credit
+	// bytes. If it takes longer while a sender waits for it, it gets ERROR. Default 2000.
+	StallTimeout int64
 	// MaxDeliveries is how often a message is delivered before a NACK sends it to the dead-letter queue.
 	// Only a NACK does: a lost connection returns a message to its queue however often. Default 5.
 	MaxDeliveries int
@@ -44,23 +47,31 @@ type Config struct {
 // Limits bounds what peers can make a hub hold. A zero field means its default, a negative one is an
 // error. Unless a field says otherwise, the answer to a frame that would exceed it is ERROR and the end
 // of that connection (STOMP-LIMIT-019).
+//
+// A connection that is beyond Outbound, OutboundFrames, Unacked, UnackedBytes or Backlog is full. Whoever
+// adds to its backlog, by a SEND to one of its topics or by its own request for a receipt, is paused until it
+// has room again or has stalled; see Config.StallTimeout.
 type Limits struct {
 	// Frame bounds each frame received. Its Events is not used: one read may hold any number of
 	// heart-beats. Default [frame.DefaultLimits].
 	Frame frame.Limits
-	// Connections at once, all of them, connected or not. Besides what else is bounded here, each may hold one
-	// unfinished frame and a read of 64 KiB. Default 1024.
+	// Connections at once, all of them, connected or not. Besides what else is bounded here, each has buffers
+	// for the frame being read and the batch being written. Default 1024.
 	Connections int
 	// Destinations that exist at once: those with a subscription or a message. Default 65536.
 	Destinations int
-	// Bytes held by everything that peers create, about: messages queued, unsettled and staged, and the names of
-	// destinations, subscriptions and transactions. Default 512 MiB.
+	// Bytes held by everything that peers create, about: messages in queues and in
+	// transactions, and the names of destinations, subscriptions and transactions. Default 512 MiB.
 	Bytes int
+	// Backlog is how many bytes all connections together may be behind: what waits to be written, and topic messages
+	// that wait for ACK. A message counts once however many wait for it. Beyond it, every connection that is more
+	// than Credit behind is full, and the stalled ones are ended, furthest behind first. Default 128 MiB.
+	Backlog int
 	// QueueMessages in one queue, queued and unsettled. Default 1 Mi.
 	QueueMessages int
 	// QueueBytes in one queue, queued and unsettled. Default 256 MiB.
 	QueueBytes int
-	// Outbound is how many octets may wait to be written to one connection. Default 8 MiB. It should exceed
+	// Outbound is how many octets may wait to be written to one connection. Default 64 MiB. It should exceed
 	// Credit by more than the largest message.
 	Outbound int
 	// OutboundFrames is how many frames may wait to be written to one connection. Default 262144.
@@ -70,8 +81,8 @@ type Limits struct {
 	// less; not more than Outbound.
 	Credit int
 	// Unacked is how many deliveries of one connection may wait for ACK or NACK. When it is reached the
-	// connection gets no more messages from queues for subscriptions that acknowledge; a topic message for
-	// such a subscription ends the connection. Default 65536.
+	// connection gets no more messages from queues for subscriptions that acknowledge. When the deliveries from
+	// topics alone exceed it, the connection is full. Default 65536.
 	Unacked int
 	// UnackedBytes is the same for their bytes. Default 64 MiB.
 	UnackedBytes int
@@ -92,9 +103,10 @@ func DefaultLimits() Limits {
 		Connections:    1024,
 		Destinations:   65536,
 		Bytes:          512 << 20,
+		Backlog:        128 << 20,
 		QueueMessages:  1 << 20,
 		QueueBytes:     256 << 20,
-		Outbound:       8 << 20,
+		Outbound:       64 << 20,
 		OutboundFrames: 1 << 18,
 		Credit:         256 << 10,
 		Unacked:        65536,
@@ -117,6 +129,7 @@ func (l *Limits) fields(d *Limits) []limitField {
 		{"connections", &l.Connections, d.Connections},
 		{"destinations", &l.Destinations, d.Destinations},
 		{"bytes", &l.Bytes, d.Bytes},
+		{"backlog", &l.Backlog, d.Backlog},
 		{"queue messages", &l.QueueMessages, d.QueueMessages},
 		{"queue bytes", &l.QueueBytes, d.QueueBytes},
 		{"outbound", &l.Outbound, d.Outbound},
@@ -191,6 +204,9 @@ func (c Config) Validate() error {
 	if c.ConnectTimeout < 0 {
 		errs = append(errs, fmt.Errorf("connect timeout: %d ms is negative", c.ConnectTimeout))
 	}
+	if c.StallTimeout < 0 {
+		errs = append(errs, fmt.Errorf("stall timeout: %d ms is negative", c.StallTimeout))
+	}
 	if c.MaxDeliveries < 0 {
 		errs = append(errs, fmt.Errorf("max deliveries: %d is negative", c.MaxDeliveries))
 	}
@@ -222,6 +238,9 @@ func (c Config) defaults() Config {
 	}
 	if c.ConnectTimeout == 0 {
 		c.ConnectTimeout = 10000
+	}
+	if c.StallTimeout == 0 {
+		c.StallTimeout = 2000
 	}
 	if c.MaxDeliveries == 0 {
 		c.MaxDeliveries = 5

@@ -34,6 +34,7 @@ func TestConfigBounds(t *testing.T) {
 		{[]Config{{HeartBeat: heartbeat.Pair{Send: 1, Want: 1}}}, []Config{{HeartBeat: heartbeat.Pair{Send: -1}}}, "heart-beat: "},
 		{[]Config{{Tolerance: 1}, {Tolerance: heartbeat.MaxInterval}}, []Config{{Tolerance: -1}, {Tolerance: heartbeat.MaxInterval + 1}}, "tolerance: "},
 		{[]Config{{ConnectTimeout: 1}}, []Config{{ConnectTimeout: -1}}, "connect timeout: -1 ms"},
+		{[]Config{{StallTimeout: 1}}, []Config{{StallTimeout: -1}}, "stall timeout: -1 ms"},
 		{[]Config{{MaxDeliveries: 1}}, []Config{{MaxDeliveries: -1}}, "max deliveries: -1 "},
 		{[]Config{{DeadLetter: "/queue/x"}}, []Config{{DeadLetter: "/topic/x"}}, "dead letter: "},
 		{[]Config{{Limits: Limits{Unacked: 1}}}, []Config{{Limits: Limits{Unacked: -1}}}, "limits unacked: -1 is negative"},
@@ -58,12 +59,12 @@ func TestConfigDefaults(t *testing.T) {
 	got := newHub(t, Config{}).Config()
 	want := Config{
 		Server: "assay/1", Instance: "a", Versions: []frame.Version{frame.V10, frame.V11, frame.V12}, Tolerance: 1000, ConnectTimeout: 10000,
-		MaxDeliveries: 5, DeadLetter: "/queue/dead-letter", Limits: DefaultLimits(),
+		StallTimeout: 2000, MaxDeliveries: 5, DeadLetter: "/queue/dead-letter", Limits: DefaultLimits(),
 	}
 	same(t, "defaults", fmt.Sprintf("%+v", got), fmt.Sprintf("%+v", want))
 	given := Config{
 		Server: "x/2", Instance: "b", Versions: []frame.Version{frame.V12, frame.V11, frame.V12}, Hosts: []string{"h"}, Tolerance: 1, ConnectTimeout: 2,
-		MaxDeliveries: 3, DeadLetter: "/d", HeartBeat: heartbeat.Pair{Send: 4, Want: 5}, Limits: Limits{Frame: frame.Limits{Line: 1, Events: 1}, Outbound: 1},
+		StallTimeout: 6, MaxDeliveries: 3, DeadLetter: "/d", HeartBeat: heartbeat.Pair{Send: 4, Want: 5}, Limits: Limits{Frame: frame.Limits{Line: 1, Events: 1}, Outbound: 1},
 	}
 	got = newHub(t, given).Config()
 	given.Versions = []frame.Version{frame.V11, frame.V12}

@@ -126,15 +126,30 @@ func (h *Hub) enqueue(d *destination, m *message) {
 	h.pump(d)
 }
 
-// hold and release account for one message that the hub keeps.
+// hold and release account for one message that the hub keeps. The copies of a topic's message count as backlog, and their shared
+// content once, so that subscribers which do not acknowledge cannot use up the room of the queues.
 func (h *Hub) hold(m *message) {
-	h.bytes += m.size
 	h.stats.Messages++
+	if m.original == nil {
+		h.bytes += m.size
+		return
+	}
+	h.backlog += overhead
+	if m.original.copies++; m.original.copies == 1 {
+		h.backlog += m.size
+	}
 }
 
 func (h *Hub) release(m *message) {
-	h.bytes -= m.size
 	h.stats.Messages--
+	if m.original == nil {
+		h.bytes -= m.size
+		return
+	}
+	h.backlog -= overhead
+	if m.original.copies--; m.original.copies == 0 {
+		h.backlog -= m.size
+	}
 }
 
 // settle lets a message leave its queue for good.
@@ -147,30 +162,14 @@ func (h *Hub) settle(d *destination, m *message) {
 }
 
 func (h *Hub) broadcast(d *destination, m *message) {
-	var slow []*Session
 	for _, sub := range d.subs {
 		s := sub.session
 		if s.state != active {
 			continue
 		}
-		if h.overflow(s) != nil || sub.mode != auto && h.laden(s) != nil {
-			slow = append(slow, s)
-			continue
-		}
 		h.send(sub, m)
 	}
-	for _, s := range slow {
-		if s.state != active {
-			continue
-		}
-		// STOMP-LIMIT-019: one slow reader must not hold up the others, nor grow without bound.
-		p := h.overflow(s)
-		if p == nil {
-			p = h.laden(s)
-		}
-		p.Text = "subscriber is too slow, " + p.Text
-		h.Fail(s, p)
-	}
+	clear(h.tails[:])
 }
 
 // pump hands queued messages to consumers in turn, as long as there are both.
@@ -203,7 +202,7 @@ func (h *Hub) credit(sub *subscription) bool {
 	s := sub.session
 	return s.state == active &&
 		s.pending() < h.cfg.Limits.Credit && s.frames < h.cfg.Limits.OutboundFrames &&
-		(sub.mode == auto || h.laden(s) == nil)
+		(sub.mode == auto || !h.laden(s))
 }
 
 // feed gives the starved subscriptions of s another turn.
@@ -266,7 +265,7 @@ func (h *Hub) send(sub *subscription, m *message) {
 	h.stats.Delivered++
 	if d.topic && m.count == 0 {
 		own := *m
-		own.id = id
+		own.id, own.original = id, m
 		m = &own
 		h.hold(m)
 	}
@@ -280,4 +279,11 @@ func (h *Hub) send(sub *subscription, m *message) {
 	sub.last = del
 	s.unacked[key] = del
 	s.unackedBytes += m.size
+	if d.topic {
+		if s.copies == 0 {
+			s.acking.restart(h.now)
+		}
+		s.copies++
+		s.copyBytes += m.size
+	}
 }

@@ -8,8 +8,19 @@ import (
 
 // Handle does what any frame but CONNECT and STOMP asks, then answers its receipt. The frame may be
 // borrowed. A frame that cannot be done ends the session with ERROR, in every version: STOMP-ERROR-001,
-// STOMP-ERROR-002.
+// STOMP-ERROR-002. Afterwards s may be [Session.Paused].
 func (h *Hub) Handle(s *Session, f *frame.Frame) {
+	h.unpause(s)
+	before := s.pending()
+	h.handle(s, f)
+	s.unread = s.pending() > before && s.state == active && h.outputFull(s)
+	if s.Paused() {
+		h.paused = append(h.paused, s)
+	}
+	h.resume()
+}
+
+func (h *Hub) handle(s *Session, f *frame.Frame) {
 	if s.state >= ending {
 		return
 	}
@@ -25,15 +36,23 @@ func (h *Hub) Handle(s *Session, f *frame.Frame) {
 		// STOMP-RECEIPT-001, STOMP-RECEIPT-002, STOMP-DISCONNECT-003: frames are done in order, so all
 		// earlier ones are.
 		h.receipt[0] = frame.Header{Name: "receipt-id", Value: receipt}
-		h.answer.Headers = h.receipt[:]
-		if err := h.emit(s, &h.answer); err != nil {
-			h.fail(s, &Problem{Text: "receipt cannot be said in this version", Cause: err}, nil)
-		}
-		h.receipt[0] = frame.Header{}
+		h.confirm(s)
 	}
-	if p := h.overflow(s); p != nil {
-		h.fail(s, p, nil)
+}
+
+// confirm sends the RECEIPT that has the headers in h.receipt, or keeps it until the messages of s are published.
+func (h *Hub) confirm(s *Session) {
+	h.answer.Headers = h.receipt[:]
+	var err error
+	if len(s.unpublished) == 0 {
+		err = h.emit(s, &h.answer)
+	} else if _, err = frame.Append(nil, s.version, &h.answer); err == nil {
+		s.receipt = frame.New(frame.RECEIPT, "receipt-id", strings.Clone(h.receipt[0].Value))
 	}
+	if err != nil {
+		h.fail(s, &Problem{Text: "receipt cannot be said in this version", Cause: err}, nil)
+	}
+	h.receipt[0] = frame.Header{}
 }
 
 func (h *Hub) dispatch(s *Session, f *frame.Frame) *Problem {
@@ -96,7 +115,7 @@ func (h *Hub) onSend(s *Session, f *frame.Frame) *Problem {
 		return p
 	}
 	h.hold(m)
-	h.publish(d, m)
+	h.publishFrom(s, d, m)
 	return nil
 }
 

@@ -7,8 +7,9 @@
 // A [Hub] is not safe for concurrent use; the driver holds one lock around all its calls. For each
 // connection: [Hub.Open], then [Hub.Connect] for CONNECT and STOMP frames and [Hub.Handle] for all
 // others, [Hub.Fail] when decoding failed, and [Hub.Gone] at the end, always. After any call, sessions with
-// something to write are in [Hub.Dirty]; [Hub.Take] and [Hub.Written] move their octets out. Times are
-// int64 milliseconds from any fixed moment, 0 or more, never decreasing.
+// something to write are in [Hub.Dirty]; [Hub.Take] and [Hub.Written] move their octets out. While a session is
+// [Session.Paused], the driver reads nothing from it. Times are int64 milliseconds from any fixed moment, 0 or
+// more, never decreasing.
 package hub
 
 import (
@@ -27,7 +28,12 @@ type Hub struct {
 	messages uint64 // sequence number of the last message
 	subs     uint64 // serial number of the last subscription
 	bytes    int    // held by messages and names
+	backlog  int    // held for sessions that have yet to read or acknowledge it
+	now      int64  // the latest time that the driver has told
+	open     []*Session
+	paused   []*Session
 	dirty    []*Session
+	tails    [frame.V12 + 1]*tail // of the message being broadcast, by version
 	scratch  []frame.Header
 	answer   frame.Frame // the RECEIPT being encoded
 	receipt  [1]frame.Header
@@ -40,7 +46,8 @@ type Stats struct {
 	Destinations  int    // now
 	Subscriptions int    // now
 	Messages      int    // queued, unsettled or staged now
-	Bytes         int    // of those messages, and of all names, with an estimate of the overhead
+	Bytes         int    // what Limits.Bytes bounds: messages in queues and transactions, and all names
+	Backlog       int    // what Limits.Backlog bounds: bytes that wait to be written, and topic messages that wait for ACK
 	Opened        uint64 // connections ever
 	Connected     uint64 // CONNECTED frames sent
 	Received      uint64 // frames received
@@ -49,7 +56,7 @@ type Stats struct {
 	Acked         uint64 // deliveries acknowledged by ACK
 	Nacked        uint64 // deliveries refused by NACK
 	DeadLettered  uint64 // messages moved to a dead-letter queue
-	Discarded     uint64 // messages dropped: a dead letter refused again, or no room for it, or inexpressible
+	Discarded     uint64 // messages dropped: a dead letter refused again, or inexpressible
 	Errors        uint64 // ERROR frames sent
 }
 
@@ -76,7 +83,7 @@ func (h *Hub) Config() Config { return h.cfg }
 func (h *Hub) Stats() Stats {
 	s := h.stats
 	s.Destinations = len(h.dests)
-	s.Bytes = h.bytes
+	s.Bytes, s.Backlog = h.bytes, h.backlog
 	return s
 }
 
@@ -111,19 +118,24 @@ func (h *Hub) Open(now int64, framed bool) (*Session, error) {
 	h.stats.Connections++
 	h.stats.Opened++
 	h.sessions++
-	return &Session{
+	s := &Session{
 		id:      h.cfg.Instance + "-" + strconv.FormatUint(h.sessions, 10),
 		opened:  now,
 		version: h.highest(),
-		framed:  framed,
+		output:  output{framed: framed},
 		subs:    make(map[string]*subscription),
 		unacked: make(map[string]*delivery),
 		txs:     make(map[string]*transaction),
-	}, nil
+	}
+	h.open = append(h.open, s)
+	return s, nil
 }
 
 // Fail ends s with ERROR, unless it has ended: what the driver calls when decoding failed.
-func (h *Hub) Fail(s *Session, p *Problem) { h.fail(s, p, nil) }
+func (h *Hub) Fail(s *Session, p *Problem) {
+	h.fail(s, p, nil)
+	h.resume()
+}
 
 func (h *Hub) fail(s *Session, p *Problem, f *frame.Frame) {
 	if s.state >= ending {
@@ -150,8 +162,12 @@ func (h *Hub) Gone(s *Session) {
 		h.end(s)
 	}
 	s.state = gone
-	s.out, s.ends, s.frames = nil, nil, 0
+	h.unpause(s)
+	h.truncate(s, 0)
+	s.output = output{}
+	h.open = slices.DeleteFunc(h.open, func(other *Session) bool { return other == s })
 	h.stats.Connections--
+	h.resume()
 }
 
 // Drain stops deliveries to s and lets what waits be written: the graceful end of a connection by the hub.
@@ -159,6 +175,7 @@ func (h *Hub) Drain(s *Session) {
 	if s.state < ending {
 		h.end(s)
 		h.mark(s)
+		h.resume()
 	}
 }
 

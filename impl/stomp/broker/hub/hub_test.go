@@ -164,11 +164,6 @@ func TestUnackedBytesAreLimited(t *testing.T) {
 	if len(s.unacked) != 2 || s.deliveries != 4 {
 		t.Errorf("after ACK %d deliveries wait, of %d", len(s.unacked), s.deliveries)
 	}
-	h.Handle(s, frame.New(frame.SUBSCRIBE, "id", "t", "destination", "/topic/a", "ack", "client"))
-	h.Handle(s, frame.New(frame.SEND, "destination", "/topic/a"))
-	if s.Problem() == nil || !strings.Contains(s.Problem().Error(), "bytes wait for ACK") {
-		t.Errorf("a topic message beyond the limit: %v", s.Problem())
-	}
 }
 
 func TestProblemShowsItsCause(t *testing.T) {

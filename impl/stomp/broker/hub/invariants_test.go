@@ -17,6 +17,9 @@ import (
 func check(h *Hub, sessions []*Session) error {
 	bytes, messages, users := 0, 0, make(map[*destination]int)
 	unsettled := make(map[*destination]int)
+	if err := checkBacklog(h, sessions); err != nil {
+		return err
+	}
 	for _, s := range sessions {
 		if len(s.list) != len(s.subs) {
 			return fmt.Errorf("session %s lists %d of %d subscriptions", s.id, len(s.list), len(s.subs))
@@ -50,13 +53,17 @@ func check(h *Hub, sessions []*Session) error {
 			}
 			if !d.sub.dest.topic {
 				unsettled[d.sub.dest]++
+				bytes += d.msg.size
 			}
-			bytes += d.msg.size
 			unacked += d.msg.size
 			messages++
 		}
 		if held := s.unackedBytes; held != unacked {
 			return fmt.Errorf("session %s counts %d bytes unacked, has %d", s.id, held, unacked)
+		}
+		for _, m := range s.unpublished {
+			bytes += m.size
+			messages++
 		}
 		ops, staged := 0, 0
 		for _, tx := range s.txs {
@@ -99,15 +106,50 @@ func check(h *Hub, sessions []*Session) error {
 	return nil
 }
 
+// checkBacklog counts again what sessions have yet to read or acknowledge.
+func checkBacklog(h *Hub, sessions []*Session) error {
+	backlog, shared := 0, make(map[any]int)
+	for _, s := range sessions {
+		behind, frames, copies, copyBytes := -s.offset, s.open, 0, 0
+		backlog += len(s.out)
+		for _, g := range s.sealed {
+			backlog += segmentCost + len(g.own)
+			shared[g.tail] = len(g.shared())
+			behind, frames = behind+g.len(), frames+g.frames
+		}
+		for _, d := range s.unacked {
+			if d.sub.dest.topic {
+				backlog += overhead
+				shared[d.msg.original] = d.msg.size
+				copies, copyBytes = copies+1, copyBytes+d.msg.size
+			}
+		}
+		if got, want := []int{s.behind, s.frames, s.copies, s.copyBytes}, []int{behind, frames, copies, copyBytes}; !slices.Equal(got, want) {
+			return fmt.Errorf("session %s counts %v, has %v", s.id, got, want)
+		}
+		if s.Paused() != slices.Contains(h.paused, s) || s.awaited == nil && (len(s.unpublished) > 0 || s.receipt != nil) {
+			return fmt.Errorf("session %s would never be resumed", s.id)
+		}
+	}
+	for _, n := range shared {
+		backlog += n
+	}
+	if backlog != h.backlog {
+		return fmt.Errorf("hub counts a backlog of %d bytes, has %d", h.backlog, backlog)
+	}
+	return nil
+}
+
 func TestInvariantsHoldWhateverPeersDo(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		h, err := New(Config{
 			MaxDeliveries: 2,
 			Tolerance:     15,
+			StallTimeout:  10,
 			HeartBeat:     heartbeat.Pair{Send: 10, Want: 10},
 			Limits: Limits{
 				Bytes: 8000, QueueMessages: 6, Credit: 300, Outbound: 700, Unacked: 3, UnackedBytes: 1000, Subscriptions: 3,
-				Transactions: 2, StagedFrames: 4, Destinations: 6, Connections: 5,
+				Transactions: 2, StagedFrames: 4, Destinations: 6, Connections: 5, Backlog: 1500,
 			},
 		})
 		if err != nil {
@@ -157,7 +199,7 @@ func TestInvariantsHoldWhateverPeersDo(t *testing.T) {
 				}
 				f := frame.New(frame.SEND, "destination", name, "x:y", "1")
 				transacted(t, s, f)
-				f.Body = make([]byte, rapid.IntRange(0, 200).Draw(t, "body"))
+				f.Body = make([]byte, rapid.IntRange(0, 400).Draw(t, "body"))
 				do(t, s, f)
 			},
 			"subscribe": func(t *rapid.T) {
@@ -255,7 +297,7 @@ func TestInvariantsHoldWhateverPeersDo(t *testing.T) {
 			}
 			h.tidy(d)
 		}
-		if s := h.Stats(); s.Bytes+s.Messages+s.Destinations+s.Subscriptions+s.Connections != 0 {
+		if s := h.Stats(); s.Bytes+s.Backlog+s.Messages+s.Destinations+s.Subscriptions+s.Connections != 0 {
 			t.Fatalf("something is left when all are gone: %+v", s)
 		}
 	})

@@ -167,25 +167,25 @@ func TestOutboundIsMetExactly(t *testing.T) {
 		for _, text := range strings.Split(ask, "~") {
 			speak(t, h, s, text+"\x00")
 		}
-		if s.Problem() != nil {
-			t.Errorf("two receipts: %v", s.Problem())
+		if s.Paused() {
+			t.Error("paused after two receipts")
 		}
 		// What is being written counts, too.
 		if _, _, ok := h.Take(s, nil); !ok {
 			t.Fatal("nothing to write")
 		}
 		speak(t, h, s, "BEGIN\ntransaction:b\nreceipt:r\n\n\x00")
-		if frames := limits.OutboundFrames > 0; (s.Problem() == nil) != frames {
-			t.Errorf("%s: while two receipts are written: %v", want, s.Problem())
-		} else if !frames {
-			if got := s.Problem().Error(); got != "too many "+want {
-				t.Errorf("got %s, want %s", got, want)
-			}
-			continue
+		if frames := limits.OutboundFrames > 0; s.Paused() == frames {
+			t.Errorf("%s: while two receipts are written, paused is %t", want, s.Paused())
+		} else if frames {
+			speak(t, h, s, strings.Split(ask, "~")[0]+"\x00")
+			speak(t, h, s, strings.Split(ask, "~")[1]+"\x00")
 		}
-		speak(t, h, s, strings.Split(ask, "~")[0]+"\x00")
-		speak(t, h, s, strings.Split(ask, "~")[1]+"\x00")
-		if got := s.Problem(); got == nil || got.Error() != "too many "+want {
+		if h.Tick(s, 1999); s.Ended() {
+			t.Errorf("%s: ended before it has stalled", want)
+		}
+		h.Tick(s, 2000)
+		if got := s.Problem(); got == nil || got.Error() != "subscriber is too slow, too many "+want {
 			t.Errorf("got %v, want %s", got, want)
 		}
 	}
@@ -275,7 +275,7 @@ func TestWhoIsServedWhenThereIsRoomAgain(t *testing.T) {
 	}
 }
 
-// STOMP-LIMIT-019: unsettled deliveries hold queues back and end a connection that reads a topic.
+// STOMP-LIMIT-019: unsettled deliveries hold queues back and those of topics end a connection that has stalled.
 func TestUnackedIsMetExactly(t *testing.T) {
 	for _, c := range []struct {
 		what   string
@@ -283,7 +283,7 @@ func TestUnackedIsMetExactly(t *testing.T) {
 		want   string
 	}{
 		{"messages", Limits{Unacked: 2}, "subscriber is too slow, too many messages wait for ACK: limit 2, found 3"},
-		{"bytes", Limits{UnackedBytes: 600}, "subscriber is too slow, too many bytes wait for ACK: limit 600, found 600"},
+		{"bytes", Limits{UnackedBytes: 600}, "subscriber is too slow, too many bytes wait for ACK: limit 600, found 900"},
 	} {
 		t.Run(c.what, func(t *testing.T) {
 			const body = 300 - overhead - len("/queue/a")
@@ -300,6 +300,11 @@ func TestUnackedIsMetExactly(t *testing.T) {
 				t.Fatalf("after an ACK: %q", got)
 			}
 			say(t, h, s, send("/topic/a", body))
+			if h.Tick(s, 0); s.Paused() || s.Ended() {
+				t.Fatalf("what it has from a queue is held against its topic: %v", s.Problem())
+			}
+			say(t, h, s, send("/topic/a", body))
+			h.Tick(s, 2000)
 			if p := s.Problem(); p == nil || p.Error() != c.want {
 				t.Errorf("a topic's message beyond the limit: %v", p)
 			}

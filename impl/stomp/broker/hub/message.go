@@ -15,7 +15,10 @@ const reserved = 8
 // overhead is what a message costs beyond its octets, about.
 const overhead = 256
 
-// message is a SEND that was accepted. All but count is fixed; topic deliveries share the rest.
+// sharedFrom is the size of a message from which sharing it among subscribers takes less memory than copying it.
+const sharedFrom = overhead + 2*segmentCost
+
+// message is a SEND that was accepted. All but count and copies is fixed; topic deliveries share the rest.
 type message struct {
 	seq     uint64
 	id      string
@@ -26,6 +29,9 @@ type message struct {
 	counted bool // the SEND had a content-length
 	count   int  // deliveries so far
 	size    int
+
+	original *message // of a topic delivery that waits for ACK
+	copies   int      // such deliveries of this message
 }
 
 // owned reports whether the header of a SEND belongs to the protocol on this hop, so that it must not be
@@ -144,6 +150,37 @@ func (h *Hub) encode(s *Session, sub *subscription, m *message, id, ack string) 
 	if m.source != "" {
 		head = append(head, frame.Header{Name: "dead-letter-source", Value: m.source})
 	}
+	var err error
+	if m.count == 0 && m.size >= sharedFrom && len(sub.dest.subs) > 1 {
+		err = h.emitShared(s, head, m)
+	} else {
+		head, err = withContent(head, m, s.version, func(f frame.Frame) error { return h.emit(s, &f) })
+	}
+	clear(head)
+	h.scratch = head[:0]
+	return err == nil
+}
+
+// emitShared appends a MESSAGE that is being broadcast. Its content is encoded once for each version.
+func (h *Hub) emitShared(s *Session, head []frame.Header, m *message) error {
+	if h.tails[s.version] == nil {
+		_, err := withContent(nil, m, s.version, func(f frame.Frame) error {
+			whole, err := frame.Append(make([]byte, 0, m.size-overhead+64), s.version, &f)
+			if err == nil {
+				h.tails[s.version] = &tail{octets: whole[len("MESSAGE\n"):]}
+			}
+			return err
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return h.emitWith(s, &frame.Frame{Command: frame.MESSAGE, Headers: head}, h.tails[s.version])
+}
+
+// withContent calls say with the MESSAGE that has the headers in head and the content of m, and if that fails, again without the
+// sender's headers that v cannot say. It returns head with what it has appended.
+func withContent(head []frame.Header, m *message, v frame.Version, say func(frame.Frame) error) ([]frame.Header, error) {
 	fixed := len(head)
 	head = append(head, m.headers...)
 	if m.counted || len(m.body) > 0 {
@@ -151,21 +188,18 @@ func (h *Hub) encode(s *Session, sub *subscription, m *message, id, ack string) 
 		head = append(head, frame.Header{Name: "content-length", Value: strconv.Itoa(len(m.body))})
 	}
 	f := frame.Frame{Command: frame.MESSAGE, Headers: head, Body: m.body}
-	err := h.emit(s, &f)
-	if err != nil {
-		said := append([]frame.Header(nil), head[:fixed]...)
-		for _, header := range head[fixed:] {
-			one := frame.Frame{Command: frame.MESSAGE, Headers: []frame.Header{header}}
-			if header.Name == "content-length" {
-				said = append(said, header)
-			} else if _, err := frame.Append(nil, s.version, &one); err == nil {
-				said = append(said, header)
-			}
-		}
-		f.Headers = said
-		err = h.emit(s, &f)
+	if say(f) == nil {
+		return head, nil
 	}
-	clear(head)
-	h.scratch = head[:0]
-	return err == nil
+	said := append([]frame.Header(nil), head[:fixed]...)
+	for _, header := range head[fixed:] {
+		one := frame.Frame{Command: frame.MESSAGE, Headers: []frame.Header{header}}
+		if header.Name == "content-length" {
+			said = append(said, header)
+		} else if _, err := frame.Append(nil, v, &one); err == nil {
+			said = append(said, header)
+		}
+	}
+	f.Headers = said
+	return head, say(f)
 }

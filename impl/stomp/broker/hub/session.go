@@ -26,19 +26,19 @@ type Session struct {
 	clock   *heartbeat.Clock // nil: no heart-beats
 	problem *Problem
 
-	out     []byte // encoded frames that wait
-	frames  int    // how many
-	ends    []int  // where each ends, if framed
-	framed  bool
-	taken   int  // octets that the driver is writing
-	writing bool // between Take and Written
-	dirty   bool
+	output
+	pause
+	reading, acking pace
+	evicted         bool
+	dirty           bool
 
 	subs         map[string]*subscription
 	list         []*subscription // the same, in the order of SUBSCRIBE
 	starved      []*subscription // those that left their queue's ready list for want of credit
 	unacked      map[string]*delivery
 	unackedBytes int
+	copies       int    // those of unacked that come from topics
+	copyBytes    int    // their bytes
 	deliveries   uint64 // ack values given out
 	txs          map[string]*transaction
 	stagedOps    int
@@ -63,14 +63,22 @@ func (s *Session) Problem() *Problem { return s.problem }
 
 // Received tells that octets of s arrived at now, even if they complete no frame.
 func (h *Hub) Received(s *Session, now int64) {
+	h.now = now
 	// STOMP-HEARTBEAT-007
 	if s.clock != nil {
 		_ = s.clock.Received(now)
 	}
 }
 
-// Tick does what is due at now: a heart-beat, or the end of a peer that is silent or never sent CONNECT.
+// Tick does what is due at now: a heart-beat, or the end of a peer that is silent, never sent CONNECT, or has stalled while s
+// waits for it.
 func (h *Hub) Tick(s *Session, now int64) {
+	h.now = now
+	defer h.resume()
+	if s.Paused() {
+		h.Received(s, now) // its heart-beats are not read meanwhile
+		h.evictStalled(s)
+	}
 	switch {
 	case s.state == fresh && now-s.opened >= h.cfg.ConnectTimeout:
 		h.Fail(s, problem("no CONNECT in time"))
@@ -86,11 +94,7 @@ func (h *Hub) Tick(s *Session, now int64) {
 		}
 		if due && s.Idle() {
 			// STOMP-HEARTBEAT-004, STOMP-HEARTBEAT-006
-			s.out = append(s.out, '\n')
-			if s.framed {
-				s.ends = append(s.ends, len(s.out))
-			}
-			h.mark(s)
+			h.emitBeat(s)
 		}
 	}
 }
@@ -99,6 +103,8 @@ func (h *Hub) Tick(s *Session, now int64) {
 // [heartbeat.Never].
 func (h *Hub) Deadline(s *Session, now int64) int64 {
 	switch {
+	case s.Paused():
+		return now + pauseTick
 	case s.state == fresh:
 		return s.opened + h.cfg.ConnectTimeout
 	case s.state == active && s.clock != nil:
@@ -112,15 +118,9 @@ func (h *Hub) Deadline(s *Session, now int64) int64 {
 	return heartbeat.Never
 }
 
-// laden is the problem with one more delivery that waits for ACK.
-func (h *Hub) laden(s *Session) *Problem {
-	if n := len(s.unacked); n >= h.cfg.Limits.Unacked {
-		return limit("messages wait for ACK", h.cfg.Limits.Unacked, n+1)
-	}
-	if n := s.unackedBytes; n >= h.cfg.Limits.UnackedBytes {
-		return limit("bytes wait for ACK", h.cfg.Limits.UnackedBytes, n)
-	}
-	return nil
+// laden reports whether s has as many deliveries that wait for ACK as it may.
+func (h *Hub) laden(s *Session) bool {
+	return len(s.unacked) >= h.cfg.Limits.Unacked || s.unackedBytes >= h.cfg.Limits.UnackedBytes
 }
 
 // get returns the value of a header that the protocol defines.

@@ -81,7 +81,7 @@ func (h *Hub) settleAll(s *Session, all []*delivery, ack bool) {
 	for _, d := range all {
 		if ack {
 			h.stats.Acked++
-			s.detach(d)
+			h.detach(d)
 			h.settle(d.sub.dest, d.msg)
 			h.tidy(d.sub.dest)
 			continue
@@ -90,11 +90,11 @@ func (h *Hub) settleAll(s *Session, all []*delivery, ack bool) {
 		h.stats.Nacked++
 		switch {
 		case d.msg.count >= h.cfg.MaxDeliveries:
-			s.detach(d)
+			h.detach(d)
 			h.bury(d)
 		case d.sub.dest.topic && d.sub.open:
 			// Nobody else can have this copy.
-			s.detach(d)
+			h.detach(d)
 			h.send(d.sub, d.msg)
 		default:
 			back = append(back, d)
@@ -111,7 +111,7 @@ func (h *Hub) restore(back []*delivery) {
 	var order []*destination
 	queued := make(map[*destination][]*message)
 	for _, d := range back {
-		d.sub.session.detach(d)
+		h.detach(d)
 		dest := d.sub.dest
 		if dest.topic {
 			h.settle(dest, d.msg)
@@ -146,15 +146,20 @@ func (h *Hub) bury(d *delivery) {
 	}
 	h.stats.DeadLettered++
 	dead := *m
-	dead.dest, dead.source, dead.count = grave.name, m.dest, 0
+	dead.dest, dead.source, dead.count, dead.original = grave.name, m.dest, 0, nil
 	h.hold(&dead)
 	h.enqueue(grave, &dead)
 }
 
-func (s *Session) detach(d *delivery) {
+func (h *Hub) detach(d *delivery) {
+	sub, s := d.sub, d.sub.session
 	delete(s.unacked, d.key)
 	s.unackedBytes -= d.msg.size
-	sub := d.sub
+	if sub.dest.topic {
+		s.copies--
+		s.copyBytes -= d.msg.size
+		s.acking.advance(d.msg.size, h.cfg.Limits.Credit, h.now)
+	}
 	if d.prev != nil {
 		d.prev.next = d.next
 	} else {

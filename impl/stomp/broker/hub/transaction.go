@@ -125,7 +125,6 @@ func (h *Hub) onCommit(s *Session, f *frame.Frame) *Problem {
 		return p
 	}
 	h.forget(s, tx)
-	// Settling cannot end the session; a topic message to itself can, so it comes after.
 	for _, o := range tx.ops {
 		for _, d := range o.all {
 			d.tx = nil
@@ -138,7 +137,7 @@ func (h *Hub) onCommit(s *Session, f *frame.Frame) *Problem {
 	}
 	for _, o := range tx.ops {
 		if o.send != nil {
-			h.publish(h.create(o.send.dest), o.send)
+			h.publishFrom(s, h.create(o.send.dest), o.send)
 		}
 	}
 	h.feed(s)
