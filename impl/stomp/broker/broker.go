@@ -15,8 +15,8 @@
 // this delivery.
 //
 // When a session or subscription ends, its unacknowledged messages return to their original positions in the queue. A NACK also
-// requeues a message, and the MaxDeliveries-th one moves it to the dead-letter queue. In every version, any invalid frame gets an ERROR
-// and the connection is closed.
+// requeues a message, and the MaxDeliveries-th one moves it to the dead-letter queue, if that has room. In every version, any invalid frame
+// gets an ERROR and the connection is closed.
 //
 // In auto mode a message counts as received once it is in the connection's write buffer, so a broken connection can lose up to
 // Limits.Credit bytes of messages. Nothing is stored on disk.

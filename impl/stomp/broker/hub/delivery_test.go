@@ -52,8 +52,7 @@ func TestARefusedMessageComesAgainAndIsBuried(t *testing.T) {
 	})
 }
 
-// A dead letter without room is dropped.
-func TestAFullGraveDropsDeadLetters(t *testing.T) {
+func TestADeadLetterWithoutRoomStaysInItsQueue(t *testing.T) {
 	for what, c := range map[string]struct {
 		limits Limits
 		buried uint64
@@ -63,7 +62,8 @@ func TestAFullGraveDropsDeadLetters(t *testing.T) {
 			s := open(t, h, "1.2")
 			say(t, h, s, subscribe("a", "/queue/a", "client")+"~"+send("/queue/a", 1)+"~NACK\nid:1\n\n~"+send("/queue/a", 1)+"~NACK\nid:2\n\n")
 			same(t, "dead letters", h.Stats().DeadLettered, c.buried)
-			same(t, "dropped", h.Stats().Discarded, 2-c.buried)
+			same(t, "dropped", h.Stats().Discarded, 0)
+			same(t, "kept", h.Stats().Messages, 2)
 			same(t, "problem", s.Problem(), nil)
 		})
 	}

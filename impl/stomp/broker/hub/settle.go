@@ -89,7 +89,7 @@ func (h *Hub) settleAll(s *Session, all []*delivery, ack bool) {
 		// STOMP-NACK-003
 		h.stats.Nacked++
 		switch {
-		case d.msg.count >= h.cfg.MaxDeliveries:
+		case d.msg.count >= h.cfg.MaxDeliveries && h.roomForDeadLetter(d):
 			h.detach(d)
 			h.bury(d)
 		case d.sub.dest.topic && d.sub.open:
@@ -130,6 +130,20 @@ func (h *Hub) restore(back []*delivery) {
 	}
 }
 
+// roomForDeadLetter reports whether a message can go to its dead-letter queue. One that cannot is delivered again.
+func (h *Hub) roomForDeadLetter(d *delivery) bool {
+	m := d.msg
+	if strings.HasPrefix(m.dest, h.cfg.DeadLetter) {
+		return true
+	}
+	grave, p := h.find(h.cfg.DeadLetter + m.dest)
+	if p != nil {
+		return false
+	}
+	defer h.tidy(grave)
+	return h.room(grave, 1, m.size) == nil && (!d.sub.dest.topic || h.affordable(m.size) == nil)
+}
+
 // bury moves a message that was refused too often to the dead-letter queue of its destination.
 func (h *Hub) bury(d *delivery) {
 	from, m := d.sub.dest, d.msg
@@ -139,11 +153,7 @@ func (h *Hub) bury(d *delivery) {
 		h.stats.Discarded++
 		return
 	}
-	grave, p := h.find(h.cfg.DeadLetter + m.dest)
-	if p != nil || h.room(grave, 1, m.size) != nil {
-		h.stats.Discarded++
-		return
-	}
+	grave := h.create(h.cfg.DeadLetter + m.dest)
 	h.stats.DeadLettered++
 	dead := *m
 	dead.dest, dead.source, dead.count, dead.original = grave.name, m.dest, 0, nil
