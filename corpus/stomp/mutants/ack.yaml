@@ -12,13 +12,13 @@
   file: impl/stomp/broker/hub/settle.go
   find: |-
     h.stats.Acked++
-    			s.detach(d)
+    			h.detach(d)
   replace: |-
     h.stats.Acked++
     			if d != all[0] {
     				continue
     			}
-    			s.detach(d)
+    			h.detach(d)
   breaks: [STOMP-SUBSCRIBE-006]
 
 - name: ack-in-order-only

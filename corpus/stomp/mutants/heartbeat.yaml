@@ -35,7 +35,7 @@
   breaks: [STOMP-HEARTBEAT-004]
 
 - name: heartbeat-is-crlf
-  file: impl/stomp/broker/hub/session.go
+  file: impl/stomp/broker/hub/output.go
   find: 's.out = append(s.out, ''\n'')'
   replace: 's.out = append(s.out, ''\r'', ''\n'')'
   breaks: [STOMP-HEARTBEAT-006]

@@ -82,11 +82,15 @@
 
 - name: transaction-commit-takes-the-acks-of-others
   file: impl/stomp/broker/hub/transaction.go
-  find: // Settling cannot end the session; a topic message to itself can, so it comes after.
+  find: |-
+    h.forget(s, tx)
+    	for _, o := range tx.ops {
   replace: |-
-    for _, other := range s.txs {
+    h.forget(s, tx)
+    	for _, other := range s.txs {
     		if len(other.ops) == 1 && other.ops[0].send == nil {
     			tx.ops, other.ops = append(tx.ops, other.ops[0]), nil
     		}
     	}
+    	for _, o := range tx.ops {
   breaks: [STOMP-TX-004]

@@ -228,12 +228,9 @@ func (c *conn) pause(ctx context.Context) {
 	b := c.broker
 	c.paused = true
 	for {
-		if ctx.Err() != nil {
-			b.hub.Drain(c.session)
-		}
 		now := b.now()
 		b.hub.Tick(c.session, now)
-		if !c.session.Paused() {
+		if !c.session.Paused() || ctx.Err() != nil {
 			c.paused = false
 			return
 		}

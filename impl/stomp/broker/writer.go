@@ -79,10 +79,6 @@ func (c *conn) writing() {
 		if err := c.drain(); err != nil {
 			c.failed = err
 			c.transport.close()
-			// The reader may be paused, and then does not notice.
-			b.mu.Lock()
-			b.hub.Drain(c.session)
-			b.unlock(c)
 			return
 		}
 		b.mu.Lock()
