@@ -14,8 +14,9 @@ import (
 
 type serveEventbusCommand struct {
 	Listen     string        `help:"TCP address." default:"127.0.0.1:4170" placeholder:"A"`
-	Dialect    string        `name:"version" aliases:"dialect" help:"What to serve: seed, as the bus was first described; later, as in qwen-code 0.24; or bounded, as in 0.35, with at most 8 MiB of events in a session." enum:"seed,later,bounded" default:"seed" placeholder:"V"`
+	Dialect    string        `name:"version" aliases:"dialect" help:"What to serve: seed, as the bus was first described; later, as in qwen-code 0.24; or bounded, as in 0.35." enum:"seed,later,bounded" default:"seed" placeholder:"V"`
 	RingSize   string        `name:"event-ring-size" help:"Events kept in each session for resumed streams, 1 to 1000000." default:"8000" placeholder:"N"`
+	RingMiB    uint16        `name:"event-ring-mib" help:"MiB of those events that a session keeps, 1 to 256; default: 8, or more for a ring of over 32768 events." placeholder:"N"`
 	WriterIdle time.Duration `name:"writer-idle-timeout" help:"Give up a stream on which no write has ended for this long; 0: never." default:"0s" placeholder:"D"`
 	Verbose    bool          `short:"v" help:"Log sessions, refusals and evictions."`
 }
@@ -44,7 +45,7 @@ func (c *serveEventbusCommand) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return exit.Usage(err)
 	}
-	cfg := daemon.Config{Dialect: dialect, RingSize: ring, WriterIdle: c.WriterIdle}
+	cfg := daemon.Config{Dialect: dialect, RingSize: ring, MaxRingBytes: int64(c.RingMiB) << 20, WriterIdle: c.WriterIdle}
 	if c.Verbose {
 		cfg.Logger = slog.New(slog.NewTextHandler(s.err, nil))
 	}

@@ -8,7 +8,7 @@ import (
 
 // bounds is what a bus needs to keep its ring within the limits on bytes and age. Its zero value is not valid.
 type bounds struct {
-	ringBytes int64 // math.MaxInt64: no limit
+	ringBytes int64
 	// oversizedFrom is the size of the smallest oversized event; math.MaxInt64: there is none.
 	oversizedFrom int64
 	// nextOctets is at most the value of Bus.octets above which the ring has too many bytes, so that a publication below it need
@@ -25,12 +25,11 @@ type oversizedEvent struct {
 }
 
 func newBounds(c Config) bounds {
-	ringBytes := cmp.Or(c.MaxRingBytes, math.MaxInt64)
-	return bounds{ringBytes: ringBytes, oversizedFrom: cmp.Or(c.OversizedFrameBytes, math.MaxInt64), nextOctets: ringBytes}
+	return bounds{ringBytes: c.MaxRingBytes, oversizedFrom: cmp.Or(c.OversizedFrameBytes, math.MaxInt64), nextOctets: c.MaxRingBytes}
 }
 
 // boundsBytes reports whether the ring depends on the sizes of events.
-func (c *Config) boundsBytes() bool { return c.MaxRingBytes != 0 || c.OversizedFrameBytes != 0 }
+func (c *Config) boundsBytes() bool { return c.MaxRingBytes != Unlimited || c.OversizedFrameBytes != 0 }
 
 // bound drops the oldest events until the ring, whose newest event has just been stored, is within its bounds.
 func (b *Bus) bound(size int64, now float64) {

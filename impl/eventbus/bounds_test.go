@@ -27,7 +27,7 @@ func kept(b *eventbus.Bus) string {
 func TestBoundsAreOptionsOfEveryDialect(t *testing.T) { // EVENTBUS-RING-008, EVENTBUS-RING-009, EVENTBUS-RING-010
 	inBoth(t, func(t *testing.T, d eventbus.Dialect) {
 		now := time.UnixMilli(stamp)
-		unbounded := newBus(t, eventbus.Config{Dialect: d})
+		unbounded := newBus(t, eventbus.Config{Dialect: d, MaxRingBytes: eventbus.Unlimited})
 		bytes := newBus(t, eventbus.Config{Dialect: d, MaxRingBytes: 1 << 20})
 		share := newBus(t, eventbus.Config{Dialect: d, MaxOversizedRingBytes: 1 << 20, Now: func() time.Time { return now }})
 		for range 9 {
@@ -42,6 +42,23 @@ func TestBoundsAreOptionsOfEveryDialect(t *testing.T) { // EVENTBUS-RING-008, EV
 		now = now.Add(eventbus.DefaultOversizedRetention)
 		same(t, "after the retention", kept(share), "0..0")
 		same(t, "CanReplayFrom after the retention", share.CanReplayFrom(8), false)
+	})
+}
+
+func TestARingIsBoundedInBytesByDefault(t *testing.T) {
+	inBoth(t, func(t *testing.T, d eventbus.Dialect) {
+		large := sized(t, 10<<20)
+		for want, cfg := range map[string]eventbus.Config{
+			"4..9": {Dialect: d},
+			"1..9": {Dialect: d, MaxRingBytes: eventbus.Unlimited},
+			"2..9": {Dialect: d, RingSize: 320_000},
+		} {
+			b := newBus(t, cfg)
+			for range 9 {
+				b.Publish(large)
+			}
+			same(t, fmt.Sprintf("%+v", cfg), kept(b), want)
+		}
 	})
 }
 

@@ -1,7 +1,6 @@
 package eventbus
 
 import (
-	"cmp"
 	"fmt"
 	"math"
 	"time"
@@ -17,8 +16,8 @@ const (
 	// Later adds epoch tokens, a replay budget, byte fields in warnings, measuring an event before it gets an id, and
 	// the rejection of events that cannot be encoded.
 	Later
-	// Bounded adds default bounds on the bytes of the ring, and queues an MCP app without its HTML if that saves a
-	// subscriber from eviction.
+	// Bounded adds tighter default bounds on the bytes of the ring, and queues an MCP app without its HTML if that saves
+	// a subscriber from eviction.
 	Bounded
 )
 
@@ -70,6 +69,14 @@ const (
 
 	// Forever is the OversizedRetention of events that never expire.
 	Forever time.Duration = math.MaxInt64
+	// Unlimited is the MaxRingBytes of a ring that counts only events, as the laws of Seed and Later describe it.
+	Unlimited int64 = math.MaxInt64
+)
+
+// The default of MaxRingBytes in Seed and Later. Their laws know no such bound, so it is one that ordinary events do not meet.
+const (
+	wideRingBytes     = 64 << 20
+	wideBytesPerEvent = LargestRingBytes / MaxRingSize
 )
 
 // Config configures a bus. The zero value is valid: each zero field selects its default.
@@ -87,8 +94,9 @@ type Config struct {
 	// ReplayBudgetBytes limits the replay of one Subscribe from the Later dialect on, in bytes, 1 to 2^53-1. Default:
 	// DefaultReplayBudgetBytes.
 	ReplayBudgetBytes int64
-	// MaxRingBytes limits the bytes of the events kept for replay, 1 to LargestRingBytes. The newest event is kept
-	// whatever its size. Default: DefaultMaxRingBytes in the Bounded dialect, and no limit in the others.
+	// MaxRingBytes limits the bytes of the events kept for replay, 1 to LargestRingBytes, or Unlimited in Seed and
+	// Later. The newest event is kept whatever its size. Default: DefaultMaxRingBytes in the Bounded dialect; in the
+	// others 64 MiB, or 268 bytes for each event of RingSize if that is more.
 	MaxRingBytes int64
 	// OversizedFrameBytes is the size from which an event is oversized, 1 to 2^53-1. When an oversized event leaves the
 	// ring, all older events leave with it. Default: DefaultOversizedFrameBytes in the Bounded dialect or if one of
@@ -110,6 +118,9 @@ type Config struct {
 
 // Validate reports the first field that is out of its range, as a *ConfigError.
 func (c Config) Validate() error {
+	if c.MaxRingBytes == Unlimited && c.Dialect < Bounded {
+		c.MaxRingBytes = 0
+	}
 	for _, f := range []struct {
 		name            string
 		found, min, max int64
@@ -143,9 +154,10 @@ func (c Config) withDefaults() Config {
 	if c.Dialect >= Bounded {
 		orDefault(&c.MaxRingBytes, DefaultMaxRingBytes)
 	}
+	orDefault(&c.MaxRingBytes, max(wideRingBytes, wideBytesPerEvent*int64(c.RingSize)))
 	if c.Dialect >= Bounded || c.OversizedFrameBytes != 0 || c.MaxOversizedRingBytes != 0 || c.OversizedRetention != 0 {
 		orDefault(&c.OversizedFrameBytes, DefaultOversizedFrameBytes)
-		orDefault(&c.MaxOversizedRingBytes, min(DefaultMaxOversizedRingBytes, cmp.Or(c.MaxRingBytes, math.MaxInt64)))
+		orDefault(&c.MaxOversizedRingBytes, min(DefaultMaxOversizedRingBytes, c.MaxRingBytes))
 		orDefault(&c.OversizedRetention, DefaultOversizedRetention)
 	}
 	return c

@@ -13,8 +13,8 @@
 // its payload and the values in its _meta as read-only.
 //
 // A bus's memory consists of its ring and its subscribers' backlogs. Events are freed in groups of up to 64 (fewer in a ring of less
-// than 512), so up to that many events beyond the ring's size may be retained. The ring counts only events unless Config.MaxRingBytes
-// is set or the dialect is Bounded. Events that exceed a bound on bytes are freed in smaller groups, of about 256 KiB.
+// than 512), so up to that many events beyond the ring's size may be retained. Config.MaxRingBytes bounds the ring's bytes too,
+// and large events are freed in smaller groups, of about 256 KiB.
 //
 // The package implements the laws of the bus role in spec/eventbus.yaml, which its comments cite. Package sse serves a bus over HTTP.
 package eventbus

@@ -15,8 +15,8 @@ type Input struct {
 	Type string
 	// Data is the payload, already encoded: publishing it encodes nothing.
 	Data Payload
-	// Value is encoded by the bus, if Data is the zero Payload and Value is not nil. In the Seed dialect, unless the
-	// ring has a bound on its bytes, encoding is deferred until a subscriber buffers or reads the event
+	// Value is encoded by the bus, if Data is the zero Payload and Value is not nil. In the Seed dialect, if the
+	// ring's bytes are Unlimited, encoding is deferred until a subscriber buffers or reads the event
 	// (EVENTBUS-QUEUE-009), so neither Value nor what it refers to may be changed after it was published. Its marshaler
 	// runs outside the bus's lock.
 	Value any

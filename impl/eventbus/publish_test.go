@@ -217,7 +217,7 @@ func TestSizing(t *testing.T) { // EVENTBUS-QUEUE-009
 		direct, full int
 	}{{eventbus.Seed, 0, 0}, {eventbus.Later, 1, 1}} {
 		t.Run(c.dialect.String(), func(t *testing.T) {
-			b := newBus(t, eventbus.Config{Dialect: c.dialect})
+			b := newBus(t, eventbus.Config{Dialect: c.dialect, MaxRingBytes: eventbus.Unlimited})
 			got := 0
 			in := eventbus.Input{Type: "x", Value: counting{&got}}
 			parked := ask(t, subscribe(t, b, eventbus.Options{}))

@@ -28,6 +28,10 @@ type Config struct {
 	// RingSize is the number of events that a session keeps for replay; 0 means 8000, otherwise 1 to 1000000
 	// (EVENTBUS-RING-005).
 	RingSize int
+	// MaxRingBytes is how many octets of those events a session keeps, as in [eventbus.Config]. 0 means 8 MiB, so that
+	// the default number of sessions holds 512 MiB; in the dialects seed and later, 256 octets for each event of RingSize
+	// if that is more.
+	MaxRingBytes int64
 	// MaxSubscribers is the number of readers of a session. 0 means 64.
 	MaxSubscribers int
 	// MaxQueuedBytes is how many octets a reader may lag behind. 0 means 2 MiB.
@@ -95,7 +99,7 @@ func (c Config) Validate() error {
 func (c Config) bus(diagnose func(eventbus.Diagnostic)) eventbus.Config {
 	return eventbus.Config{
 		Dialect: c.Dialect, RingSize: c.RingSize, MaxSubscribers: c.MaxSubscribers, MaxQueuedBytes: c.MaxQueuedBytes,
-		Now: c.Now, Diagnose: diagnose,
+		MaxRingBytes: c.MaxRingBytes, Now: c.Now, Diagnose: diagnose,
 	}
 }
 
@@ -114,6 +118,9 @@ func (c Config) defaults() Config {
 	}
 	if c.RingSize == 0 {
 		c.RingSize = eventbus.DefaultRingSize
+	}
+	if c.MaxRingBytes == 0 && c.Dialect < eventbus.Bounded {
+		c.MaxRingBytes = max(eventbus.DefaultMaxRingBytes, 256*int64(c.RingSize))
 	}
 	if c.MaxSubscribers == 0 {
 		c.MaxSubscribers = eventbus.DefaultMaxSubscribers

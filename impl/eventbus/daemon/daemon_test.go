@@ -69,6 +69,22 @@ func TestShutdown(t *testing.T) {
 	}
 }
 
+func TestASessionIsBoundedInBytes(t *testing.T) {
+	large := `{"type":"a","data":"` + strings.Repeat("x", 3<<20) + `"}`
+	for bytes, want := range map[int64]float64{0: 2, 10 << 20: 3} {
+		h := start(t, daemon.Config{MaxRingBytes: bytes})
+		session := h.open()
+		for range 4 {
+			h.ask("POST", session+"/publish", large)
+		}
+		_, state := h.ask("GET", session+"/state", "")
+		if got := state["ring"].(map[string]any)["length"]; got != want {
+			t.Errorf("MaxRingBytes %d: the ring has %v events, want %v", bytes, got, want)
+		}
+		h.stop()
+	}
+}
+
 // A peer that takes nothing does not keep the daemon from ending.
 func TestShutdownDoesNotWaitForEver(t *testing.T) {
 	h := start(t, daemon.Config{ShutdownTimeout: time.Millisecond})

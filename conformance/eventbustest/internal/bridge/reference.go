@@ -25,6 +25,9 @@ func Reference(s Settings) (Bus, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrDialect, err)
 	}
+	if dialect < eventbus.Bounded && s.MaxRingBytes == 0 {
+		s.MaxRingBytes = eventbus.Unlimited // EVENTBUS-RING-001, EVENTBUS-QUEUE-009
+	}
 	bus, err := eventbus.New(eventbus.Config{
 		Dialect: dialect, RingSize: s.RingSize, MaxSubscribers: s.MaxSubscribers,
 		MaxQueuedBytes: s.MaxQueuedBytes, ReplayBudgetBytes: s.ReplayBudgetBytes, Now: s.Now,

@@ -53,10 +53,10 @@ func serveReference(ctx context.Context, around func(http.Handler) http.Handler)
 	mux := http.NewServeMux()
 	var daemons []*daemon.Daemon
 	for place, cfg := range map[string]daemon.Config{
-		"seed":    {Dialect: eventbus.Seed},
-		"later":   {Dialect: eventbus.Later},
+		"seed":    {Dialect: eventbus.Seed, MaxRingBytes: eventbus.Unlimited},
+		"later":   {Dialect: eventbus.Later, MaxRingBytes: eventbus.Unlimited},
 		"bounded": {Dialect: eventbus.Bounded},
-		idlePlace: {Dialect: eventbus.Later, WriterIdle: referenceIdle},
+		idlePlace: {Dialect: eventbus.Later, MaxRingBytes: eventbus.Unlimited, WriterIdle: referenceIdle},
 	} {
 		cfg.RingSize, cfg.MaxSubscribers, cfg.MaxSessions = referenceRing, referenceSubscribers, 10_000
 		d, err := daemon.New(cfg)
