@@ -134,7 +134,7 @@ func (h *Hub) hold(m *message) {
 		h.bytes += m.size
 		return
 	}
-	h.backlog += overhead
+	h.backlog += copyCost
 	if m.original.copies++; m.original.copies == 1 {
 		h.backlog += m.size
 	}
@@ -146,7 +146,7 @@ func (h *Hub) release(m *message) {
 		h.bytes -= m.size
 		return
 	}
-	h.backlog -= overhead
+	h.backlog -= copyCost
 	if m.original.copies--; m.original.copies == 0 {
 		h.backlog -= m.size
 	}

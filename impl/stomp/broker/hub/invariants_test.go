@@ -119,7 +119,7 @@ func checkBacklog(h *Hub, sessions []*Session) error {
 		}
 		for _, d := range s.unacked {
 			if d.sub.dest.topic {
-				backlog += overhead
+				backlog += copyCost
 				shared[d.msg.original] = d.msg.size
 				copies, copyBytes = copies+1, copyBytes+d.msg.size
 			}

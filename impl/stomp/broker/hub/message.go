@@ -15,6 +15,9 @@ const reserved = 8
 // overhead is what a message costs beyond its octets, about.
 const overhead = 256
 
+// copyCost is what a topic's delivery that waits for ACK costs beyond the shared content, about.
+const copyCost = 2 * overhead
+
 // sharedFrom is the size of a message from which sharing it among subscribers takes less memory than copying it.
 const sharedFrom = overhead + 2*segmentCost
 
