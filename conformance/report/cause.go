@@ -45,10 +45,11 @@ func byCause(list []Deviation) (causes []*cause) {
 		}
 		return c
 	}
+	index := indexCauses(causes)
 	for _, c := range causes {
-		others := slices.DeleteFunc(slices.Clone(causes), func(o *cause) bool { return root(o) == c })
-		if !slices.ContainsFunc(c.own, func(d Deviation) bool { return explanation(d, others) == nil }) {
-			joined[c] = explanation(c.own[0], others)
+		other := func(o *cause) bool { return root(o) != c }
+		if !slices.ContainsFunc(c.own, func(d Deviation) bool { return index.explanation(d, other) == nil }) {
+			joined[c] = index.explanation(c.own[0], other)
 		}
 	}
 	for _, c := range causes {
@@ -59,31 +60,64 @@ func byCause(list []Deviation) (causes []*cause) {
 	return slices.DeleteFunc(causes, func(c *cause) bool { return joined[c] != nil })
 }
 
-// explanation returns the more basic cause that would show a finding too; nil if there is none.
-func explanation(d Deviation, causes []*cause) *cause {
+// A causeIndex finds the causes that may explain a finding, in their order.
+type causeIndex struct {
+	named  map[string][]*cause
+	always map[fault][]versioned
+}
+
+type fault struct {
+	kind    conformance.SymptomKind
+	subject string
+}
+
+type versioned struct {
+	cause   *cause
+	version string
+}
+
+func indexCauses(causes []*cause) causeIndex {
+	x := causeIndex{named: map[string][]*cause{}, always: map[fault][]versioned{}}
+	for _, c := range causes {
+		for _, d := range c.own {
+			for _, name := range []string{d.Finding.Cause, d.Finding.Base()} {
+				x.named[name] = appendNew(x.named[name], c)
+			}
+			if f := (fault{d.Finding.Kind, d.Finding.Subject}); d.Finding.Always {
+				x.always[f] = appendNew(x.always[f], versioned{c, d.Case.Version})
+			}
+		}
+	}
+	return x
+}
+
+// appendNew appends v unless it is the last of the list already.
+func appendNew[T comparable](list []T, v T) []T {
+	if len(list) > 0 && list[len(list)-1] == v {
+		return list
+	}
+	return append(list, v)
+}
+
+// explanation returns the first eligible cause that is more basic and would show a finding too; nil if there is none.
+func (x causeIndex) explanation(d Deviation, eligible func(*cause) bool) *cause {
 	s := d.Finding.Symptom
 	if s.Crash != "" {
 		return nil
 	}
-	find := func(explains func(Deviation) bool) *cause {
-		for _, c := range causes {
-			if slices.ContainsFunc(c.own, explains) {
-				return c
-			}
-		}
-		return nil
-	}
 	for name := range strings.Lines(s.ExplainedBy) {
-		name = strings.TrimSuffix(name, "\n")
-		if c := find(func(b Deviation) bool { return b.Finding.Cause == name || b.Finding.Base() == name }); c != nil {
-			return c
+		named := x.named[strings.TrimSuffix(name, "\n")]
+		if i := slices.IndexFunc(named, eligible); i >= 0 {
+			return named[i]
 		}
 	}
-	return find(func(b Deviation) bool {
+	for _, b := range x.always[fault{s.Kind, s.Subject}] {
 		// What always happens in one version says nothing of another.
-		sameVersion := b.Case.Version == d.Case.Version || b.Case.Version == "" || d.Case.Version == ""
-		return b.Finding.Always && b.Finding.Kind == s.Kind && b.Finding.Subject == s.Subject && sameVersion
-	})
+		if (b.version == d.Case.Version || b.version == "" || d.Case.Version == "") && eligible(b.cause) {
+			return b.cause
+		}
+	}
+	return nil
 }
 
 // maxWhens is how many ways to show one fault a headline lists.

@@ -55,8 +55,9 @@ type Defect struct {
 // common input before rare, then by consequence.
 func (m *Matrix) Defects(t *Target) []Defect {
 	defects := []Defect{}
+	others := relatedCases(t)
 	for _, group := range byCause(append(m.Deviations(t, conformance.Fail), m.Deviations(t, conformance.Lax)...)) {
-		defects = append(defects, m.defect(t, group))
+		defects = append(defects, m.defect(t, group, others))
 	}
 	slices.SortStableFunc(defects, func(a, b Defect) int {
 		return cmp.Or(falseFirst(a.Known, b.Known), cmp.Compare(a.Verdict, b.Verdict), falseFirst(a.harmless(), b.harmless()),
@@ -96,7 +97,26 @@ func falseFirst(a, b bool) int {
 	return -1
 }
 
-func (m *Matrix) defect(t *Target, c *cause) Defect {
+// related holds the cases that a defect may mention besides its own, so that not each defect looks through all.
+type related struct {
+	blocked map[string][]int // positions among the target's cases, by the name of the case that blocks them
+	swept   []Case
+}
+
+func relatedCases(t *Target) related {
+	r := related{blocked: map[string][]int{}}
+	for i, c := range t.Cases {
+		if by, _ := c.Blocker(); c.Verdict == conformance.Blocked {
+			r.blocked[by] = append(r.blocked[by], i)
+		}
+		if len(c.Sweeps) > 0 {
+			r.swept = append(r.swept, c)
+		}
+	}
+	return r
+}
+
+func (m *Matrix) defect(t *Target, c *cause, others related) Defect {
 	group := slices.Concat(c.own, c.explained)
 	best := c.representative()
 	s := best.symptom()
@@ -122,14 +142,17 @@ func (m *Matrix) defect(t *Target, c *cause) Defect {
 		slices.Sort(*list)
 		*list = slices.Compact(*list)
 	}
-	for _, c := range t.Cases {
-		if by, _ := c.Blocker(); c.Verdict == conformance.Blocked && names[by] {
-			d.Blocks = append(d.Blocks, c.ID)
-		}
+	var blocked []int
+	for name := range names {
+		blocked = append(blocked, others.blocked[name]...)
+	}
+	slices.Sort(blocked)
+	for _, i := range blocked {
+		d.Blocks = append(d.Blocks, t.Cases[i].ID)
 	}
 	d.shown, d.Exception, d.Effect, d.Occurred = best, short(f.Exception, 300), short(f.Effect, 300), short(f.Occurred, 300)
 	d.Rare = s.Rare && s.Consequence != conformance.Crashes && !slices.ContainsFunc(c.own, func(d Deviation) bool { return !d.Finding.Rare })
-	d.Share, d.Output = sweepShare(t, c.own, d.Symptom), best.Case.Output
+	d.Share, d.Output = sweepShare(others.swept, c.own, d.Symptom), best.Case.Output
 	isCrash := func(g conformance.Finding) bool { return g.Consequence == conformance.Crashes }
 	if !isCrash(f) && slices.ContainsFunc(best.Case.Findings, isCrash) {
 		d.Output = nil // it is that of the crash

@@ -3,6 +3,7 @@ package report
 import (
 	"cmp"
 	"fmt"
+	"iter"
 	"regexp"
 	"slices"
 	"strings"
@@ -109,16 +110,33 @@ func withoutChunkSizes(records []conformance.Record) (out []conformance.Record) 
 }
 
 var (
-	escapeOrText = regexp.MustCompile(`\\.|[^\\]+|\\`)
 	nextFrame    = regexp.MustCompile(`^[A-Z]{3,11}(\\r)?\\n`)
 	synchronises = regexp.MustCompile(`^RECEIPT\\nreceipt-id:(sync|aside)[-x]|^(SEND|MESSAGE)\\n.*\\n\\n(sync|aside[-x]|subscribed\?)[^\\]*\\0(\\n)?$`)
 	sessionOf    = regexp.MustCompile(`^CONNECTED\\.*?(nversion:[0-9.]+|$)`)
 )
 
+// escapesAndTexts cuts escaped text into each backslash with the byte behind it, and the runs between those.
+func escapesAndTexts(text string) iter.Seq[string] {
+	return func(yield func(string) bool) {
+		for rest := text; rest != ""; {
+			n := strings.IndexByte(rest, '\\')
+			if n == 0 {
+				n = min(2, len(rest))
+			} else if n < 0 {
+				n = len(rest)
+			}
+			if !yield(rest[:n]) {
+				return
+			}
+			rest = rest[n:]
+		}
+	}
+}
+
 // frames cuts a record where a STOMP frame begins behind another. One write of a minimal exchange stays whole, since that may matter.
 func frames(text string, whole bool) (out []string) {
 	from, at, ended := 0, 0, false
-	for _, token := range escapeOrText.FindAllString(text, -1) {
+	for token := range escapesAndTexts(text) {
 		if ended && !whole && nextFrame.MatchString(text[at:]) {
 			out, from = append(out, text[from:at]), at
 		}
@@ -130,16 +148,15 @@ func frames(text string, whole bool) (out []string) {
 // lines cuts escaped text behind each LF, which it leaves out, and before a frame that follows another.
 func lines(text string) (out []string) {
 	for _, frame := range frames(text, false) {
-		line := ""
-		for _, token := range escapeOrText.FindAllString(frame, -1) {
+		from, at := 0, 0
+		for token := range escapesAndTexts(frame) {
 			if token == `\n` {
-				out, line = append(out, line), ""
-			} else {
-				line += token
+				out, from = append(out, frame[from:at]), at+len(token)
 			}
+			at += len(token)
 		}
-		if line != "" {
-			out = append(out, line)
+		if from < at {
+			out = append(out, frame[from:])
 		}
 	}
 	return out

@@ -52,6 +52,7 @@ type Target struct {
 	Caveat              string // what the runs could not test, whatever their verdicts
 
 	results []*conformance.Result // of the Runs
+	index   map[string]int        // of the Cases of earlier runs, by their raw ids, while runs are added
 }
 
 // A Run is one result file that a target's cases came from.
@@ -119,7 +120,7 @@ func (o Options) joinLaws(results ...*conformance.Result) *Matrix {
 		h := tidyHeader(r.Header)
 		t := m.find(h)
 		if t == nil {
-			t = &Target{Header: h}
+			t = &Target{Header: h, index: map[string]int{}}
 			m.Targets = append(m.Targets, t)
 		}
 		t.add(h, r)
@@ -179,19 +180,19 @@ func (t *Target) add(h conformance.Header, r *conformance.Result) {
 	t.Unspoken = slices.Compact(slices.Sorted(slices.Values(append(t.Unspoken, cleanAll(r.Footer.Unspoken, 40)...))))
 	t.addBaseline(r.Footer.Baseline)
 	// Cases join over runs only: inside one run each line counts, or the run's sum would not come out.
-	index := make(map[string]int, len(t.Cases))
-	for i, c := range t.Cases {
-		index[c.raw] = i
-	}
+	earlier := len(t.Cases)
 	for _, result := range r.Cases {
 		c := Case{CaseResult: tidyCase(result), raw: result.ID, Excuse: excuse(result)}
 		c.replay, c.custom = replayFile(run, h.Target, c.Replay), customSuite(h)
 		c.Group = caseGroup(c.ID)
-		if i, ok := index[c.raw]; ok {
+		if i, ok := t.index[c.raw]; ok {
 			t.Cases[i] = t.Cases[i].join(c)
 			continue
 		}
 		t.Cases = append(t.Cases, c)
+	}
+	for i := earlier; i < len(t.Cases); i++ {
+		t.index[t.Cases[i].raw] = i
 	}
 }
 
@@ -208,12 +209,8 @@ func (t *Target) addBaseline(d *conformance.BaselineDelta) {
 	}
 	merge := func(into *[]string, from []string) {
 		for _, id := range from {
-			id = oneline.Clean(id, 300)
-			if !slices.Contains(*into, id) {
-				*into = append(*into, id)
-			}
+			*into = append(*into, oneline.Clean(id, 300))
 		}
-		slices.Sort(*into)
 	}
 	merge(&t.Baseline.New, d.New)
 	merge(&t.Baseline.Changed, d.Changed)
@@ -262,7 +259,14 @@ func (t *Target) settle() {
 	slices.SortStableFunc(t.Cases, func(a, b Case) int {
 		return cmp.Or(cmp.Compare(a.Group, b.Group), cmp.Compare(a.ID, b.ID))
 	})
+	t.index = nil
 	slices.Sort(t.Header.Versions)
+	if b := t.Baseline; b != nil {
+		for _, ids := range []*[]string{&b.New, &b.Changed, &b.Fixed, &b.Expired, &b.OutOfTime} {
+			slices.Sort(*ids)
+			*ids = slices.Compact(*ids)
+		}
+	}
 	t.Counts = conformance.Counts{}
 	for _, c := range t.Cases {
 		t.Counts[c.Verdict]++

@@ -197,18 +197,18 @@ func sweepLines(t *Target) (lines []string) {
 }
 
 // sweepShare says how many schedules show a defect, among those of all cases in the same groups as its own.
-func sweepShare(t *Target, own []Deviation, kind conformance.SymptomKind) string {
+func sweepShare(swept []Case, own []Deviation, kind conformance.SymptomKind) string {
 	groups := map[string]bool{}
 	for _, d := range own {
 		groups[path.Dir(d.Case.ID)] = true
 	}
-	shown := countPoints(t.Cases, func(c Case, outcome string) bool {
+	shown := countPoints(swept, func(c Case, outcome string) bool {
 		return groups[path.Dir(c.ID)] && slices.Contains(strings.Fields(outcome), string(kind))
 	})
 	if shown == 0 {
 		return ""
 	}
-	played := countPoints(t.Cases, func(c Case, outcome string) bool {
+	played := countPoints(swept, func(c Case, outcome string) bool {
 		return groups[path.Dir(c.ID)] && outcome != conformance.SweepSkipped
 	})
 	return fmt.Sprintf("%d of %s", shown, count(played, "schedule"))
