@@ -9,8 +9,7 @@ import (
 
 // ReadDictionary returns the words of a file in the format of AFL's dictionaries, for [Config.Words].
 func ReadDictionary(name string) ([]string, error) {
-	const largest = 4 << 20
-	data, err := input.ReadFile(name, largest)
+	data, err := input.ReadFile(name, input.MaxDictionary)
 	if err != nil {
 		return nil, fmt.Errorf("dictionary: %w", err)
 	}

@@ -17,8 +17,6 @@ import (
 // ReplayVersion is the version of the replay format.
 const ReplayVersion = 1
 
-const maxReplay = 16 << 20 // bytes
-
 // A Replay is a file that reproduces a finding. All engines use this format.
 type Replay struct {
 	Type     string    `json:"type"`     // "replay"
@@ -52,12 +50,12 @@ type Replay struct {
 
 // ReadReplay reads a replay file.
 func ReadReplay(file string) (*Replay, error) {
-	data, err := input.ReadFile(file, maxReplay)
+	data, err := input.ReadFile(file, input.MaxJSON)
 	if err != nil {
 		return nil, fmt.Errorf("replay: %w", err)
 	}
 	var r Replay
-	if err := json.Unmarshal(data, &r); err != nil {
+	if err := new(input.Budget).JSON(data, &r); err != nil {
 		return nil, fmt.Errorf("%s is no replay file: %w", file, err)
 	}
 	if r.Type != "replay" || r.Format != ReplayVersion {

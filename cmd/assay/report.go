@@ -4,8 +4,8 @@ import (
 	"fmt"
 
 	"github.com/assay/assay/cmd/assay/internal/exit"
-	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/spec"
 )
 
@@ -31,13 +31,9 @@ func (c *reportCommand) Run(s streams) error {
 	if err != nil {
 		return err
 	}
-	var results []*conformance.Result
-	for _, name := range c.Files {
-		res, err := conformance.ReadResultFile(name)
-		if err != nil {
-			return exit.Usage(err)
-		}
-		results = append(results, res)
+	results, err := result.ReadResultFiles(c.Files...)
+	if err != nil {
+		return exit.Usage(err)
 	}
 	formats := c.Format
 	if len(formats) == 0 {

@@ -66,7 +66,7 @@ func LoadBaseline(file string) (*Baseline, error) {
 // ParseBaseline reads a baseline from YAML.
 func ParseBaseline(data []byte) (*Baseline, error) {
 	var b Baseline
-	if err := input.Decode(data, &b, nil); err != nil {
+	if err := input.Decode(data, &b); err != nil {
 		return nil, err
 	}
 	if err := validateHeld(b.Held); err != nil {

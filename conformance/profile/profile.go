@@ -133,7 +133,7 @@ func ParseProfile(data []byte, sections ...Section) (Profile, error) {
 		secrets = append(secrets, os.Getenv(name))
 		return os.Getenv(name)
 	}
-	if err := input.Decode(data, all.Interface(), env); err != nil {
+	if err := input.DecodeSettings(data, all.Interface(), env); err != nil {
 		return Profile{}, err
 	}
 	p := all.Elem().Field(0).Interface().(Profile)

@@ -18,9 +18,8 @@ import (
 
 const (
 	corpusVersion = 1
-	maxCorpus     = 16 << 20 // bytes
-	maxSessions   = 250      // of one generator
-	maxSession    = 4 << 10  // bytes
+	maxSessions   = 250     // of one generator
+	maxSession    = 4 << 10 // bytes
 )
 
 // A Corpus is what a campaign resumes from. Each suite, seed and shard has its own file.
@@ -57,14 +56,14 @@ func (c *Corpus) Reload() error {
 	if c.File == "" {
 		return nil
 	}
-	data, err := input.ReadFile(c.File, maxCorpus)
+	data, err := input.ReadFile(c.File, input.MaxJSON)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	} else if err != nil {
 		return fmt.Errorf("corpus: %w", err)
 	}
 	c.Format, c.Findings, c.Sessions = 0, nil, nil
-	if err = json.Unmarshal(data, c); err == nil && (c.Format != corpusVersion || c.Next < 1) {
+	if err = new(input.Budget).JSON(data, c); err == nil && (c.Format != corpusVersion || c.Next < 1) {
 		err = fmt.Errorf("format %d and next_round %d, but this program reads format %d with rounds from 1", c.Format, c.Next, corpusVersion)
 	}
 	if err != nil {

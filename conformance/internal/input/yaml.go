@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"math"
 	"reflect"
 	"regexp"
 	"strings"
@@ -41,15 +42,22 @@ func Parse(data []byte) (doc ast.Node, tokens token.Tokens, err error) {
 		}
 		doc = d.Body
 	}
-	aliases := aliasCounter{sizes: map[string]int{}}
-	ast.Walk(&aliases, doc)
-	return doc, tokens, aliases.err
+	_, err = expandedSize(doc)
+	return doc, tokens, err
 }
 
 // Decode reads a YAML file into what v points to, and refuses unknown keys. A string gets a scalar as it was typed: 007 stays 007.
 // A list of strings may be written a,b, and a field with the tag unit:"bytes" as 4KB. The tag letters sets the case of a word.
-// With env, a string may also be {env: NAME, prefix: TEXT}. No error quotes a value, since any may be a secret.
-func Decode(data []byte, v any, env func(name string) string) error {
+// No error quotes a value, since any may be a secret.
+func Decode(data []byte, v any) error { return decode(data, v, nil, math.MaxInt) }
+
+// DecodeSettings is [Decode] for a file whose texts are within [MaxSettings], and in which a string may also be
+// {env: NAME, prefix: TEXT}.
+func DecodeSettings(data []byte, v any, env func(name string) string) error {
+	return decode(data, v, env, MaxSettings)
+}
+
+func decode(data []byte, v any, env func(name string) string, limit int) error {
 	doc, _, err := Parse(data)
 	if err != nil || doc == nil {
 		return err
@@ -57,6 +65,9 @@ func Decode(data []byte, v any, env func(name string) string) error {
 	r := resolver{env: env, keys: map[*token.Token]string{}, unknown: map[*token.Token]reflect.Type{}, split: map[*token.Token]bool{}}
 	if err := r.resolve(&doc, reflect.TypeOf(v)); err != nil {
 		return err
+	}
+	if size, _ := expandedSize(doc); size > limit { // Parse has returned any error
+		return fmt.Errorf("its texts, with what aliases and variables stand for, are over the limit of %d KiB", limit>>10)
 	}
 	return r.explain(yaml.NodeToValue(doc, v, yaml.Strict()), reflect.TypeOf(v))
 }

@@ -9,9 +9,8 @@ import (
 	"github.com/goccy/go-yaml/token"
 )
 
-// Limits of a YAML file. The parser keeps the whole path of every node and copies a mapping for each key, hence the last three.
+// Limits of the shape of a YAML file. The parser keeps the whole path of every node and copies a mapping for each key, hence the last three.
 const (
-	MaxYAML        = 4 << 20 // bytes
 	maxLines       = 200_000
 	maxPunctuation = 150_000 // bounds the tokens before any is made
 	maxAliased     = 100_000 // nodes that aliases stand for, all together
@@ -81,34 +80,54 @@ func checkNesting(tokens token.Tokens) error {
 	return nil
 }
 
-// An aliasCounter counts the nodes of a document as if its aliases were written out.
+// An extent is how much of a document something takes.
+type extent struct{ nodes, bytes int }
+
+func (e extent) plus(other extent) extent {
+	return extent{e.nodes + other.nodes, e.bytes + other.bytes}
+}
+
+// expandedSize returns the bytes of a document's texts as if its aliases were written out, or why they stand for too much.
+func expandedSize(doc ast.Node) (int, error) {
+	c := aliasCounter{anchors: map[string]extent{}}
+	ast.Walk(&c, doc)
+	return c.all.bytes, c.err
+}
+
+// An aliasCounter measures a document as if its aliases were written out.
 type aliasCounter struct {
-	nodes, aliased int
-	sizes          map[string]int
-	err            error
+	all, aliased extent
+	anchors      map[string]extent
+	err          error
 }
 
 func (c *aliasCounter) Visit(n ast.Node) ast.Visitor {
-	if c.err != nil {
+	if c.err != nil || n == nil {
 		return nil
 	}
 	switch n := n.(type) {
 	case *ast.AnchorNode:
-		name, before := n.Name.GetToken().Value, c.nodes
-		delete(c.sizes, name) // an alias inside its own anchor would never end
+		name, before := n.Name.GetToken().Value, c.all
+		delete(c.anchors, name) // an alias inside its own anchor would never end
 		ast.Walk(c, n.Value)
-		c.sizes[name] = c.nodes - before
+		c.anchors[name] = extent{c.all.nodes - before.nodes, c.all.bytes - before.bytes}
 		return nil
 	case *ast.AliasNode:
-		size, ok := c.sizes[n.Value.GetToken().Value]
-		c.nodes, c.aliased = c.nodes+size, c.aliased+size
-		if !ok {
+		size, ok := c.anchors[n.Value.GetToken().Value]
+		c.all, c.aliased = c.all.plus(size), c.aliased.plus(size)
+		switch {
+		case !ok:
 			c.err = errorAt(n.Start, "no anchor ends before this alias; put a text that begins with * in quotes")
-		} else if c.aliased > maxAliased {
+		case c.aliased.nodes > maxAliased:
 			c.err = errorAt(n.Start, "aliases expand beyond the limit of %d values", maxAliased)
+		case c.aliased.bytes > MaxExpanded:
+			c.err = errorAt(n.Start, "aliases expand beyond the limit of %d MiB", MaxExpanded>>20)
 		}
 		return nil
 	}
-	c.nodes++
+	c.all.nodes++
+	if t := n.GetToken(); t != nil {
+		c.all.bytes += len(t.Value)
+	}
 	return c
 }

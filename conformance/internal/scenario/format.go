@@ -156,7 +156,7 @@ func (t Text) quoted() string {
 	}
 	var b strings.Builder
 	for _, p := range t {
-		literal := strconv.Quote(p.Literal)
+		literal := strconv.Quote(p.Bytes())
 		b.WriteString(quotedSpecial.Replace(literal[1 : len(literal)-1]))
 		if p.Name != "" {
 			b.WriteString("{" + p.Name + "}")

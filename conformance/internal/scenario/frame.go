@@ -5,6 +5,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/assay/assay/conformance/internal/input"
 )
 
 var (
@@ -24,7 +26,7 @@ func (p *parser) sent(l *line) (f Frame) {
 		for l.atQuote() {
 			f.Body = append(f.Body, p.text(l, "", true)...)
 		}
-		if f.Body.String() == "" {
+		if f.Body.Abridged(0).String() == "" {
 			l.fail(`raw needs bytes in quotes, as in: raw "BOGUS\n\n\0"`)
 		}
 		return f
@@ -44,6 +46,14 @@ func endsFrame(word string) bool {
 
 // parts reads the headers and the body of a frame.
 func (p *parser) parts(l *line, f *Frame, isPattern bool) {
+	// Unlike a body, a header is looked at before any play.
+	defer func() {
+		for _, h := range f.Headers {
+			for _, part := range slices.Concat(h.Name, h.Value) {
+				p.spend(l, part.Again*len(part.Literal))
+			}
+		}
+	}()
 	for !endsFrame(l.peek()) {
 		switch word, quoted := l.peek(), l.atQuote(); {
 		case isPattern && l.takes("contains"):
@@ -103,29 +113,41 @@ func (p *parser) quoted(l *line, keyword string) Text {
 	return p.text(l, "", false)
 }
 
-type repeated struct {
-	text  string
-	times int
+// repeat makes a text stand so many times, and counts it.
+func (p *parser) repeat(l *line, text Text, times int) {
+	size := len(text.String())
+	if times != 1 && len(text) > 1 {
+		l.fail("a text with a name in it cannot be repeated")
+		return
+	}
+	run := Part{Again: times - 1}
+	if times != 1 {
+		run.Literal = text[0].Literal
+	}
+	if !p.runs[run] { // a body counts once, however often it is sent and expected
+		if size > 0 && times > (input.MaxExpanded-p.bytes)/size {
+			l.fail("the texts of a file have at most %d MiB in all", input.MaxExpanded>>20)
+			return
+		}
+		p.bytes += size * times
+	}
+	if l.bytes += size * times; l.bytes > maxLineBytes {
+		l.fail("the texts of a line have at most %d MiB in all", maxLineBytes>>20)
+		return
+	}
+	p.spend(l, size+partCost*len(text))
+	switch {
+	case times == 0:
+		text[0] = Part{}
+	case times > 1:
+		text[0], p.runs[run] = run, true
+	}
 }
 
 // text reads a text, repeats it, and checks its names.
 func (p *parser) text(l *line, stops string, isRaw bool) Text {
 	text, times := l.text(stops)
-	size := len(text.String())
-	run := repeated{text.String(), times}
-	if known, ok := p.runs[run]; ok && len(text) == 1 {
-		return Literal(known) // a large body takes its memory once, however often it is sent and expected
-	}
-	switch {
-	case times != 1 && len(text) > 1:
-		l.fail("a text with a name in it cannot be repeated")
-	case size > 0 && times > (maxBytes-p.bytes)/size:
-		l.fail("the texts of a file have at most %d MiB in all", maxBytes>>20)
-	case times != 1:
-		text[0].Literal = strings.Repeat(text[0].Literal, times)
-		p.runs[run] = text[0].Literal
-	}
-	p.bytes += size * times
+	p.repeat(l, text, times)
 	for _, part := range text {
 		capture, _, ofCapture := strings.Cut(part.Name, ".")
 		switch {

@@ -11,12 +11,15 @@ import (
 	"unicode/utf8"
 
 	"github.com/agnivade/levenshtein"
+
+	"github.com/assay/assay/conformance/internal/input"
 )
 
 // A line is read from left to right. After its first error it is empty, so that callers check only once.
 type line struct {
 	number int
 	rest   string
+	bytes  int // of the texts so far, with their repetitions
 	err    error
 }
 
@@ -162,7 +165,7 @@ func (l *line) repetition() int {
 	}
 	l.rest = l.rest[len(count[0]):]
 	times, _ := strconv.Atoi(count[1]) // the largest int if it is out of range
-	return min(times, maxBytes+1)
+	return min(times, input.MaxExpanded+1)
 }
 
 func (l *line) escape() string {

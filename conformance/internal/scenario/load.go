@@ -15,7 +15,12 @@ import (
 var notInName = regexp.MustCompile(`[^\pL\pN._/-]+`)
 
 // Load reads a file, or the scenario files in and below a folder. Each name begins with the path of its file in that folder.
-func Load(root string, known Vocabulary) (all []*Scenario, err error) {
+func Load(root string, known Vocabulary) ([]*Scenario, error) {
+	return LoadWithin(root, known, new(input.Budget))
+}
+
+// LoadWithin is [Load] for one of several roots that share a budget.
+func LoadWithin(root string, known Vocabulary, budget *input.Budget) (all []*Scenario, err error) {
 	dir, files, err := filesOf(root)
 	if err != nil {
 		return nil, err
@@ -23,11 +28,11 @@ func Load(root string, known Vocabulary) (all []*Scenario, err error) {
 	owners := map[string]string{}
 	for _, name := range files {
 		file := filepath.Join(dir, name)
-		data, err := input.ReadFile(file, MaxFileSize)
+		data, err := input.ReadFile(file, input.MaxScenario)
 		if err != nil {
 			return nil, err
 		}
-		scenarios, err := Parse(file, data, known)
+		scenarios, err := parse(file, data, known, budget)
 		if err != nil {
 			return nil, err
 		}

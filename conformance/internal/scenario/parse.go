@@ -9,11 +9,21 @@ import (
 	"slices"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/assay/assay/conformance/internal/input"
 )
 
 // Parse reads the scenarios of one file. An error names the file, the line and what may have been meant.
 func Parse(file string, data []byte, known Vocabulary) ([]*Scenario, error) {
-	p := &parser{Vocabulary: known, file: file, shared: map[string][]line{}, runs: map[repeated]string{}}
+	return parse(file, data, known, new(input.Budget))
+}
+
+func parse(file string, data []byte, known Vocabulary, budget *input.Budget) ([]*Scenario, error) {
+	p := &parser{
+		Vocabulary: known, file: file, budget: budget,
+		shared: map[string][]line{}, runs: map[Part]bool{}, byName: map[string][]*Scenario{},
+	}
+	p.note(1, budget.Spend(len(data)))
 	lines := linesOf(data)
 	for len(lines) > 0 && p.err == nil {
 		end := 1 + slices.IndexFunc(lines[1:], beginsSection)
@@ -68,7 +78,9 @@ type parser struct {
 	Vocabulary
 	file   string
 	shared map[string][]line // by the name behind steps
-	runs   map[repeated]string
+	runs   map[Part]bool     // the repetitions so far
+	budget *input.Budget
+	byName map[string][]*Scenario
 	bytes  int
 	read   int // lines, those of each use included
 	all    []*Scenario
@@ -87,6 +99,18 @@ type parser struct {
 func (p *parser) note(number int, err error) {
 	if err != nil && p.err == nil {
 		p.err = fmt.Errorf("%s:%d: %w", p.file, number, err)
+	}
+}
+
+// What a line and a part of a text take in memory beyond their bytes, about.
+const (
+	lineCost = 1024
+	partCost = 64
+)
+
+func (p *parser) spend(l *line, bytes int) {
+	if err := p.budget.Spend(bytes); err != nil {
+		l.fail("%w", err)
 	}
 }
 
@@ -115,13 +139,13 @@ func (p *parser) section(lines []line, isLast bool) {
 	if !slices.ContainsFunc(s.Steps, Step.judges) && (s.Laws == nil || !slices.ContainsFunc(s.Steps, func(st Step) bool { return st.Do == Expect || st.Do == Require })) {
 		p.note(s.Line, errExpectsNothing)
 	}
-	for _, other := range p.all {
+	for _, other := range p.byName[s.Name] {
 		overlap := s.Versions == nil || other.Versions == nil || slices.ContainsFunc(s.Versions, func(v string) bool { return slices.Contains(other.Versions, v) })
-		if other.Name == s.Name && overlap {
+		if overlap {
 			p.note(s.Line, fmt.Errorf("line %d has a scenario of this name; two may share one only if their versions differ", other.Line))
 		}
 	}
-	p.all = append(p.all, s)
+	p.all, p.byName[s.Name] = append(p.all, s), append(p.byName[s.Name], s)
 }
 
 // judges reports whether the step can fail, or records something.
@@ -135,9 +159,11 @@ func (p *parser) statements(lines []line, mayUse bool) {
 	const mostLines = 20 * maxSteps
 	for _, l := range lines {
 		p.read++
+		p.spend(&l, lineCost+len(l.rest))
 		switch {
 		case p.err != nil:
 			return
+		case l.err != nil:
 		case p.read > mostLines:
 			l.fail("the file has more than %d lines, counting each use", mostLines)
 		case !utf8.ValidString(l.rest) || strings.Contains(l.rest, "\x00"):
@@ -145,7 +171,12 @@ func (p *parser) statements(lines []line, mayUse bool) {
 		case l.peek() == "use" && !mayUse:
 			l.fail("shared steps cannot use others")
 		case l.takes("use"):
-			p.statements(p.shared[l.oneOf("name of earlier steps", slices.Sorted(maps.Keys(p.shared))...)], false)
+			name := l.word()
+			steps, known := p.shared[name]
+			if !known {
+				l.unknown(name, "name of earlier steps", slices.Sorted(maps.Keys(p.shared)))
+			}
+			p.statements(steps, false)
 		case !p.setting(&l):
 			p.step(&l)
 		}

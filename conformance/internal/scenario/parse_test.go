@@ -1,12 +1,16 @@
 package scenario
 
 import (
+	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"strings"
 	"testing"
 
+	"github.com/assay/assay/conformance/internal/input"
 	"github.com/assay/assay/conformance/internal/repro"
 )
 
@@ -88,6 +92,50 @@ func TestLoadNamesScenariosByTheirFiles(t *testing.T) {
 	}
 	if _, err := Load(t.TempDir(), known); err == nil {
 		t.Error("an empty folder is loaded")
+	}
+}
+
+// folderOf returns a folder with n files of the same text.
+func folderOf(t *testing.T, n int, text string) string {
+	dir := t.TempDir()
+	for i := range n {
+		if err := os.WriteFile(filepath.Join(dir, fmt.Sprint(i, Extension)), []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return dir
+}
+
+func TestARepetitionIsExpandedOnlyWhenItIsNeeded(t *testing.T) {
+	dir := folderOf(t, 20, `a > SEND "<" "xy"*4000000 "z"*0`+"\n"+`a > raw "x"*8000000`+"\na < nothing")
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	all, err := Load(dir, known)
+	if runtime.ReadMemStats(&after); err != nil || after.TotalAlloc-before.TotalAlloc > 8_000_000 {
+		t.Fatalf("loading allocates %d bytes: %v", after.TotalAlloc-before.TotalAlloc, err)
+	}
+	if all[0].Steps[0].Frame.Body.Expand(nil) != "<"+strings.Repeat("xy", 4000000) {
+		t.Error("the body is not what the file says")
+	}
+}
+
+func TestWhatFilesExpandToIsLimited(t *testing.T) {
+	for want, dir := range map[string]string{
+		"the files expand beyond the limit of 512 MiB": folderOf(t, 70, `a > SEND h:"x"*8000000`+"\na < nothing"),
+		"the texts of a line have at most 64 MiB":      folderOf(t, 1, "a > SEND"+strings.Repeat(` "x"*8000000`, 9)+"\na < nothing"),
+	} {
+		if _, err := Load(dir, known); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%v; want %q", err, want)
+		}
+	}
+}
+
+func TestEachUseOfStepsCountsAgainstTheBudget(t *testing.T) {
+	var budget input.Budget
+	_ = budget.Spend(input.MaxLoaded - 100*lineCost)
+	dir := folderOf(t, 1, "steps s\n"+subscribed+"scenario x\n"+strings.Repeat("use s\n", 60)+"a < nothing")
+	if _, err := LoadWithin(dir, known, &budget); !errors.Is(err, input.ErrTooLarge) {
+		t.Errorf("got %v", err)
 	}
 }
 

@@ -2,8 +2,11 @@
 package scenario
 
 import (
+	"slices"
 	"strings"
 	"time"
+
+	"github.com/assay/assay/conformance/internal/input"
 )
 
 // Extension is that of a scenario's file.
@@ -11,12 +14,11 @@ const Extension = ".stomp"
 
 // Limits of a file, and of each scenario in it.
 const (
-	MaxFileSize    = 1 << 20
 	maxFiles       = 1000
 	maxSteps       = 1000
 	maxConnections = 64
 	maxNames       = 64
-	maxBytes       = 16 << 20 // of the texts of a file, with their repetitions
+	maxLineBytes   = 4 * input.MaxExpanded // of the texts of a line, which may have one repetition many times
 	maxWaiting     = 5 * time.Minute
 )
 
@@ -216,13 +218,29 @@ type Duration struct {
 type Text []Part
 
 // A Part is Literal bytes, or the Name of a value.
-type Part struct{ Literal, Name string }
+type Part struct {
+	Literal, Name string
+	// Again is how many more times Literal follows itself. A large body takes its memory only while it is sent or compared.
+	Again int
+}
+
+// Bytes returns the literal with its repetitions.
+func (p Part) Bytes() string { return strings.Repeat(p.Literal, 1+p.Again) }
+
+// Abridged returns the text with each repetition cut short after about so many bytes.
+func (t Text) Abridged(bytes int) Text {
+	short := slices.Clone(t)
+	for i, p := range short {
+		short[i].Again = min(p.Again, bytes/max(1, len(p.Literal)))
+	}
+	return short
+}
 
 // Expand returns the bytes of the text.
 func (t Text) Expand(value func(name string) string) string {
 	var b strings.Builder
 	for _, p := range t {
-		b.WriteString(p.Literal)
+		b.WriteString(p.Bytes())
 		if p.Name != "" {
 			b.WriteString(value(p.Name))
 		}
@@ -233,7 +251,7 @@ func (t Text) Expand(value func(name string) string) string {
 // String returns the text with its names in braces.
 func (t Text) String() string {
 	if len(t) == 1 && t[0].Name == "" {
-		return t[0].Literal // a large body is not copied
+		return t[0].Bytes()
 	}
 	return t.Expand(func(name string) string { return "{" + name + "}" })
 }

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/assay/assay/conformance/internal/input"
 )
 
 // A Setting is a neutral form of a feature: headers that cannot change the outcome of a session which meets its conditions.
@@ -76,7 +78,7 @@ func (f Feature) Takes(kind string) bool {
 
 // ParseSetting reads the Text of a setting.
 func ParseSetting(text string) (Setting, error) {
-	p := &parser{Scenario: &Scenario{}, runs: map[repeated]string{}, names: map[string]bool{}}
+	p := &parser{Scenario: &Scenario{}, runs: map[Part]bool{}, budget: new(input.Budget), names: map[string]bool{}}
 	l := &line{rest: text}
 	s := p.neutral(l)
 	return s, l.err

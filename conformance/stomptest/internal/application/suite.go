@@ -11,6 +11,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/input"
 	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/conformance/stomptest/internal/check"
@@ -34,8 +35,10 @@ func Load(paths []string, further string) (a *Application, err error) {
 	if a.features, err = scripted.LoadFeatures(further); err != nil {
 		return nil, err
 	}
+	var budget input.Budget
+	taken := map[string]bool{}
 	for _, path := range paths {
-		all, err := scenario.Load(path, scripted.Library{}.Vocabulary())
+		all, err := scenario.LoadWithin(path, scripted.Library{}.Vocabulary(), &budget)
 		if err != nil {
 			return nil, err
 		}
@@ -43,10 +46,10 @@ func Load(paths []string, further string) (a *Application, err error) {
 			if sc.Recording == nil {
 				return nil, fmt.Errorf("%s:%d: this scenario is no recording of assay watch --record; to play it as one, begin it with the line: recorded", sc.File, sc.Line)
 			}
-			for n, name := 2, sc.Name; slices.ContainsFunc(a.recordings, func(other *scenario.Scenario) bool { return other.Name == sc.Name }); n++ {
+			for n, name := 2, sc.Name; taken[sc.Name]; n++ {
 				sc.Name = fmt.Sprint(name, "-", n)
 			}
-			a.recordings = append(a.recordings, sc)
+			a.recordings, taken[sc.Name] = append(a.recordings, sc), true
 		}
 	}
 	return a, nil

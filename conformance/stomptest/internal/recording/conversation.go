@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/input"
 	"github.com/assay/assay/conformance/internal/scenario"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 )
@@ -181,7 +182,7 @@ func (r *Recorder) write(c *conversation, d *disguise) (all []draft) {
 	sc.Recording = w.recording(d.text(r.software), c.connections)
 	text := sc.Format()
 	parsed, err := scenario.Parse("", []byte(text), scenario.Vocabulary{})
-	fits := err == nil && len(text) <= scenario.MaxFileSize/2
+	fits := err == nil && len(text) <= input.MaxScenario/2
 	halves := c.halves()
 	switch {
 	case fits && (len(sc.Steps) <= readableSteps || halves == nil):

@@ -66,7 +66,7 @@ func shapesIn(dir string) map[string]bool {
 		if filepath.Ext(entry.Name()) != scenario.Extension {
 			continue
 		}
-		data, _ := input.ReadFile(filepath.Join(dir, entry.Name()), scenario.MaxFileSize)
+		data, _ := input.ReadFile(filepath.Join(dir, entry.Name()), input.MaxScenario)
 		scenarios, _ := scenario.Parse(entry.Name(), data, scenario.Vocabulary{})
 		for _, sc := range scenarios {
 			whole, has := known[Shape(sc)]

@@ -130,13 +130,19 @@ var (
 	notSecret  = []string{"accept-version", "host", "heart-beat", "login", "client-id"}
 )
 
+// longestRepeatedSecret keeps the search for secrets from expanding large texts. The rest of a repetition is masked by its pieces.
+const longestRepeatedSecret = 256
+
 // Secrets returns the logins that a scenario spells out, in frames or in raw bytes, for reports to mask as they mask those of a profile.
 func Secrets(sc *scenario.Scenario) (secrets []string) {
 	unnamed := func(string) string { return "" }
 	for _, st := range sc.Steps {
-		text := cmp.Or(st.Frame.Command, st.Frame.Body.Expand(unnamed))
+		text := st.Frame.Command
+		if text == "" {
+			text = st.Frame.Body.Abridged(longestRepeatedSecret).Expand(unnamed)
+		}
 		for _, h := range st.Frame.Headers {
-			text += "\n" + h.Name.String() + ":" + h.Value.Expand(unnamed)
+			text += "\n" + h.Name.Abridged(longestRepeatedSecret).String() + ":" + h.Value.Abridged(longestRepeatedSecret).Expand(unnamed)
 		}
 		connects := rawConnect.MatchString(text)
 		for _, line := range headerLine.FindAllStringSubmatch(text, -1) {

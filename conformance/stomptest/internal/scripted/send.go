@@ -172,7 +172,7 @@ func (x *player) rawBytes(p *conn, text scenario.Text) string {
 	for _, part := range text {
 		switch part.Name {
 		case "":
-			raw.WriteString(part.Literal)
+			raw.WriteString(part.Bytes())
 		case "login":
 			for _, h := range x.ConnectFrame("").Without("accept-version").Without("host").Headers {
 				raw.WriteString(h.Name + ":" + h.Value + "\n")
