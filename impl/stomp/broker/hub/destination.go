@@ -36,7 +36,7 @@ type subscription struct {
 	key     string // in the session's map
 	named   bool   // has an id: 1.0 subscriptions need none
 	mode    ackMode
-	serial  uint64
+	suffix  string // of the ids of its messages from a topic
 	open    bool
 	place   *list.Element // in dest.ready
 	starved bool
@@ -233,7 +233,7 @@ func (h *Hub) send(sub *subscription, m *message) {
 	id := m.id
 	if d.topic && m.count == 0 {
 		// Two subscriptions of one connection must not share an id: in 1.0 an ACK names nothing else.
-		id += "." + strconv.FormatUint(sub.serial, 10)
+		id += sub.suffix
 	}
 	if sub.mode == auto {
 		// STOMP-SUBSCRIBE-008: in auto mode a message counts as received once sent.

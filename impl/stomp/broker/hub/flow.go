@@ -176,14 +176,14 @@ func (h *Hub) furthestBehind() (furthest *Session) {
 	return furthest
 }
 
-// evict ends s and frees its backlog at once (STOMP-LIMIT-019). The first segment stays, since a frame of it may be partly written.
+// evict ends s and frees its backlog at once (STOMP-LIMIT-019). A segment that is partly written stays, so that its frame ends.
 func (h *Hub) evict(s *Session, p *Problem) {
 	if s.evicted {
 		return
 	}
 	s.evicted = true
 	if len(s.sealed) > 0 {
-		h.truncate(s, 1)
+		h.truncate(s, min(s.offset, 1))
 	}
 	p.Text = "subscriber is too slow, " + p.Text
 	h.fail(s, p, nil)

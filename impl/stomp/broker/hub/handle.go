@@ -1,6 +1,7 @@
 package hub
 
 import (
+	"strconv"
 	"strings"
 
 	"github.com/assay/assay/impl/stomp/frame"
@@ -186,7 +187,8 @@ func (h *Hub) onSubscribe(s *Session, f *frame.Frame) *Problem {
 	h.bytes += cost(key)
 	h.subs++
 	h.stats.Subscriptions++
-	sub := &subscription{session: s, dest: d, id: key, key: key, named: named, mode: mode, serial: h.subs, open: true}
+	sub := &subscription{session: s, dest: d, id: key, key: key, named: named, mode: mode, open: true}
+	sub.suffix = "." + strconv.FormatUint(h.subs, 10)
 	s.subs[key] = sub
 	s.list = append(s.list, sub)
 	d.users++

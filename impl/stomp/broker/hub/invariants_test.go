@@ -199,7 +199,7 @@ func TestInvariantsHoldWhateverPeersDo(t *testing.T) {
 				}
 				f := frame.New(frame.SEND, "destination", name, "x:y", "1")
 				transacted(t, s, f)
-				f.Body = make([]byte, rapid.IntRange(0, 400).Draw(t, "body"))
+				f.Body = make([]byte, rapid.SampledFrom([]int{0, 1, 100, 200, sharedFrom}).Draw(t, "body"))
 				do(t, s, f)
 			},
 			"subscribe": func(t *rapid.T) {

@@ -18,8 +18,8 @@ const overhead = 256
 // copyCost is what a topic's delivery that waits for ACK costs beyond the shared content, about.
 const copyCost = 2 * overhead
 
-// sharedFrom is the size of a message from which sharing it among subscribers takes less memory than copying it.
-const sharedFrom = overhead + 2*segmentCost
+// sharedFrom is the size of a message from which subscribers share it. A smaller one is quicker to copy.
+const sharedFrom = 1 << 10
 
 // message is a SEND that was accepted. All but count and copies is fixed; topic deliveries share the rest.
 type message struct {
@@ -186,9 +186,9 @@ func (h *Hub) emitShared(s *Session, head []frame.Header, m *message) error {
 func withContent(head []frame.Header, m *message, v frame.Version, say func(frame.Frame) error) ([]frame.Header, error) {
 	fixed := len(head)
 	head = append(head, m.headers...)
-	if m.counted || len(m.body) > 0 {
-		// STOMP-BODY-006, STOMP-BODY-007, STOMP-BODY-008
-		head = append(head, frame.Header{Name: "content-length", Value: strconv.Itoa(len(m.body))})
+	// STOMP-BODY-006, STOMP-BODY-007, STOMP-BODY-008: the encoder adds the length of any other body.
+	if m.counted && len(m.body) == 0 {
+		head = append(head, frame.Header{Name: "content-length", Value: "0"})
 	}
 	f := frame.Frame{Command: frame.MESSAGE, Headers: head, Body: m.body}
 	if say(f) == nil {

@@ -157,6 +157,12 @@ func (h *Hub) Take(s *Session, spare []byte) (batch []byte, ends []int, ok bool)
 }
 
 func (h *Hub) takeSealed(s *Session, batch []byte) (_ []byte, ends []int) {
+	if first := s.sealed[0]; first.tail == nil && s.offset == 0 {
+		s.behind -= len(first.own)
+		h.free(s, &s.sealed[0])
+		s.sealed = s.sealed[1:]
+		return first.own, first.ends
+	}
 	for len(s.sealed) > 0 && len(batch) < sliceSize {
 		g := &s.sealed[0]
 		for _, end := range g.ends {
