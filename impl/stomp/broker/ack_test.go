@@ -171,8 +171,8 @@ func TestRefusedTooOftenIsADeadLetter(t *testing.T) {
 		}
 		p.send("NACK\n" + ackHeaders("1.2", f) + "\n")
 	}
-	p.quiet("a dead letter that is refused too often is dropped")
-	if s := b.Stats(); s.Messages != 0 || s.DeadLettered != 1 || s.Discarded != 1 || s.Nacked != 6 {
+	p.message("a dead letter stays however often it is refused", "poison")
+	if s := b.Stats(); s.Messages != 1 || s.DeadLettered != 1 || s.Discarded != 0 || s.Nacked != 6 {
 		t.Errorf("stats %+v", s)
 	}
 }

@@ -15,18 +15,19 @@
 // this delivery.
 //
 // When a session or subscription ends, its unacknowledged messages return to their original positions in the queue. A NACK also
-// requeues a message, and the MaxDeliveries-th one moves it to the dead-letter queue, if that has room. In every version, any invalid frame
-// gets an ERROR and the connection is closed.
+// requeues a message, and the MaxDeliveries-th one moves it to the dead-letter queue, if that has room; no NACK drops one. In every
+// version, any invalid frame gets an ERROR and the connection is closed.
 //
-// In auto mode a message counts as received once it is in the connection's write buffer, so a broken connection can lose up to
-// Limits.Credit bytes of messages. Nothing is stored on disk.
+// In auto mode a message counts as received once it is sent, as STOMP defines it, so what is on its way to a connection that breaks is
+// not delivered again. Nothing is stored on disk.
 //
 // [Limits] bounds the memory that peers can make the broker use. A frame that would exceed a limit gets an ERROR, and its connection is
 // closed. While a consumer has Limits.Credit unread bytes it gets no more messages from queues, which go to other consumers or wait.
 //
 // The subscribers of a topic share each message. A subscriber may fall behind by Limits.Outbound bytes, and all together by
 // Limits.Backlog. Beyond that the broker stops reading from those who send to its topics, so a subscriber that goes on reading loses
-// nothing. One that has stalled for Config.StallTimeout gets an ERROR and is closed, and the senders go on.
+// nothing. One that takes less than Limits.Credit in Config.StallTimeout has stalled: it gets an ERROR and is closed, and the senders
+// go on.
 //
 // Package brokertest starts a broker in one line; package hub is the broker's logic without networking.
 package broker

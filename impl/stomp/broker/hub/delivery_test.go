@@ -38,17 +38,16 @@ func TestARefusedMessageComesAgainAndIsBuried(t *testing.T) {
 	same(t, "grave", d, DestinationStats{Queued: 1, Bytes: overhead + len("/queue/a") + 2 + 2*(2+32)})
 	same(t, "dead letter", say(t, h, s, subscribe("d", "/queue/dead-letter/queue/a", "client-individual")),
 		"MESSAGE\ndestination:/queue/dead-letter/queue/a\nmessage-id:a-2\nsubscription:d\nack:4\ndead-letter-source:/queue/a\n"+tail)
-	// A dead letter that is refused has nowhere to go.
-	for ack := 4; ack < 6; ack++ {
+	// A dead letter that is refused stays in its queue.
+	for ack := 4; ack < 7; ack++ {
 		if got := say(t, h, s, "NACK\nid:"+string(rune('0'+ack))+"\n\n"); !strings.Contains(got, "redelivered:true\n") {
 			t.Fatalf("refused dead letter %d: %q", ack, got)
 		}
 	}
-	same(t, "refused dead letter", say(t, h, s, "NACK\nid:6\n\n"), "")
 	got := h.Stats()
 	same(t, "counters", got, Stats{
-		Connections: 1, Destinations: 2, Subscriptions: 2, Bytes: got.Bytes, Opened: 1, Connected: 1, Received: 10, Published: 1, Delivered: 6,
-		Nacked: 6, DeadLettered: 1, Discarded: 1,
+		Connections: 1, Destinations: 2, Subscriptions: 2, Bytes: got.Bytes, Opened: 1, Connected: 1, Received: 10, Published: 1, Delivered: 7,
+		Nacked: 6, DeadLettered: 1, Messages: 1,
 	})
 }
 

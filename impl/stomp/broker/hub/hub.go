@@ -56,7 +56,7 @@ type Stats struct {
 	Acked         uint64 // deliveries acknowledged by ACK
 	Nacked        uint64 // deliveries refused by NACK
 	DeadLettered  uint64 // messages moved to a dead-letter queue
-	Discarded     uint64 // messages dropped: a dead letter refused again, or inexpressible
+	Discarded     uint64 // messages dropped because the subscriber's version cannot express them
 	Errors        uint64 // ERROR frames sent
 }
 

@@ -134,7 +134,7 @@ func (h *Hub) restore(back []*delivery) {
 func (h *Hub) roomForDeadLetter(d *delivery) bool {
 	m := d.msg
 	if strings.HasPrefix(m.dest, h.cfg.DeadLetter) {
-		return true
+		return false // a dead letter has nowhere further to go
 	}
 	grave, p := h.find(h.cfg.DeadLetter + m.dest)
 	if p != nil {
@@ -149,10 +149,6 @@ func (h *Hub) bury(d *delivery) {
 	from, m := d.sub.dest, d.msg
 	h.settle(from, m)
 	defer h.tidy(from)
-	if strings.HasPrefix(m.dest, h.cfg.DeadLetter) {
-		h.stats.Discarded++
-		return
-	}
 	grave := h.create(h.cfg.DeadLetter + m.dest)
 	h.stats.DeadLettered++
 	dead := *m
