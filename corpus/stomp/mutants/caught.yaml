@@ -15,7 +15,7 @@
   law: STOMP-SUBSCRIBE-006
   by: case stomp/server/ack/client-mode-is-cumulative@1.1
 - mutant: ack-settles-the-oldest-only
-  hash: 05bb32ed2108
+  hash: aeff8c21b4be
   law: STOMP-SUBSCRIBE-006
   by: case stomp/server/ack/client-mode-is-cumulative@1.1
 - mutant: body-counted-ends-at-a-nul
@@ -1027,7 +1027,7 @@
   law: STOMP-HEARTBEAT-003
   by: vector negotiate-10-20-30-40
 - mutant: heartbeat-is-crlf
-  hash: 73a39f1a62c7
+  hash: a17391f8bfb2
   law: STOMP-HEARTBEAT-006
   by: case stomp/server/heart-beat/beat-is-one-lf-in-1.1@1.1
 - mutant: heartbeat-is-due-late
@@ -2139,7 +2139,7 @@
   law: STOMP-TX-003
   by: case stomp/server/transaction/commit-makes-visible@1.0
 - mutant: transaction-commit-takes-the-acks-of-others
-  hash: e15dd491ed81
+  hash: 48e34fc8f572
   law: STOMP-TX-004
   by: case stomp/server/transaction/commit-leaves-other-acks@1.0
 - mutant: transaction-does-not-hold-sends-to-topics
