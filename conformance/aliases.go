@@ -105,6 +105,9 @@ func NewWriter(w io.Writer) *Writer { return result.NewWriter(w) }
 // ReadResultFile is [result.ReadResultFile].
 func ReadResultFile(name string) (*Result, error) { return result.ReadResultFile(name) }
 
+// ReadResultFiles is [result.ReadResultFiles].
+func ReadResultFiles(names ...string) ([]*Result, error) { return result.ReadResultFiles(names...) }
+
 // ReadResult is [result.ReadResult].
 func ReadResult(r io.Reader) (*Result, error) { return result.ReadResult(r) }
 

@@ -4,8 +4,8 @@ import (
 	"fmt"
 
 	"github.com/assay/assay/cmd/assay/internal/exit"
+	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/report"
-	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/spec"
 )
 
@@ -31,7 +31,7 @@ func (c *reportCommand) Run(s streams) error {
 	if err != nil {
 		return err
 	}
-	results, err := result.ReadResultFiles(c.Files...)
+	results, err := conformance.ReadResultFiles(c.Files...)
 	if err != nil {
 		return exit.Usage(err)
 	}

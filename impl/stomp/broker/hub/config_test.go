@@ -64,7 +64,8 @@ func TestConfigDefaults(t *testing.T) {
 	same(t, "defaults", fmt.Sprintf("%+v", got), fmt.Sprintf("%+v", want))
 	given := Config{
 		Server: "x/2", Instance: "b", Versions: []frame.Version{frame.V12, frame.V11, frame.V12}, Hosts: []string{"h"}, Tolerance: 1, ConnectTimeout: 2,
-		StallTimeout: 6, MaxDeliveries: 3, DeadLetter: "/d", HeartBeat: heartbeat.Pair{Send: 4, Want: 5}, Limits: Limits{Frame: frame.Limits{Line: 1, Events: 1}, Outbound: 1},
+		StallTimeout: 6, MaxDeliveries: 3, DeadLetter: "/d", HeartBeat: heartbeat.Pair{Send: 4, Want: 5},
+		Limits: Limits{Frame: frame.Limits{Line: 1, Events: 1}, Outbound: 1},
 	}
 	got = newHub(t, given).Config()
 	given.Versions = []frame.Version{frame.V11, frame.V12}
