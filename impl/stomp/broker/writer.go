@@ -9,9 +9,11 @@ import (
 )
 
 // signal tells the writer to look.
-func (c *conn) signal() {
+func (c *conn) signal() { notify(c.wake) }
+
+func notify(slot chan<- struct{}) {
 	select {
-	case c.wake <- struct{}{}:
+	case slot <- struct{}{}:
 	default:
 	}
 }

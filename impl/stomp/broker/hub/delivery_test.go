@@ -38,22 +38,20 @@ func TestARefusedMessageComesAgainAndIsBuried(t *testing.T) {
 	same(t, "grave", d, DestinationStats{Queued: 1, Bytes: overhead + len("/queue/a") + 2 + 2*(2+32)})
 	same(t, "dead letter", say(t, h, s, subscribe("d", "/queue/dead-letter/queue/a", "client-individual")),
 		"MESSAGE\ndestination:/queue/dead-letter/queue/a\nmessage-id:a-2\nsubscription:d\nack:4\ndead-letter-source:/queue/a\n"+tail)
-	// A dead letter that is refused has nowhere to go.
-	for ack := 4; ack < 6; ack++ {
+	// A dead letter that is refused stays in its queue.
+	for ack := 4; ack < 7; ack++ {
 		if got := say(t, h, s, "NACK\nid:"+string(rune('0'+ack))+"\n\n"); !strings.Contains(got, "redelivered:true\n") {
 			t.Fatalf("refused dead letter %d: %q", ack, got)
 		}
 	}
-	same(t, "refused dead letter", say(t, h, s, "NACK\nid:6\n\n"), "")
 	got := h.Stats()
 	same(t, "counters", got, Stats{
-		Connections: 1, Destinations: 2, Subscriptions: 2, Bytes: got.Bytes, Opened: 1, Connected: 1, Received: 10, Published: 1, Delivered: 6,
-		Nacked: 6, DeadLettered: 1, Discarded: 1,
+		Connections: 1, Destinations: 2, Subscriptions: 2, Bytes: got.Bytes, Opened: 1, Connected: 1, Received: 10, Published: 1, Delivered: 7,
+		Nacked: 6, DeadLettered: 1, Messages: 1,
 	})
 }
 
-// A dead letter without room is dropped.
-func TestAFullGraveDropsDeadLetters(t *testing.T) {
+func TestADeadLetterWithoutRoomStaysInItsQueue(t *testing.T) {
 	for what, c := range map[string]struct {
 		limits Limits
 		buried uint64
@@ -63,7 +61,8 @@ func TestAFullGraveDropsDeadLetters(t *testing.T) {
 			s := open(t, h, "1.2")
 			say(t, h, s, subscribe("a", "/queue/a", "client")+"~"+send("/queue/a", 1)+"~NACK\nid:1\n\n~"+send("/queue/a", 1)+"~NACK\nid:2\n\n")
 			same(t, "dead letters", h.Stats().DeadLettered, c.buried)
-			same(t, "dropped", h.Stats().Discarded, 2-c.buried)
+			same(t, "dropped", h.Stats().Discarded, 0)
+			same(t, "kept", h.Stats().Messages, 2)
 			same(t, "problem", s.Problem(), nil)
 		})
 	}

@@ -81,7 +81,7 @@ func (h *Hub) settleAll(s *Session, all []*delivery, ack bool) {
 	for _, d := range all {
 		if ack {
 			h.stats.Acked++
-			s.detach(d)
+			h.detach(d)
 			h.settle(d.sub.dest, d.msg)
 			h.tidy(d.sub.dest)
 			continue
@@ -89,12 +89,12 @@ func (h *Hub) settleAll(s *Session, all []*delivery, ack bool) {
 		// STOMP-NACK-003
 		h.stats.Nacked++
 		switch {
-		case d.msg.count >= h.cfg.MaxDeliveries:
-			s.detach(d)
+		case d.msg.count >= h.cfg.MaxDeliveries && h.roomForDeadLetter(d):
+			h.detach(d)
 			h.bury(d)
 		case d.sub.dest.topic && d.sub.open:
 			// Nobody else can have this copy.
-			s.detach(d)
+			h.detach(d)
 			h.send(d.sub, d.msg)
 		default:
 			back = append(back, d)
@@ -111,7 +111,7 @@ func (h *Hub) restore(back []*delivery) {
 	var order []*destination
 	queued := make(map[*destination][]*message)
 	for _, d := range back {
-		d.sub.session.detach(d)
+		h.detach(d)
 		dest := d.sub.dest
 		if dest.topic {
 			h.settle(dest, d.msg)
@@ -130,31 +130,42 @@ func (h *Hub) restore(back []*delivery) {
 	}
 }
 
+// roomForDeadLetter reports whether a message can go to its dead-letter queue. One that cannot is delivered again.
+func (h *Hub) roomForDeadLetter(d *delivery) bool {
+	m := d.msg
+	if strings.HasPrefix(m.dest, h.cfg.DeadLetter) {
+		return false // a dead letter has nowhere further to go
+	}
+	grave, p := h.find(h.cfg.DeadLetter + m.dest)
+	if p != nil {
+		return false
+	}
+	defer h.tidy(grave)
+	return h.room(grave, 1, m.size) == nil && (!d.sub.dest.topic || h.affordable(m.size) == nil)
+}
+
 // bury moves a message that was refused too often to the dead-letter queue of its destination.
 func (h *Hub) bury(d *delivery) {
 	from, m := d.sub.dest, d.msg
 	h.settle(from, m)
 	defer h.tidy(from)
-	if strings.HasPrefix(m.dest, h.cfg.DeadLetter) {
-		h.stats.Discarded++
-		return
-	}
-	grave, p := h.find(h.cfg.DeadLetter + m.dest)
-	if p != nil || h.room(grave, 1, m.size) != nil {
-		h.stats.Discarded++
-		return
-	}
+	grave := h.create(h.cfg.DeadLetter + m.dest)
 	h.stats.DeadLettered++
 	dead := *m
-	dead.dest, dead.source, dead.count = grave.name, m.dest, 0
+	dead.dest, dead.source, dead.count, dead.original = grave.name, m.dest, 0, nil
 	h.hold(&dead)
 	h.enqueue(grave, &dead)
 }
 
-func (s *Session) detach(d *delivery) {
+func (h *Hub) detach(d *delivery) {
+	sub, s := d.sub, d.sub.session
 	delete(s.unacked, d.key)
 	s.unackedBytes -= d.msg.size
-	sub := d.sub
+	if sub.dest.topic {
+		s.copies--
+		s.copyBytes -= d.msg.size
+		s.acking.advance(d.msg.size, h.cfg.Limits.Credit, h.now)
+	}
 	if d.prev != nil {
 		d.prev.next = d.next
 	} else {
