@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/internal/campaign"
+	"github.com/assay/assay/conformance/internal/confirm"
 	"github.com/assay/assay/conformance/internal/crash"
 	"github.com/assay/assay/conformance/internal/evidence"
 	"github.com/assay/assay/conformance/internal/liveness"
@@ -72,7 +73,7 @@ func (s *supervisor) blameForDeath(res *CaseResult, why string, report *crash.Re
 	res.Findings = slices.DeleteFunc(res.Findings, func(f Finding) bool { return f.Timed || f.Law == death.Law })
 	for i := range res.Findings {
 		// The finding moves and is not dropped, since baselines list its check.
-		if f := &res.Findings[i]; f.Verdict.Deviation() && crash.MayCause(f.Symptom) {
+		if f := &res.Findings[i]; f.Verdict.Deviation() && confirm.DeathMayCause(f.Symptom) {
 			f.Checked, f.Law, f.Level, f.Symptom = f.Law, death.Law, death.Level, death.Symptom
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/confirm"
 	"github.com/assay/assay/conformance/internal/crash"
 	"github.com/assay/assay/conformance/internal/dial"
 	"github.com/assay/assay/conformance/internal/evidence"
@@ -299,7 +300,7 @@ func (r *watching) watchedCase(ctx context.Context, in Instance) CaseResult {
 
 // crashBehind returns the crash of which a finding is only the effect; nil if there is none.
 func (r *watching) crashBehind(s *relay.Counted) *crash.Report {
-	if s.Side != ServerSide || !crash.MayCause(s.Symptom) || r.health.Crashes.Around(s.Last) == nil {
+	if s.Side != ServerSide || !confirm.DeathMayCause(s.Symptom) || r.health.Crashes.Around(s.Last) == nil {
 		return nil
 	}
 	return r.health.Crashes.Around(s.First)

@@ -225,7 +225,7 @@ func TestPropertyTestsAreSeeded(t *testing.T) {
 func TestDecisionsOfTheRunnerArePure(t *testing.T) {
 	pure := []string{"conformance/internal/plan", "conformance/internal/schedule", "conformance/internal/confirm"}
 	// Of json, profile and result they use only types and their methods.
-	allowed := append([]string{"cmp", "fmt", "maps", "path", "slices", "encoding/json", "conformance/profile", "conformance/result"}, pure...)
+	allowed := append([]string{"cmp", "fmt", "maps", "path", "slices", "strings", "encoding/json", "conformance/profile", "conformance/result"}, pure...)
 	found := 0
 	for _, p := range packages(t) {
 		at := strings.TrimPrefix(p.ImportPath, module)

@@ -3,6 +3,7 @@ package confirm
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/assay/assay/conformance/result"
 )
@@ -65,4 +66,15 @@ func told(res result.CaseResult) string {
 		return cmp.Or(res.Findings[i].Headline, res.Reason)
 	}
 	return res.Reason
+}
+
+// DeathMayCause reports whether the death of a process is enough to explain a symptom: something has ended or stayed away.
+func DeathMayCause(s result.Symptom) bool {
+	switch s.Kind {
+	case "", result.SymptomCloses, result.SymptomRefused, result.SymptomTruncated:
+		return true
+	case result.SymptomMissing:
+		return s.Subject == strings.ToUpper(s.Subject) // a message, an event or a frame, and no header or field
+	}
+	return false
 }

@@ -33,14 +33,3 @@ func Triggered(seen, unkeyed result.Symptom, trigger string) result.Symptom {
 	seen.InvalidInput, seen.Evidence = unkeyed.InvalidInput, unkeyed.Evidence
 	return seen
 }
-
-// MayCause reports whether the death of a process is enough to explain a symptom: something has ended or stayed away.
-func MayCause(s result.Symptom) bool {
-	switch s.Kind {
-	case "", result.SymptomCloses, result.SymptomRefused, result.SymptomTruncated:
-		return true
-	case result.SymptomMissing:
-		return s.Subject == strings.ToUpper(s.Subject) // a message, an event or a frame, and no header or field
-	}
-	return false
-}

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance/internal/confirm"
-	"github.com/assay/assay/conformance/internal/crash"
 	"github.com/assay/assay/conformance/result"
 )
 
@@ -33,12 +32,12 @@ func (s *seen) note(res result.CaseResult) {
 func mayBeEffectOfPause(f result.Finding) bool { return f.Timed && !confirm.IsOfContent(f.Symptom) }
 
 // mayBeEffectOfDeath reports whether the end of the target's process could have led to a finding. One without a kind, as in a user's
-// scenario or suite, could be anything, so it goes by whether the attempt has met that end.
+// scenario or suite, could be anything, so it goes by whether the attempt has met that end. Without a transcript that is unknown.
 func mayBeEffectOfDeath(f result.Finding, of result.CaseResult) bool {
 	if f.Kind == "" {
-		return of.ClosedByTarget || of.DialError != nil
+		return of.ClosedByTarget || of.DialError != nil || len(of.Transcript) == 0
 	}
-	return crash.MayCause(f.Symptom)
+	return confirm.DeathMayCause(f.Symptom)
 }
 
 // mayHideLoss reports whether a result would excuse the missed answer as a pause.
