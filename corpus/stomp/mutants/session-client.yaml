@@ -1,11 +1,11 @@
 - name: session-client-closed-is-looked-at-first
   file: impl/stomp/session/send.go
-  find: 'if err := bounded(f); err != nil {'
+  find: 'if err := s.bounded(f); err != nil {'
   replace: |-
     if s.state == Closed {
     		return dst, refuse(ReasonClosed, "%s on a closed session", f.Command)
     	}
-    	if err := bounded(f); err != nil {
+    	if err := s.bounded(f); err != nil {
   breaks: [STOMP-CLIENT-003]
 
 - name: session-client-body-is-measured-before-headers

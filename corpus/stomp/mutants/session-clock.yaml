@@ -56,11 +56,11 @@
     if err := s.advance(OpSend, now); err != nil {
     		return dst, err
     	}
-    	if err := bounded(f); err != nil {
+    	if err := s.bounded(f); err != nil {
     		return dst, err
     	}
   replace: |-
-    if err := bounded(f); err != nil {
+    if err := s.bounded(f); err != nil {
     		return dst, err
     	}
     	if err := s.advance(OpSend, now); err != nil {

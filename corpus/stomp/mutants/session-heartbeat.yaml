@@ -24,8 +24,8 @@
 
 - name: session-heartbeat-no-clock-without-beats-of-its-own
   file: impl/stomp/session/connect.go
-  find: 'if send > 0 || receive > 0 {'
-  replace: 'if send > 0 {'
+  find: 'pace > 0 || receive > 0 {'
+  replace: 'pace > 0 {'
   breaks: [STOMP-HEARTBEAT-011]
 
 - name: session-heartbeat-send-is-no-sign-of-life
@@ -40,12 +40,12 @@
 
 - name: session-heartbeat-refused-send-is-a-sign-of-life
   file: impl/stomp/session/send.go
-  find: 'if err := bounded(f); err != nil {'
+  find: 'if err := s.bounded(f); err != nil {'
   replace: |-
     if s.clock != nil {
     		must(s.clock.Sent(now))
     	}
-    	if err := bounded(f); err != nil {
+    	if err := s.bounded(f); err != nil {
   breaks: [STOMP-HEARTBEAT-014]
 
 - name: session-heartbeat-empty-chunk-is-a-sign-of-life

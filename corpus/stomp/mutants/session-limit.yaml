@@ -53,15 +53,15 @@
   breaks: [STOMP-LIMIT-009]
 
 - name: session-limit-decoder-takes-larger-bodies
-  file: impl/stomp/session/session.go
-  find: 'Limits: frame.DefaultLimits()'
-  replace: 'Limits: frame.Limits{Line: 8192, Headers: 128, Body: 4 << 20, Events: 1024}'
+  file: impl/stomp/session/config.go
+  find: 'return frame.DefaultLimits(),'
+  replace: 'return frame.Limits{Line: 8192, Headers: 128, Body: 4 << 20, Events: 1024},'
   breaks: [STOMP-LIMIT-008]
 
 - name: session-limit-decoder-takes-as-many-events-as-deliveries
-  file: impl/stomp/session/session.go
-  find: 'Limits: frame.DefaultLimits()'
-  replace: 'Limits: frame.Limits{Line: 8192, Headers: 128, Body: 1 << 20, Events: 1024 - 1000*min(1, cfg.Limits.Deliveries)}'
+  file: impl/stomp/session/config.go
+  find: 'return frame.DefaultLimits(),'
+  replace: 'return frame.Limits{Line: 8192, Headers: 128, Body: 1 << 20, Events: 1024 - 1000*min(1, c.Limits.Deliveries)},'
   breaks: [STOMP-LIMIT-008]
 
 - name: session-limit-subscription-too-many

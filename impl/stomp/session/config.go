@@ -3,6 +3,7 @@ package session
 import (
 	"fmt"
 
+	"github.com/assay/assay/impl/stomp/frame"
 	"github.com/assay/assay/impl/stomp/heartbeat"
 )
 
@@ -36,6 +37,22 @@ type Config struct {
 	// Tolerance is how many milliseconds beyond the negotiated interval the peer may be silent, at most
 	// [heartbeat.MaxInterval]. 0 means [heartbeat.DefaultTolerance].
 	Tolerance int64
+	// Frames bounds the frames of both directions. A header that is sent may take half of Line, since escapes can
+	// double it. The zero value means [frame.DefaultLimits] and [frame.ClientBounds] (STOMP-LIMIT-008).
+	Frames frame.Limits
+	// KeepAlive is after how many milliseconds without sending Tick gives an EOL although the server has asked for no
+	// heart-beats, at most [heartbeat.MaxInterval]. 0 means never.
+	KeepAlive int64
+	// Lenient departs from the laws of the reference client where they fail with common brokers:
+	//
+	//   - A heart-beat is due after half the interval, so that it arrives within it (STOMP-HEARTBEAT-010).
+	//   - With a Tolerance of 0, the peer may also miss two heart-beats (STOMP-HEARTBEAT-011).
+	//   - A MESSAGE with the name of an unsettled delivery is a redelivery, and takes its place (STOMP-ACK-010).
+	//   - A cumulative ACK or NACK may cover what its own transaction has staged (STOMP-ACK-009).
+	//   - UNSUBSCRIBE gives the unsettled deliveries back to the server, so they can be settled no more
+	//     (STOMP-UNSUBSCRIBE-008).
+	//   - Once a subscription has ended, a MESSAGE for one that is not open is skipped (STOMP-SUBSCRIBE-014).
+	Lenient bool
 }
 
 // Limits bounds what a session records, each kind by itself (STOMP-LIMIT-018). Every field is at least 1.
@@ -59,7 +76,7 @@ func DefaultLimits() Limits {
 	return Limits{Subscriptions: 256, Transactions: 256, Receipts: 256, Deliveries: 1024}
 }
 
-// Validate returns a [*ConfigError] that names the first field out of range, or nil.
+// Validate returns a [*ConfigError] that names the first field out of range, a [*frame.Error] if that is in Frames, or nil.
 func (c Config) Validate() error {
 	if c.Profile > MultiVersion {
 		return &ConfigError{Field: "Profile", Min: 0, Max: int64(MultiVersion), Found: int64(c.Profile)}
@@ -84,7 +101,18 @@ func (c Config) Validate() error {
 	if c.Tolerance < 0 || c.Tolerance > heartbeat.MaxInterval {
 		return &ConfigError{Field: "Tolerance", Min: 0, Max: heartbeat.MaxInterval, Found: c.Tolerance}
 	}
-	return nil
+	if c.KeepAlive < 0 || c.KeepAlive > heartbeat.MaxInterval {
+		return &ConfigError{Field: "KeepAlive", Min: 0, Max: heartbeat.MaxInterval, Found: c.KeepAlive}
+	}
+	return frame.DecoderConfig{Limits: c.Frames}.Validate()
+}
+
+// frames returns the limits of what is received and the bounds of what is sent.
+func (c Config) frames() (frame.Limits, frame.Bounds) {
+	if c.Frames == (frame.Limits{}) {
+		return frame.DefaultLimits(), frame.ClientBounds()
+	}
+	return c.Frames, frame.Bounds{Pair: (c.Frames.Line - len(":")) / 2, Headers: c.Frames.Headers, Body: c.Frames.Body}
 }
 
 // ConfigError is a field of a Config out of range.

@@ -97,9 +97,10 @@ func (s *Session) onConnected(f *frame.Frame) *Error {
 		send, receive, err = heartbeat.Negotiate(s.beat, server)
 		must(err)
 	}
-	if send > 0 || receive > 0 {
+	s.tolerance = min(s.tolerance+s.missed*receive, heartbeat.MaxInterval)
+	if pace := s.pace(send); pace > 0 || receive > 0 {
 		// STOMP-HEARTBEAT-010
-		clock, err := heartbeat.New(send, receive, s.tolerance, s.now)
+		clock, err := heartbeat.New(pace, receive, s.tolerance, s.now)
 		must(err)
 		s.clock = clock
 	}

@@ -1,6 +1,10 @@
 package session
 
-import "github.com/assay/assay/impl/stomp/frame"
+import (
+	"strings"
+
+	"github.com/assay/assay/impl/stomp/frame"
+)
 
 // deliveryKey is what names a delivery in an ACK: the ack value in 1.2, the subscription and the message-id in 1.1, the
 // message-id in 1.0 (STOMP-ACK-010). What a version does not use is empty.
@@ -39,6 +43,16 @@ func (s *Session) onMessage(f *frame.Frame) *Error {
 		fallthrough
 	default:
 		key.id, _ = s.value(f, "message-id")
+	}
+	if s.lenient {
+		if sub.phase == leaving {
+			return nil
+		}
+		if old := s.deliveries[key]; old != nil && old.staged == nil {
+			s.forget(old)
+		}
+		// The header would keep the decoder's whole block alive, which is too much for many unsettled deliveries.
+		key.id = strings.Clone(key.id)
 	}
 	// STOMP-LIMIT-017
 	if n := len(s.deliveries); n >= s.limits.Deliveries {

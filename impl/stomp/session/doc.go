@@ -21,7 +21,7 @@
 // # What it promises
 //
 // Subscriptions, transactions, pending receipts and unsettled deliveries are bounded by [Limits], so a peer cannot make
-// the records grow; the octets of a frame in progress are bounded by the default limits of the codec (STOMP-LIMIT-008).
+// the records grow; the octets of a frame in progress are bounded by Config.Frames (STOMP-LIMIT-008).
 // Neither is a promise about total memory or time (STOMP-LIMIT-020). The bookkeeping searches no list: an operation
 // touches only the records that it adds or removes.
 //

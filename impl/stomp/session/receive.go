@@ -45,7 +45,7 @@ type Event struct {
 // the session is closed, and another frame in the same chunk is an error (STOMP-ERROR-007, STOMP-DISCONNECT-005).
 //
 // An unsettled delivery keeps the string of one header of its MESSAGE and the decoder's block around it, about 20 KiB,
-// which it shares with its neighbours.
+// which it shares with its neighbours. In a lenient session it keeps a copy of the string.
 func (s *Session) Receive(now int64, chunk []byte) ([]Event, error) {
 	// STOMP-CLIENT-007
 	if s.state == Fresh || s.state == Closed {
@@ -77,6 +77,9 @@ func (s *Session) Receive(now int64, chunk []byte) ([]Event, error) {
 		// STOMP-ERROR-007, STOMP-DISCONNECT-005
 		if over != 0 {
 			return nil, s.give(problem(OpReceive, over, "a %s frame after the last one of the session", d.Frame.Command))
+		}
+		if s.straggler(d.Frame) {
+			continue
 		}
 		kind, err := s.handle(d.Frame, &over)
 		if err != nil {

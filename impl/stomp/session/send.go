@@ -18,7 +18,7 @@ func (s *Session) Send(dst []byte, now int64, f *frame.Frame) ([]byte, error) {
 	if err := s.advance(OpSend, now); err != nil {
 		return dst, err
 	}
-	if err := bounded(f); err != nil {
+	if err := s.bounded(f); err != nil {
 		return dst, err
 	}
 	out, err := s.enc.Append(dst, f)
@@ -36,9 +36,9 @@ func (s *Session) Send(dst []byte, now int64, f *frame.Frame) ([]byte, error) {
 	return out, nil
 }
 
-// bounded compares f with the limits of what a client may send, which a default decoder always takes: STOMP-LIMIT-013.
-func bounded(f *frame.Frame) *Error {
-	b := frame.ClientBounds()
+// bounded compares f with the limits of what a client may send, which its own decoder always takes: STOMP-LIMIT-013.
+func (s *Session) bounded(f *frame.Frame) *Error {
+	b := s.bounds
 	// STOMP-LIMIT-010
 	n := len(f.Headers)
 	if n >= b.Headers && len(f.Body) > 0 {

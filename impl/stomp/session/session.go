@@ -11,7 +11,11 @@ import (
 type Session struct {
 	profile   Profile
 	limits    Limits
+	bounds    frame.Bounds
 	tolerance int64
+	missed    int64 // how many heart-beats the peer may miss; they count towards the tolerance once their interval is known
+	keepAlive int64
+	lenient   bool
 
 	state   State
 	version frame.Version
@@ -28,8 +32,9 @@ type Session struct {
 
 	// Those that are gone but have deliveries are among them.
 	subs    map[string]*subscription
-	open    int // how many are not gone
-	leaving int // how many await the receipt of their UNSUBSCRIBE
+	open    int  // how many are not gone
+	leaving int  // how many await the receipt of their UNSUBSCRIBE
+	dropped bool // whether one has ended
 	// The subscriptions to a destination, in a list; kept in 1.0 only, where a MESSAGE need not say whose it is.
 	byDestination map[string]*subscription
 	transactions  map[string]*transaction
@@ -40,18 +45,20 @@ type Session struct {
 	events []Event
 }
 
-// New returns a session in state Fresh, or a [*ConfigError] that names the field of cfg that is out of range.
+// New returns a session in state Fresh, or the error of [Config.Validate].
 func New(cfg Config) (*Session, error) {
 	if err := cfg.Validate(); err != nil {
 		return nil, err
 	}
 	// STOMP-LIMIT-008: the capacities of the session do not touch the decoder's limits.
-	dec, err := frame.NewDecoder(frame.DecoderConfig{Version: frame.V12, Limits: frame.DefaultLimits()})
+	limits, bounds := cfg.frames()
+	dec, err := frame.NewDecoder(frame.DecoderConfig{Version: frame.V12, Limits: limits})
 	if err != nil {
 		return nil, err
 	}
 	s := &Session{
-		profile: cfg.Profile, limits: cfg.Limits, tolerance: cfg.Tolerance,
+		profile: cfg.Profile, limits: cfg.Limits, bounds: bounds,
+		tolerance: cfg.Tolerance, keepAlive: cfg.KeepAlive, lenient: cfg.Lenient,
 		version: frame.V12, enc: frame.Encoder{Version: frame.V12}, dec: dec,
 		subs:         make(map[string]*subscription),
 		transactions: make(map[string]*transaction),
@@ -63,6 +70,10 @@ func New(cfg Config) (*Session, error) {
 	}
 	if s.tolerance == 0 {
 		s.tolerance = heartbeat.DefaultTolerance
+		if s.lenient {
+			// ActiveMQ Classic checks once an interval whether it has sent anything, so it can be silent for two.
+			s.missed = 2
+		}
 	}
 	return s, nil
 }

@@ -93,6 +93,9 @@ func (s *Session) unsubscribe(f *frame.Frame, receipt bool) (*subscription, *Err
 	if sub.phase == leaving {
 		return nil, refuse(ReasonUnsubscribing, "the receipt of UNSUBSCRIBE %.40q has not arrived yet", id)
 	}
+	if s.lenient {
+		s.giveBack(sub)
+	}
 	if !receipt {
 		// STOMP-UNSUBSCRIBE-007
 		s.drop(sub)
@@ -104,12 +107,36 @@ func (s *Session) unsubscribe(f *frame.Frame, receipt bool) (*subscription, *Err
 	return sub, nil
 }
 
+// giveBack forgets the deliveries of sub that no transaction has staged. RabbitMQ and Artemis answer an ACK after
+// UNSUBSCRIBE with ERROR.
+func (s *Session) giveBack(sub *subscription) {
+	for d := sub.first; d != nil; {
+		next := d.next
+		if d.staged == nil {
+			s.forget(d)
+		}
+		d = next
+	}
+}
+
+// straggler reports whether f is a MESSAGE to skip. Artemis sends some after the receipt of UNSUBSCRIBE, and keeps them
+// in its queue too.
+func (s *Session) straggler(f *frame.Frame) bool {
+	if !s.lenient || !s.dropped || f.Command != frame.MESSAGE {
+		return false
+	}
+	id, named := s.value(f, "subscription")
+	sub := s.subs[id]
+	return named && (sub == nil || sub.phase == gone)
+}
+
 // drop removes a subscription. Its deliveries stay: STOMP-UNSUBSCRIBE-008.
 func (s *Session) drop(sub *subscription) {
 	if sub.phase == leaving {
 		s.leaving--
 	}
 	s.open--
+	s.dropped = true
 	sub.phase = gone
 	if s.version == frame.V10 {
 		s.unlist(sub)

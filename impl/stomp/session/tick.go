@@ -37,6 +37,26 @@ func (s *Session) Tick(dst []byte, now int64) ([]byte, error) {
 	return dst, nil
 }
 
+// pace returns after how many milliseconds without sending a heart-beat is due, given the negotiated interval. 0 means
+// never.
+func (s *Session) pace(interval int64) int64 {
+	switch {
+	case interval == 0:
+		return s.keepAlive
+	case s.lenient:
+		return (interval + 1) / 2
+	}
+	return interval
+}
+
+// Excuse says that the caller has not been reading, so that the peer's silence up to now does not count against it.
+func (s *Session) Excuse(now int64) {
+	if s.clock != nil && now >= s.now {
+		s.now, s.heard = now, now
+		must(s.clock.Received(now))
+	}
+}
+
 // Next returns the first time, in milliseconds, at which Tick will give a heart-beat or find the peer dead if nothing
 // more is sent or received, or [heartbeat.Never]. It may lie in the past.
 func (s *Session) Next() int64 {
