@@ -102,7 +102,7 @@ func acknowledge(ctx context.Context, b *corpus.Bug) ([]byte, error) {
 	wait.Go(func() {
 		_, _ = theirs.Write([]byte("CONNECTED\nversion:" + b.Versions[0] + "\n\n\x00"))
 	})
-	c, err := client.New(ctx, ours, client.Config{Host: "h"})
+	c, err := client.New(ctx, ours, client.Config{Rules: client.MoonSTOMP, Host: "h"})
 	if err != nil {
 		return nil, err
 	}

@@ -1,5 +1,5 @@
 - name: client-end-ticks-are-slow
-  file: impl/stomp/client/config.go
+  file: impl/stomp/client/rules.go
   find: 'Tick: 25 * time.Millisecond'
   replace: 'Tick: 250 * time.Millisecond'
   breaks: [STOMP-CLOCK-007]
@@ -19,10 +19,10 @@
 - name: client-end-unanswered-disconnect-leaves-it-open
   file: impl/stomp/client/receipt.go
   find: |
-    _ = c.Close()
+    c.shutDown(severed)
   replace: |
     if err == nil {
-    		_ = c.Close()
+    		c.shutDown(severed)
     	}
   breaks: [STOMP-DISCONNECT-007]
 
@@ -45,12 +45,12 @@
 - name: client-end-disconnect-waits-out-its-time
   file: impl/stomp/client/receipt.go
   find: |
-    _ = c.Close()
+    c.shutDown(severed)
   replace: |
     if err != nil {
     		time.Sleep(c.timing.Receipt)
     	}
-    	_ = c.Close()
+    	c.shutDown(severed)
   breaks: [STOMP-ERROR-005]
 
 - name: client-end-disconnect-aborts-what-is-open
@@ -149,10 +149,10 @@
 - name: client-end-disconnect-hangs-when-the-broker-has-gone
   file: impl/stomp/client/receipt.go
   find: |
-    _ = c.Close()
+    c.shutDown(severed)
   replace: |
     if err != nil {
     		time.Sleep(3 * c.timing.Receipt)
     	}
-    	_ = c.Close()
+    	c.shutDown(severed)
   breaks: [STOMP-ERROR-013]

@@ -62,7 +62,7 @@
 
 - name: client-error-timeout-is-an-argument
   file: impl/stomp/client/waiter.go
-  find: 'return Event{}, &TimeoutError{Op: op, After: within}'
+  find: 'return Event{}, &TimeoutError{Op: op, After: within, Cause: w.obstacle}'
   replace: 'return Event{}, argument(op, "timeout", "%v", within)'
   breaks: [STOMP-ERROR-011]
 

@@ -103,8 +103,8 @@
 
 - name: client-wait-octets-on-their-way-do-not-count
   file: impl/stomp/client/writer.go
-  find: 'if n := len(out) + c.inflight; n >'
-  replace: 'if n := len(out); n >'
+  find: 'if n := len(out) + c.inflight;'
+  replace: 'if n := len(out);'
   breaks: [STOMP-WAIT-005]
 
 - name: client-wait-last-waiter-takes
@@ -215,10 +215,10 @@
 
 - name: client-wait-timeout-closes
   file: impl/stomp/client/alarm.go
-  find: 'next := c.waiters.expire(now)'
+  find: 'next := c.waiters.expire(now, c.obstacle)'
   replace: |-
     n := c.waiters.n
-    	next := c.waiters.expire(now)
+    	next := c.waiters.expire(now, c.obstacle)
     	if c.waiters.n < n {
     		c.stop(&TimeoutError{Op: "wait"}, severed)
     		return
@@ -278,8 +278,8 @@
 
 - name: client-wait-refused-frames-leave-it-open
   file: impl/stomp/client/writer.go
-  find: 'if !harsh {'
-  replace: 'if harsh || !harsh {'
+  find: 'if !harsh ||'
+  replace: 'if harsh || !harsh ||'
   breaks: [STOMP-WAIT-016]
 
 - name: client-wait-queue-outlives-the-client
@@ -311,8 +311,8 @@
 
 - name: client-wait-limits-may-be-0
   file: impl/stomp/client/config.go
-  find: 'if f.value < 1 {'
-  replace: 'if f.value < 0 {'
+  find: 'if *f.value < 1 {'
+  replace: 'if *f.value < 0 {'
   breaks: [STOMP-WAIT-017]
 
 - name: client-wait-handshake-that-is-given-up-leaves-its-socket

@@ -81,10 +81,11 @@ func (c *Client) ring() {
 		}
 		return
 	}
+	c.reviewPause(now)
 	if look := c.alarm.look; !look.IsZero() && !now.Before(look) && !c.beat(now) {
 		return
 	}
-	next := c.waiters.expire(now)
+	next := c.waiters.expire(now, c.obstacle)
 	if w := c.reads; w != nil && w.expired {
 		c.interrupt(w)
 	}
@@ -111,7 +112,7 @@ func (c *Client) beat(now time.Time) (open bool) {
 	}
 	c.push(false)
 	c.alarm.look = now.Add(c.timing.Tick)
-	if next := c.session.Next(); next < int64(longest/time.Millisecond) {
+	if next := c.session.Next(); next != heartbeat.Never {
 		due := c.start.Add(time.Duration(next) * time.Millisecond)
 		if due.Before(c.alarm.look) {
 			c.alarm.look = later(due, now.Add(time.Millisecond))

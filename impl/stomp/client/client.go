@@ -1,6 +1,8 @@
 package client
 
 import (
+	"fmt"
+	"io"
 	"sync"
 	"time"
 
@@ -11,6 +13,7 @@ import (
 // Client is one connection to a STOMP server. Its methods may be called from many goroutines, but not from a function
 // given to [Client.Wait].
 type Client struct {
+	rules     Rules
 	limits    Limits
 	timing    Timing
 	transport transport
@@ -18,17 +21,20 @@ type Client struct {
 	version   frame.Version // agreed on
 	wake      chan struct{} // one slot: the writer has something to do
 	done      chan struct{} // closed when the client is
+	quit      chan struct{} // closed when its user is done with it
 	turn      chan struct{} // one slot: it is the reader's turn again
 	buf       []byte        // of whoever has the turn to read
 	all       sync.WaitGroup
 
-	mu      sync.Mutex // guards all below; released by unlock
-	session *session.Session
-	err     error // why the client is closed; nil before
-	broken  error // why nothing can be written any more, while the client is about to be closed for that
-	ending  ending
-	sever   bool // the transport is to be aborted once mu is released
-	alarm   alarm
+	mu          sync.Mutex // guards all below; released by unlock
+	session     *session.Session
+	err         error // why the client is closed; nil before
+	broken      error // why nothing can be written any more, while the client is about to be closed for that
+	ending      ending
+	sever       bool // the transport is to be aborted once mu is released
+	alarm       alarm
+	unconfirmed bool // a message or an acknowledgement was sent without a receipt, so only Close can tell of its loss
+	unwritten   int  // how many octets an orderly end has failed to write
 
 	// What is to be written.
 	out      []byte
@@ -45,6 +51,8 @@ type Client struct {
 	answered bool    // the last thing read was the receipt of a call that waited
 
 	queue   queue
+	backlog backlog
+	dropped bool // Close has dropped the unconsumed events
 	waiters waiters
 	subs    map[string]*Subscription // by id, those that may get messages
 	leaving map[string]string        // ids of subscriptions by the receipt of their UNSUBSCRIBE
@@ -68,9 +76,9 @@ const keep = 2 * crowded
 
 func newClient(cfg Config, t transport, s *session.Session) *Client {
 	c := &Client{
-		limits: cfg.limits(), timing: cfg.timing(),
+		rules: cfg.Rules, limits: cfg.limits(), timing: cfg.timing(),
 		transport: t, start: time.Now(), session: s,
-		wake: make(chan struct{}, 1), done: make(chan struct{}), turn: make(chan struct{}, 1),
+		wake: make(chan struct{}, 1), done: make(chan struct{}), quit: make(chan struct{}), turn: make(chan struct{}, 1),
 		buf:  make([]byte, smallRead),
 		subs: make(map[string]*Subscription), leaving: make(map[string]string),
 		spares: make([]*Pending, 0, 16),
@@ -110,15 +118,16 @@ type Stats struct {
 	Waiters    int
 	Buffered   int  // bytes not yet written
 	Ticking    bool // whether the heart-beat check is scheduled
+	Paused     bool // whether unconsumed events keep the client from reading
 }
 
-// Stats returns the current counters. All are 0 when the client is closed.
+// Stats returns the current counters. All are 0 after [Client.Close].
 func (c *Client) Stats() Stats {
 	c.mu.Lock()
 	defer c.unlock()
 	return Stats{
 		Counts: c.session.Counts(), Events: c.queue.n, EventBytes: c.queue.size, Waiters: c.waiters.n,
-		Buffered: c.unsent(), Ticking: !c.alarm.look.IsZero(),
+		Buffered: c.unsent(), Ticking: !c.alarm.look.IsZero(), Paused: c.turns == paused,
 	}
 }
 
@@ -133,14 +142,48 @@ func (c *Client) Err() error {
 	return c.err
 }
 
-// Close closes the connection immediately. Unwritten data is lost, blocked calls fail, and unconsumed events are
-// dropped. It returns after all of the client's goroutines have ended, and always returns nil.
+// Close closes the connection: blocked calls fail, and unconsumed events are dropped. If anything was sent without a
+// receipt, Close first writes what is left and lets the server read it, for at most a second; the error reports bytes
+// that it could not write. Only [Client.Disconnect] tells that the server has processed them. Close returns after all of
+// the client's goroutines have ended.
 func (c *Client) Close() error {
 	c.mu.Lock()
-	c.stop(misuse("close", "closed", "by its user"), severed)
+	how := severed
+	if c.rules == Standard && c.unconfirmed && !c.over() {
+		how = flushing
+		defer time.AfterFunc(linger, c.transport.abort).Stop()
+	}
+	c.unlock()
+	c.shutDown(how)
+	c.mu.Lock()
+	defer c.unlock()
+	c.queue.clear(c.err)
+	c.dropped = true
+	if how == flushing && c.unwritten > 0 {
+		return &ConnectionError{Op: "close", Cause: fmt.Errorf("%w: the server did not take the last %d bytes", io.ErrShortWrite, c.unwritten)}
+	}
+	return nil
+}
+
+// shutDown closes the client for its user, and waits for its goroutines.
+func (c *Client) shutDown(how ending) {
+	c.mu.Lock()
+	c.stop(misuse("close", "closed", "by its user"), how)
+	if !c.quitted() {
+		close(c.quit)
+	}
 	c.unlock()
 	c.all.Wait()
-	return nil
+}
+
+// quitted reports whether the user is done with the client.
+func (c *Client) quitted() bool {
+	select {
+	case <-c.quit:
+		return true
+	default:
+		return false
+	}
 }
 
 // now is the session's time.
@@ -158,8 +201,16 @@ func (c *Client) stop(err error, how ending) {
 	c.err, c.ending = err, how
 	c.session.Fail()
 	c.silence()
-	c.queue.clear(err)
+	if c.rules == MoonSTOMP {
+		c.queue.clear(err)
+		close(c.quit)
+	}
 	for _, s := range c.subs {
+		if s.ack != AckAuto {
+			// They cannot be acknowledged any more, and the server delivers them again.
+			s.discard()
+		}
+		s.handOver()
 		s.finish(err)
 	}
 	c.waiters.reject(err)
@@ -176,8 +227,10 @@ func (c *Client) stop(err error, how ending) {
 	c.signal()
 }
 
-// unlock releases the lock, and closes the transport if that is to be done: closing may take a while.
+// unlock releases the lock, and closes the transport if that is to be done: closing may take a while. Whatever may end a
+// pause happens under the lock, so this is the one place to look for it.
 func (c *Client) unlock() {
+	c.resume()
 	sever := c.sever
 	c.sever = false
 	c.mu.Unlock()

@@ -15,7 +15,10 @@ import (
 
 // Config configures a connection. The zero Config offers STOMP 1.2 without login and without heart-beats.
 type Config struct {
-	// Host is the virtual host to request. Empty: the host of the address.
+	// Rules is [Standard] unless a test wants [MoonSTOMP].
+	Rules Rules
+	// Host is the virtual host to request. Empty: the host of the address, or "/" if the server has no virtual host of
+	// that name; see [Dial].
 	Host string
 	// Login and Passcode are sent if they are not empty (STOMP-TLS-001).
 	Login, Passcode string
@@ -27,60 +30,93 @@ type Config struct {
 	Versions []frame.Version
 	// HeartBeat is what the client can send and wants to receive, in milliseconds. Zero: no heart-beats.
 	HeartBeat heartbeat.Pair
-	// Tolerance is how long the server may stay silent beyond its heart-beat interval, in whole milliseconds. 0: 100
-	// ms.
+	// Tolerance is how long the server may stay silent beyond its heart-beat interval, in whole milliseconds. 0: two
+	// more intervals and 100 ms.
 	Tolerance time.Duration
 	// TLS configures tls:// and wss://. Nil: the system's root certificates. An empty ServerName defaults to the host
 	// of the address. The certificate is always verified: InsecureSkipVerify is refused (STOMP-TLS-002).
 	TLS *tls.Config
 	// Dialer makes the network connection. Nil: [net.Dialer.DialContext].
 	Dialer func(ctx context.Context, network, address string) (net.Conn, error)
-	// Limits bounds what the client holds. The zero value means [DefaultLimits]; otherwise every field is used as
-	// given.
+	// Limits bounds what the client holds. A zero field means that of [DefaultLimits].
 	Limits Limits
-	// Timing holds intervals. The zero value means [DefaultTiming]; otherwise every field is used as given.
+	// Timing holds intervals. A zero field means that of [DefaultTiming].
 	Timing Timing
 }
 
-// Limits bounds what a client holds. Every field is at least 1 (STOMP-WAIT-017, STOMP-LIMIT-018).
+// Limits bounds what a client holds. No field is negative.
 type Limits struct {
-	// Subscriptions, Transactions, Receipts and Deliveries are those of [session.Limits].
+	// Subscriptions, Transactions, Receipts and Deliveries are those of [session.Limits]. Default 1048576, but 1024
+	// for Receipts: a call that asks for another receipt waits for room.
 	Subscriptions, Transactions, Receipts, Deliveries int
-	// Events is the largest number of unconsumed events (STOMP-WAIT-001).
+	// Events is the number of unconsumed events at which the client stops reading ahead. Default 1024.
 	Events int
-	// EventBytes limits the total size of unconsumed events, measured as JSON in which each body byte is a decimal
-	// number. It is not a limit on body bytes (STOMP-WAIT-002, STOMP-WAIT-003).
+	// EventBytes is the size of unconsumed events at which the client stops reading ahead. An event counts its headers,
+	// its body and a few hundred bytes of bookkeeping. Default 4 MiB.
 	EventBytes int
-	// Waiters limits the number of calls waiting for an event plus outstanding receipts (STOMP-WAIT-004).
+	// Waiters limits the number of calls waiting for an event plus outstanding receipts (STOMP-WAIT-004). Default
+	// 1048576.
 	Waiters int
-	// WriteBuffer is the largest number of bytes that wait to be written (STOMP-WAIT-005).
+	// WriteBuffer is the largest number of bytes that wait to be written, unless they are one frame. Default 2 MiB.
 	WriteBuffer int
+	// Backlog is the size of unconsumed events at which the client stops reading even for a call that waits. It has no
+	// effect below Events and EventBytes. Default 256 MiB.
+	Backlog int
+	// Body, Headers and Line bound a frame in either direction, as in [frame.Limits]. A header that is sent may take
+	// half of Line. Default 128 MiB, 2048 and 128 KiB.
+	Body, Headers, Line int
 }
 
-// DefaultLimits returns 256 subscriptions, transactions and receipts, 1024 deliveries, 1024 events, 4194304 bytes of
-// events, 256 waiters and 2097152 bytes to write.
-func DefaultLimits() Limits {
-	return Limits{
-		Subscriptions: 256, Transactions: 256, Receipts: 256, Deliveries: 1024,
-		Events: 1024, EventBytes: 4 << 20, Waiters: 256, WriteBuffer: 2 << 20,
+// DefaultLimits returns the limits of the zero Config.
+func DefaultLimits() Limits { return Standard.Limits() }
+
+// Timing holds the intervals of a client. A field that is set is 1 to 2147483647 ms (STOMP-CLOCK-007).
+type Timing struct {
+	// Connect bounds the whole of connecting: dialing, the handshakes of TLS and WebSocket, and the wait for CONNECTED.
+	// Default 5 s.
+	Connect time.Duration
+	// Receipt bounds the wait for a receipt, and for a message behind a full backlog that nobody consumes. Default 30 s.
+	Receipt time.Duration
+	// Tick is the longest interval between heart-beat checks, which start once the session is Active. A check also
+	// comes whenever something is due. Default 1 s.
+	Tick time.Duration
+	// Write bounds how long a write of at most 64 KiB may block. Default 60 s.
+	Write time.Duration
+	// KeepAlive is after how long without sending the client sends an EOL, if it owes the server no heart-beats. Artemis
+	// closes a connection that is silent for a minute. Default 20 s.
+	KeepAlive time.Duration
+}
+
+// DefaultTiming returns the intervals of the zero Config.
+func DefaultTiming() Timing { return Standard.Timing() }
+
+// field is a number in a Config.
+type field[T any] struct {
+	name  string
+	value *T
+}
+
+func (l *Limits) fields() []field[int] {
+	return []field[int]{
+		{"Subscriptions", &l.Subscriptions},
+		{"Transactions", &l.Transactions},
+		{"Receipts", &l.Receipts},
+		{"Deliveries", &l.Deliveries},
+		{"Events", &l.Events},
+		{"EventBytes", &l.EventBytes},
+		{"Waiters", &l.Waiters},
+		{"WriteBuffer", &l.WriteBuffer},
+		{"Backlog", &l.Backlog},
+		{"Body", &l.Body},
+		{"Headers", &l.Headers},
+		{"Line", &l.Line},
 	}
 }
 
-// Timing holds the intervals of a client. Every field is 1 to 2147483647 ms (STOMP-CLOCK-007, STOMP-WAIT-017).
-type Timing struct {
-	// Connect bounds the whole of connecting: dialing, the handshakes of TLS and WebSocket, and the wait for CONNECTED.
-	Connect time.Duration
-	// Receipt bounds the wait for a receipt.
-	Receipt time.Duration
-	// Tick is the longest interval between heart-beat checks, which start once the session is Active.
-	Tick time.Duration
-	// Write bounds how long a write of at most 64 KiB may block.
-	Write time.Duration
-}
-
-// DefaultTiming returns 5 s to connect and for a receipt, a tick of 25 ms, and 60 s for a write.
-func DefaultTiming() Timing {
-	return Timing{Connect: 5 * time.Second, Receipt: 5 * time.Second, Tick: 25 * time.Millisecond, Write: time.Minute}
+func (t *Timing) fields() []field[time.Duration] {
+	return []field[time.Duration]{
+		{"Connect", &t.Connect}, {"Receipt", &t.Receipt}, {"Tick", &t.Tick}, {"Write", &t.Write}, {"KeepAlive", &t.KeepAlive},
+	}
 }
 
 // longest is the longest interval.
@@ -102,6 +138,9 @@ func (c Config) Validate() error {
 
 func (c Config) validate() *Error {
 	const op = "connect"
+	if c.Rules > MoonSTOMP {
+		return argument(op, "rules", "no such Rules")
+	}
 	// STOMP-WAIT-017
 	if c.Host != "" && strings.TrimSpace(c.Host) == "" {
 		return argument(op, "host", "Host is blank")
@@ -143,62 +182,26 @@ func (c Config) validate() *Error {
 
 func (c Config) validateNumbers(op string) *Error {
 	l := c.limits()
-	for _, f := range [...]struct {
-		name  string
-		value int
-	}{
-		{"Subscriptions", l.Subscriptions},
-		{"Transactions", l.Transactions},
-		{"Receipts", l.Receipts},
-		{"Deliveries", l.Deliveries},
-		{"Events", l.Events},
-		{"EventBytes", l.EventBytes},
-		{"Waiters", l.Waiters},
-		{"WriteBuffer", l.WriteBuffer},
-	} {
-		if f.value < 1 {
-			return argument(op, "limits", "Limits.%s: %d is less than 1", f.name, f.value)
+	for _, f := range l.fields() {
+		if *f.value < 1 {
+			return argument(op, "limits", "Limits.%s: %d is less than 1", f.name, *f.value)
 		}
 	}
 	t := c.timing()
-	for _, f := range [...]struct {
-		name  string
-		value time.Duration
-	}{{"Connect", t.Connect}, {"Receipt", t.Receipt}, {"Tick", t.Tick}, {"Write", t.Write}} {
+	for _, f := range t.fields() {
 		// STOMP-CLOCK-007
-		if !inRange(f.value) {
-			return argument(op, "timing", "Timing.%s: %v is outside 1ms to %v", f.name, f.value, longest)
+		if !inRange(*f.value) {
+			return argument(op, "timing", "Timing.%s: %v is outside 1ms to %v", f.name, *f.value, longest)
 		}
 	}
 	return nil
-}
-
-func (c Config) limits() Limits {
-	if c.Limits == (Limits{}) {
-		return DefaultLimits()
-	}
-	return c.Limits
-}
-
-func (c Config) timing() Timing {
-	if c.Timing == (Timing{}) {
-		return DefaultTiming()
-	}
-	return c.Timing
 }
 
 // open returns a session that has sent CONNECT, at time 0, and the octets of that: whatever is wrong with it is found
 // before any I/O.
 func (c Config) open(host string) (*session.Session, []byte, error) {
 	const op = "connect"
-	limits := c.limits()
-	cfg := session.Config{
-		Limits: session.Limits{
-			Subscriptions: limits.Subscriptions, Transactions: limits.Transactions,
-			Receipts: limits.Receipts, Deliveries: limits.Deliveries,
-		},
-		Tolerance: c.Tolerance.Milliseconds(),
-	}
+	cfg := c.session()
 	offer := []string{frame.V12.String()}
 	if c.Versions != nil {
 		offer = offer[:0]

@@ -71,9 +71,9 @@ func TestAddresses(t *testing.T) {
 func TestConfigIsCheckedBeforeAnyIO(t *testing.T) {
 	// STOMP-WAIT-017, STOMP-CLOCK-007, STOMP-TLS-001, STOMP-TLS-002, STOMP-NEGOTIATE-008, STOMP-LIMIT-018
 	timing := func(change func(*client.Timing)) client.Config {
-		v := client.DefaultTiming()
+		v := client.MoonSTOMP.Timing()
 		change(&v)
-		return client.Config{Timing: v}
+		return client.Config{Rules: client.MoonSTOMP, Timing: v}
 	}
 	const most = math.MaxInt32 * time.Millisecond
 	bad := map[string]client.Config{
@@ -84,7 +84,7 @@ func TestConfigIsCheckedBeforeAnyIO(t *testing.T) {
 		"passcode with CR":     {Passcode: "a\r"},
 		"passcode with NUL":    {Passcode: "\x00"},
 		"login not UTF-8":      {Login: "\xff"},
-		"long passcode":        {Passcode: strings.Repeat("x", 2040)},
+		"long passcode":        {Rules: client.MoonSTOMP, Passcode: strings.Repeat("x", 2040)},
 		"unverified":           {TLS: &tls.Config{InsecureSkipVerify: true}},
 		"no versions":          {Versions: []frame.Version{}},
 		"decreasing versions":  {Versions: []frame.Version{frame.V12, frame.V11}},
@@ -97,8 +97,11 @@ func TestConfigIsCheckedBeforeAnyIO(t *testing.T) {
 		"receipt header":       {Headers: []frame.Header{{Name: "receipt", Value: "r"}}},
 		"second host":          {Headers: []frame.Header{{Name: "host", Value: "h"}}},
 		"header with a colon":  {Headers: []frame.Header{{Name: "a:b", Value: "c"}}},
-		"only a login timeout": {Timing: client.Timing{Connect: time.Second}},
-		"only one limit":       {Limits: client.Limits{Events: 5}},
+		"only a login timeout": {Rules: client.MoonSTOMP, Timing: client.Timing{Connect: time.Second}},
+		"only one limit":       {Rules: client.MoonSTOMP, Limits: client.Limits{Events: 5}},
+		"unknown rules":        {Rules: 7},
+		"negative backlog":     {Limits: client.Limits{Backlog: -1}},
+		"negative keep-alive":  {Timing: client.Timing{KeepAlive: -1}},
 	}
 	for name, change := range map[string]func(*client.Timing, time.Duration){
 		"connect": func(v *client.Timing, d time.Duration) { v.Connect = d },

@@ -39,8 +39,8 @@ func (d *Delivery) ID() string {
 func (d *Delivery) Subscription() *Subscription { return d.subscription }
 
 // Ack acknowledges the message and, in [AckClient] mode, all earlier messages of the subscription. It fails with code
-// [Handle] if the message is already settled or was received in [AckAuto] mode. It blocks only while the write buffer
-// is full, until ctx is done.
+// [Handle] if the message is already settled, was received in [AckAuto] mode, or went back to the server with
+// [Subscription.Unsubscribe]. It blocks only while the write buffer is full, until ctx is done.
 func (d *Delivery) Ack(ctx context.Context) error { return d.settle(ctx, "ack", frame.ACK, "") }
 
 // Nack tells the server that the message was not processed; in [AckClient] mode it also covers all earlier messages,

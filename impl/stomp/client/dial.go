@@ -16,7 +16,28 @@ import (
 // An invalid address or cfg is reported before any I/O, as an [*Error] with code [Argument]. So is a login over tcp or
 // ws to a remote host, unless cfg.PlainLogin is set (STOMP-TLS-007). Dial uses no proxy and does not follow WebSocket
 // redirects.
+//
+// If cfg.Host is empty and the server refuses the virtual host named after the address, as RabbitMQ does, Dial connects
+// once more and asks for "/".
 func Dial(ctx context.Context, address string, cfg Config) (*Client, error) {
+	ctx, cancel := cfg.limit(ctx)
+	defer cancel()
+	c, err := dialOnce(ctx, address, cfg)
+	if cfg.Host == "" && cfg.Rules == Standard && refusesHost(err) {
+		cfg.Host = "/"
+		return dialOnce(ctx, address, cfg)
+	}
+	return c, err
+}
+
+// refusesHost reports whether err is an ERROR about the virtual host. A refused login must not be tried twice.
+func refusesHost(err error) bool {
+	e, ok := errors.AsType[*Error](err)
+	return ok && e.Code == BrokerError && strings.HasPrefix(string(e.Frame.Body), "Virtual host ")
+}
+
+// dialOnce makes one connection. Ctx ends in time.
+func dialOnce(ctx context.Context, address string, cfg Config) (*Client, error) {
 	const op = "connect"
 	a, refused := parseAddress(address)
 	if refused == nil {
@@ -36,8 +57,6 @@ func Dial(ctx context.Context, address string, cfg Config) (*Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	ctx, cancel := cfg.limit(ctx)
-	defer cancel()
 	t, err := a.dial(ctx, &cfg)
 	if err != nil {
 		if cause := context.Cause(ctx); cause != nil {

@@ -12,6 +12,7 @@ func (c *Client) dispatch(e Event) {
 	c.answered = false
 	switch e.Kind {
 	case session.Connected:
+		c.backlog.greedy = ignoresBackPressure(e.Frame)
 		// STOMP-WAIT-009
 		if w := c.waiters.connect; w != nil {
 			c.waiters.connect = nil
@@ -90,8 +91,14 @@ func (c *Client) receipt(e Event) bool {
 	return true
 }
 
-// enqueue keeps an event that nobody waits for, or closes the client if it does not fit.
+// enqueue keeps an event that nobody waits for, or under MoonSTOMP closes the client if it does not fit.
 func (c *Client) enqueue(e Event, s *Subscription) {
+	if c.rules == Standard {
+		var size int
+		e.Frame, size = detach(e.Frame)
+		c.queue.add(e, size, s)
+		return
+	}
 	// STOMP-WAIT-001, STOMP-WAIT-008
 	if c.queue.n >= c.limits.Events {
 		c.stop(exceeded("receive", "events", c.limits.Events, c.queue.n+1), severed)

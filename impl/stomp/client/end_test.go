@@ -39,7 +39,7 @@ func TestErrorGoesToWhoeverWaitsForIt(t *testing.T) {
 
 func TestErrorThatNobodyWaitsForIsNotQueued(t *testing.T) {
 	// STOMP-ERROR-008
-	virtual(t, client.Config{}, func(t *testing.T, c *client.Client, p *peer) {
+	virtual(t, moon, func(t *testing.T, c *client.Client, p *peer) {
 		subscribe(t, c, p, "s", "auto")
 		p.say(message("s", "1", ""), refusal)
 		gone(t, c, p)
@@ -266,7 +266,7 @@ func TestLastWordsAreHeard(t *testing.T) {
 
 func TestDisconnect(t *testing.T) {
 	// STOMP-DISCONNECT-001, STOMP-DISCONNECT-007
-	virtual(t, client.Config{}, func(t *testing.T, c *client.Client, p *peer) {
+	virtual(t, moon, func(t *testing.T, c *client.Client, p *peer) {
 		got := waiting(c, time.Minute, func(client.Event) bool { return false })
 		done := background(func() error { return c.Disconnect(ctx) })
 		id, _ := p.hear(frame.DISCONNECT).Get("receipt")
@@ -293,7 +293,7 @@ func TestDisconnect(t *testing.T) {
 		gone(t, c, p)
 	})
 	// Unanswered.
-	virtual(t, client.Config{}, func(t *testing.T, c *client.Client, p *peer) {
+	virtual(t, moon, func(t *testing.T, c *client.Client, p *peer) {
 		start := time.Now()
 		if err := c.Disconnect(ctx); !errors.Is(err, client.ErrTimeout) || time.Since(start) != 5*time.Second {
 			t.Errorf("after %v: %v", time.Since(start), err)
@@ -302,7 +302,7 @@ func TestDisconnect(t *testing.T) {
 	})
 	// STOMP-ERROR-005: closed, reset or ERROR instead.
 	for _, last := range []string{"", "REC", refusal} {
-		virtual(t, client.Config{}, func(t *testing.T, c *client.Client, p *peer) {
+		virtual(t, moon, func(t *testing.T, c *client.Client, p *peer) {
 			start := time.Now()
 			done := background(func() error { return c.Disconnect(ctx) })
 			p.hear(frame.DISCONNECT)
@@ -363,7 +363,7 @@ func TestPeerThatDoesNotReadFillsTheWriteBuffer(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			ours, theirs := pair(t)
 			first := newFirst(t, theirs)
-			c, err := client.New(ctx, ours, client.Config{Host: "h"})
+			c, err := client.New(ctx, ours, client.Config{Rules: client.MoonSTOMP, Host: "h"})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -408,7 +408,7 @@ func TestHeartBeatThatDoesNotFitCloses(t *testing.T) {
 			_, _ = theirs.Read(buf)
 			_, _ = theirs.Write([]byte(beating(1000)))
 		}()
-		c, err := client.New(ctx, ours, client.Config{Host: "h", HeartBeat: beats(1000)})
+		c, err := client.New(ctx, ours, client.Config{Rules: client.MoonSTOMP, Host: "h", HeartBeat: beats(1000)})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -18,6 +18,10 @@ var ErrClosed = errors.New("the client was closed")
 // ErrTimeout matches every [*TimeoutError] in [errors.Is].
 var ErrTimeout = errors.New("timeout")
 
+// ErrBacklog is the cause of a [*TimeoutError] if the client could not read on to the answer, because unconsumed events
+// fill Limits.Backlog. The connection stays open, and no event is lost.
+var ErrBacklog = errors.New("the backlog is full")
+
 // Code is the stable code of an [*Error] (STOMP-ERROR-010).
 type Code string
 
@@ -85,12 +89,20 @@ func (e *ConnectionError) Unwrap() error { return e.Cause }
 type TimeoutError struct {
 	Op    string
 	After time.Duration
+	Cause error // matches [ErrBacklog], or is nil
 }
 
 // Error returns a one line description.
 func (e *TimeoutError) Error() string {
-	return fmt.Sprintf("stomp client: %s: no answer in %v", e.Op, e.After)
+	text := fmt.Sprintf("stomp client: %s: no answer in %v", e.Op, e.After)
+	if e.Cause != nil {
+		text += ": " + e.Cause.Error()
+	}
+	return text
 }
+
+// Unwrap returns Cause.
+func (e *TimeoutError) Unwrap() error { return e.Cause }
 
 // Is reports whether target is ErrTimeout.
 func (e *TimeoutError) Is(target error) bool { return target == ErrTimeout }

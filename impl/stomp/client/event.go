@@ -1,7 +1,10 @@
 package client
 
 import (
+	"slices"
+	"strings"
 	"unicode/utf8"
+	"unsafe"
 
 	"github.com/assay/assay/impl/stomp/frame"
 	"github.com/assay/assay/impl/stomp/session"
@@ -25,6 +28,29 @@ func ReceiptID(e Event) (string, bool) {
 		return "", false
 	}
 	return e.Frame.Get("receipt-id")
+}
+
+// detach returns a copy of f and how much memory that takes in the queue. F itself shares the decoder's blocks with its
+// neighbours, so one message that stays behind would keep many others alive, uncounted.
+func detach(f *frame.Frame) (*frame.Frame, int) {
+	n := 0
+	for _, h := range f.Headers {
+		n += len(h.Name) + len(h.Value)
+	}
+	var b strings.Builder
+	b.Grow(n)
+	keep := func(s string) string {
+		b.WriteString(s)
+		return b.String()[b.Len()-len(s):]
+	}
+	c := &frame.Frame{Command: f.Command, Headers: make([]frame.Header, len(f.Headers)), Body: slices.Clone(f.Body)}
+	for i, h := range f.Headers {
+		c.Headers[i] = frame.Header{Name: keep(h.Name), Value: keep(h.Value)}
+	}
+	const fixed, perHeader = int(unsafe.Sizeof(node{}) + unsafe.Sizeof(*f)), int(unsafe.Sizeof(frame.Header{}))
+	size := fixed + perHeader*len(c.Headers) + b.Cap() + cap(c.Body)
+	c.Body = slices.Clip(c.Body)
+	return c, size
 }
 
 // eventSize returns how many octets e would have as compact JSON: an object with the name of the event, and with the id

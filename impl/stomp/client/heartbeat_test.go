@@ -22,7 +22,7 @@ func beating(ms int64) string {
 
 func TestHeartBeatsComeInTime(t *testing.T) {
 	// STOMP-HEARTBEAT-005, STOMP-HEARTBEAT-010
-	answering(t, client.Config{HeartBeat: heartbeat.Pair{Send: 110}}, beating(110), func(t *testing.T, c *client.Client, p *peer) {
+	answering(t, client.Config{Rules: client.MoonSTOMP, HeartBeat: heartbeat.Pair{Send: 110}}, beating(110), func(t *testing.T, c *client.Client, p *peer) {
 		start := time.Now()
 		time.Sleep(1100*time.Millisecond + 1)
 		synctest.Wait()
@@ -43,7 +43,7 @@ func TestHeartBeatsComeInTime(t *testing.T) {
 
 func TestTrafficReplacesBeats(t *testing.T) {
 	// STOMP-HEARTBEAT-014
-	answering(t, client.Config{HeartBeat: heartbeat.Pair{Send: 100}}, beating(100), func(t *testing.T, c *client.Client, p *peer) {
+	answering(t, client.Config{Rules: client.MoonSTOMP, HeartBeat: heartbeat.Pair{Send: 100}}, beating(100), func(t *testing.T, c *client.Client, p *peer) {
 		for range 20 {
 			time.Sleep(70 * time.Millisecond)
 			if err := c.Send(t.Context(), client.Message{Destination: "d"}); err != nil {
@@ -61,7 +61,7 @@ func TestTrafficReplacesBeats(t *testing.T) {
 func TestSilentServerIsLeft(t *testing.T) {
 	// STOMP-HEARTBEAT-011, STOMP-WAIT-016: at the first tick beyond the interval and the tolerance.
 	for _, tolerance := range []time.Duration{0, time.Second} {
-		answering(t, client.Config{HeartBeat: heartbeat.Pair{Want: 1000}, Tolerance: tolerance}, beating(1000), func(t *testing.T, c *client.Client, p *peer) {
+		answering(t, client.Config{Rules: client.MoonSTOMP, HeartBeat: heartbeat.Pair{Want: 1000}, Tolerance: tolerance}, beating(1000), func(t *testing.T, c *client.Client, p *peer) {
 			start := time.Now()
 			time.Sleep(500 * time.Millisecond)
 			p.say("\n")
@@ -81,7 +81,7 @@ func TestSilentServerIsLeft(t *testing.T) {
 func TestNoHeartBeatsUnlessAgreed(t *testing.T) {
 	// STOMP-HEARTBEAT-016
 	for _, answer := range []string{connected, "CONNECTED\nversion:1.2\nheart-beat:0,0\n\n\x00"} {
-		answering(t, client.Config{HeartBeat: beats(10)}, answer, func(t *testing.T, c *client.Client, p *peer) {
+		answering(t, client.Config{Rules: client.MoonSTOMP, HeartBeat: beats(10)}, answer, func(t *testing.T, c *client.Client, p *peer) {
 			time.Sleep(time.Hour)
 			if c.Stats().Ticking || c.State() != client.Active || len(p.beats) > 0 {
 				t.Errorf("%+v, %d beats", c.Stats(), len(p.beats))

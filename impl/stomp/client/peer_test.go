@@ -145,6 +145,9 @@ func meet(t testing.TB, connect connector, cfg client.Config, answer string) (*c
 	return c, p, err
 }
 
+// moon has the rules that the laws state.
+var moon = client.Config{Rules: client.MoonSTOMP}
+
 // virtual runs f in a bubble of virtual time with a connected client.
 func virtual(t *testing.T, cfg client.Config, f func(t *testing.T, c *client.Client, p *peer)) {
 	t.Helper()

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"io"
+	"time"
 
 	"github.com/assay/assay/impl/stomp/session"
 )
@@ -22,7 +23,7 @@ func (c *Client) reading() {
 	// A function of a waiter may end this goroutine.
 	defer c.lost(errors.New("reading was abandoned"))
 	for c.readOnce() {
-		if c.vacated() {
+		for c.vacated() {
 			<-c.turn
 		}
 	}
@@ -50,6 +51,11 @@ func (c *Client) received(chunk []byte) (open bool) {
 	c.mu.Lock()
 	defer c.unlock()
 	defer c.freed()
+	c.backlog.credit = max(c.backlog.credit-len(chunk), 0)
+	if c.broken != nil && c.rules == Standard {
+		// The server's last words may lie behind all that a pause has left unread.
+		c.alarm.last = time.Now().Add(lastWords)
+	}
 	for c.err == nil && len(chunk) > 0 {
 		n := portion(chunk)
 		events, err := c.session.Receive(c.now(), chunk[:n])

@@ -11,8 +11,8 @@ import (
 // to 2147483647 ms.
 //
 // It returns an [*Error] with code [Argument], sends nothing and leaves the client unchanged if an argument is invalid,
-// f already has a receipt header, too many calls are waiting, or an earlier RECEIPT with that id is still queued
-// (STOMP-WAIT-015). Anything else that the session rejects, such as an id that is already pending, closes the client.
+// f already has a receipt header, or an earlier RECEIPT with that id is still pending or queued (STOMP-WAIT-015). Before
+// sending, it waits up to the timeout while too many receipts are pending or the write buffer is full.
 // After a timeout the receipt stays pending, and is queued if it arrives (STOMP-WAIT-013).
 func (c *Client) Receipt(ctx context.Context, within time.Duration, id string, f *frame.Frame) (Event, error) {
 	const op = "receipt"
@@ -33,7 +33,7 @@ func (c *Client) Receipt(ctx context.Context, within time.Duration, id string, f
 	asking := &frame.Frame{Command: f.Command, Body: f.Body}
 	asking.Headers = append(append(asking.Headers, f.Headers...), frame.Header{Name: "receipt", Value: id})
 	w := &waiter{ready: make(chan struct{}, 1), until: time.Now().Add(within)}
-	key, err := c.demand(op, id, asking, w)
+	key, err := c.demand(ctx, op, id, asking, w, within)
 	if err != nil {
 		return Event{}, err
 	}
@@ -41,9 +41,12 @@ func (c *Client) Receipt(ctx context.Context, within time.Duration, id string, f
 }
 
 // demand sends f, which asks for the receipt id, and registers w for that under the key that it returns.
-func (c *Client) demand(op, id string, f *frame.Frame, w *waiter) (key string, err error) {
+func (c *Client) demand(ctx context.Context, op, id string, f *frame.Frame, w *waiter, within time.Duration) (key string, err error) {
 	c.mu.Lock()
 	defer c.unlock()
+	if err := c.admitFrame(ctx, op, f, within); err != nil {
+		return "", err
+	}
 	if c.over() {
 		return "", c.closed(op)
 	}
@@ -87,6 +90,10 @@ func (p *Pending) Wait(ctx context.Context) error {
 	c.mu.Lock()
 	// The server can answer only what it got.
 	c.push(true)
+	if !p.w.finished && !p.w.expired && !p.w.registered {
+		// An earlier call gave up, and the client reads on only for a call that counts.
+		c.waiters.register(&p.w)
+	}
 	switch {
 	case p.w.finished:
 		defer c.unlock()
@@ -129,38 +136,30 @@ func (c *Client) confirm(ctx context.Context, op string, n int, form func(*draft
 		return err
 	}
 	c.push(true)
-	switch {
-	case p.w.finished:
-		c.unlock()
-	case c.turns == nobodys:
+	if !p.w.finished && c.turns == nobodys {
 		c.turns, c.reads = callers, &p.w
 		c.unlock()
 		c.readFor(ctx, &p.w)
-	default:
+		c.mu.Lock()
+	}
+	if !p.w.finished && !p.w.expired {
 		p.w.ready = p.ready()
 		c.unlock()
 		if _, err := c.await(ctx, op, &p.w, c.timing.Receipt, func() {}); err != nil {
 			return err
 		}
+		c.mu.Lock()
 	}
-	c.mu.Lock()
 	defer c.unlock()
-	switch {
-	case p.w.finished && p.w.err == nil:
-		// Nobody else refers to one that was answered.
-		if len(c.spares) < cap(c.spares) {
-			c.spares = append(c.spares, p)
-		}
-		return nil
-	case p.w.finished:
-		return p.w.err
-	case p.w.expired:
+	if !p.w.finished {
 		_, err := p.w.result(op, c.timing.Receipt)
 		return err
 	}
-	c.waiters.leave(&p.w)
-	c.freed()
-	return interrupted(op, context.Cause(ctx))
+	// Nobody else refers to one that was answered.
+	if p.w.err == nil && len(c.spares) < cap(c.spares) {
+		c.spares = append(c.spares, p)
+	}
+	return p.w.err
 }
 
 // vacant returns a receipt for confirm. The caller holds the lock.
@@ -218,10 +217,10 @@ func (c *Client) SendAsync(ctx context.Context, m Message) (*Pending, error) {
 }
 
 // Disconnect sends DISCONNECT, waits for its receipt for up to Timing.Receipt or until ctx is done, and then closes the
-// client in any case (STOMP-DISCONNECT-001, STOMP-DISCONNECT-007). Unconsumed events are dropped. A nil error means
-// that the server processed all earlier frames.
+// client in any case (STOMP-DISCONNECT-001, STOMP-DISCONNECT-007). A nil error means that the server processed all
+// earlier frames. Unconsumed messages of [AckAuto] can still be read with [Subscription.Next].
 func (c *Client) Disconnect(ctx context.Context) error {
 	err := c.confirm(ctx, "disconnect", overhead, func(d *draft) { d.frame.Command = frame.DISCONNECT })
-	_ = c.Close()
+	c.shutDown(severed)
 	return err
 }

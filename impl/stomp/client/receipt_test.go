@@ -106,7 +106,7 @@ func TestUnsolicitedReceiptCloses(t *testing.T) {
 
 func TestReceiptsTimeOut(t *testing.T) {
 	// STOMP-CLOCK-007, STOMP-WAIT-013: 5 s by default, and a late receipt is no trouble.
-	virtual(t, client.Config{}, func(t *testing.T, c *client.Client, p *peer) {
+	virtual(t, moon, func(t *testing.T, c *client.Client, p *peer) {
 		// Once so that the next call may read for itself.
 		done := background(func() error { return c.SendReceipt(ctx, client.Message{Destination: "d"}) })
 		p.answer(frame.SEND)
@@ -133,7 +133,7 @@ func TestReceiptsTimeOut(t *testing.T) {
 
 func TestPendingTimesOutAndIsStillAnswered(t *testing.T) {
 	// STOMP-WAIT-013
-	virtual(t, client.Config{}, func(t *testing.T, c *client.Client, p *peer) {
+	virtual(t, moon, func(t *testing.T, c *client.Client, p *peer) {
 		start := time.Now()
 		r, err := c.SendAsync(ctx, client.Message{Destination: "d"})
 		if err != nil {
@@ -236,7 +236,7 @@ func TestRefusedMessagesLeaveTheClientAlone(t *testing.T) {
 		"destination":      {Destination: "d", Headers: []frame.Header{{Name: "destination", Value: "e"}}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			virtual(t, client.Config{}, func(t *testing.T, c *client.Client, p *peer) {
+			virtual(t, moon, func(t *testing.T, c *client.Client, p *peer) {
 				synctest.Wait()
 				before := p.received()
 				_, asynchronous := c.SendAsync(ctx, m)

@@ -71,9 +71,8 @@ func reserved(op string, headers []frame.Header, names ...string) error {
 	return nil
 }
 
-// SendFrame sends one frame. It never waits: success means that the bytes are in the write buffer (STOMP-CLIENT-004). A
-// frame that the session rejects closes the client, and so does a full write buffer (STOMP-WAIT-016, STOMP-WAIT-005).
-// DISCONNECT without a receipt closes the client too, once the buffer is flushed.
+// SendFrame sends one frame: success means that the bytes are in the write buffer (STOMP-CLIENT-004). It waits only
+// while that has no room. DISCONNECT without a receipt closes the client, once the buffer is flushed.
 func (c *Client) SendFrame(f *frame.Frame) error {
 	const op = "send"
 	if f == nil {
@@ -81,6 +80,9 @@ func (c *Client) SendFrame(f *frame.Frame) error {
 	}
 	c.mu.Lock()
 	defer c.unlock()
+	if err := c.admitFrame(context.Background(), op, f, 0); err != nil {
+		return err
+	}
 	if err := c.transmit(op, f, true); err != nil {
 		return err
 	}
@@ -126,6 +128,14 @@ func (c *Client) one(ctx context.Context, op string, f *frame.Frame) error {
 // crowded is how many octets may wait to be written before those that can wait do.
 const crowded = 256 << 10
 
+// admitFrame is admit for the frame-level API, which under MoonSTOMP never waits and may fill the whole buffer.
+func (c *Client) admitFrame(ctx context.Context, op string, f *frame.Frame, receipt time.Duration) error {
+	if c.rules == MoonSTOMP || receipt == 0 && c.unsent()+bound(f) <= c.limits.WriteBuffer {
+		return nil
+	}
+	return c.admit(ctx, op, bound(f), receipt)
+}
+
 // admit waits until there is room for a frame of at most n octets; with a time given also for its receipt, for at most
 // that time. The caller holds the lock, which is released meanwhile.
 func (c *Client) admit(ctx context.Context, op string, n int, receipt time.Duration) error {
@@ -149,6 +159,7 @@ func (c *Client) admit(ctx context.Context, op string, n int, receipt time.Durat
 		room := c.room
 		// What is to be written makes no room before it is.
 		c.push(false)
+		c.backlog.senders++
 		c.unlock()
 		if receipt > 0 && expired == nil {
 			timer := time.NewTimer(receipt)
@@ -156,14 +167,19 @@ func (c *Client) admit(ctx context.Context, op string, n int, receipt time.Durat
 			expired = timer.C
 		}
 		var err error
+		late := false
 		select {
 		case <-room:
 		case <-expired:
-			err = &TimeoutError{Op: op, After: receipt}
+			late = true
 		case <-ctx.Done():
 			err = interrupted(op, context.Cause(ctx))
 		}
 		c.mu.Lock()
+		c.backlog.senders--
+		if late {
+			err = &TimeoutError{Op: op, After: receipt, Cause: c.obstacle()}
+		}
 		if err != nil {
 			return err
 		}

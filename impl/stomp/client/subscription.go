@@ -2,8 +2,10 @@ package client
 
 import (
 	"context"
+	"errors"
 	"io"
 	"iter"
+	"slices"
 	"sync"
 
 	"github.com/assay/assay/impl/stomp/frame"
@@ -13,7 +15,8 @@ import (
 type AckMode uint8
 
 const (
-	// AckAuto treats a message as acknowledged once the server has sent it.
+	// AckAuto treats a message as acknowledged once the server has sent it. The server does not send it again, whether
+	// or not it was consumed.
 	AckAuto AckMode = iota
 	// AckClient makes acknowledgements cumulative: one covers all earlier messages of the subscription.
 	AckClient
@@ -46,7 +49,7 @@ type SubscribeOptions struct {
 }
 
 // Subscription receives the messages of one destination. Unconsumed messages count as events of the client, against its
-// limits. It is safe for concurrent use; each message goes to one caller.
+// limits, until the subscription ends. It is safe for concurrent use; each message goes to one caller.
 type Subscription struct {
 	client      *Client
 	id          string
@@ -56,15 +59,16 @@ type Subscription struct {
 	// Guarded by client.mu.
 	first, last *node // messages that nobody took
 	waiting     list
-	over        bool  // no more messages will come
-	err         error // why
+	over        bool           // no more messages will come
+	err         error          // why
+	left        []*frame.Frame // messages that nobody had taken when it ended
 
 	pump  sync.Once
 	taken chan *Delivery
 }
 
-// Subscribe subscribes to a destination. If the wait for o.Confirm times out, the subscription may exist anyway, with
-// its messages queued for [Client.Wait]; it is best to close the client then.
+// Subscribe subscribes to a destination. If the wait for o.Confirm fails, Subscribe unsubscribes again; messages of
+// [AckAuto] that the server has sent by then are queued for [Client.Wait].
 func (c *Client) Subscribe(ctx context.Context, destination string, o SubscribeOptions) (*Subscription, error) {
 	const op = "subscribe"
 	if err := reserved(op, o.Headers, "id", "destination", "ack", "receipt"); err != nil {
@@ -108,9 +112,32 @@ func (c *Client) Subscribe(ctx context.Context, destination string, o SubscribeO
 	err := p.Wait(ctx)
 	c.mu.Lock()
 	if err != nil {
+		c.withdraw(s)
 		return nil, err
 	}
 	return s, nil
+}
+
+// withdraw ends a subscription that nobody will read, without waiting. The caller holds the lock.
+func (c *Client) withdraw(s *Subscription) {
+	if c.rules == MoonSTOMP {
+		return
+	}
+	if s.ack == AckAuto {
+		// Its messages stay in the queue, since the server does not deliver them again.
+		delete(c.subs, s.id)
+	}
+	id := c.name("assay-r")
+	if c.compose("unsubscribe", id, s.leave) == nil {
+		c.waiters.receipts[id] = new(waiter)
+		c.push(false)
+	}
+}
+
+// leave makes d the UNSUBSCRIBE of s.
+func (s *Subscription) leave(d *draft) {
+	d.frame.Command = frame.UNSUBSCRIBE
+	d.add("id", s.id)
 }
 
 // ID returns the id of the subscription.
@@ -121,7 +148,8 @@ func (s *Subscription) Destination() string { return s.destination }
 
 // Next returns the next message. It blocks until one arrives or ctx is done, which does not end the subscription. The
 // error is [io.EOF] once the subscription has ended and all messages are consumed. Any other error is the reason why
-// the client closed, or reports that too many calls are waiting.
+// the client closed, matches [ErrBacklog], or reports that too many calls are waiting. Messages of [AckAuto] that had
+// arrived when the connection ended come before that error.
 func (s *Subscription) Next(ctx context.Context) (*Delivery, error) {
 	const op = "next"
 	w := &waiter{ready: make(chan struct{}, 1)}
@@ -144,8 +172,13 @@ func (s *Subscription) takeOrWait(op string, w *waiter) (*Delivery, error) {
 		c.queue.remove(n)
 		return &Delivery{subscription: s, frame: n.event.Frame}, nil
 	}
-	if s.over {
+	if s.drained() {
 		return nil, s.err
+	}
+	if len(s.left) > 0 {
+		d := &Delivery{subscription: s, frame: s.left[0]}
+		s.left[0], s.left = nil, s.left[1:]
+		return d, nil
 	}
 	if err := c.mayWait(op); err != nil {
 		return nil, err
@@ -172,16 +205,16 @@ func (s *Subscription) Messages(ctx context.Context) iter.Seq2[*Delivery, error]
 	}
 }
 
-// C returns a channel of the messages. It is closed when the subscription has ended and all messages are consumed, or
-// when the client is closed; [Subscription.Err] tells which. The first call starts a goroutine that reads one message
-// ahead.
+// C returns a channel of the messages. It is closed when the subscription or the connection has ended and all messages
+// are consumed, or by [Client.Close] or [Client.Disconnect]; [Subscription.Err] tells why. The first call starts a
+// goroutine that reads one message ahead, and ends with the channel.
 func (s *Subscription) C() <-chan *Delivery {
 	s.pump.Do(func() {
 		s.taken = make(chan *Delivery)
 		c := s.client
 		c.mu.Lock()
 		defer c.unlock()
-		if s.over && s.first == nil {
+		if s.drained() || c.quitted() {
 			close(s.taken)
 			return
 		}
@@ -195,6 +228,10 @@ func (s *Subscription) pumping() {
 	c := s.client
 	defer c.all.Done()
 	defer close(s.taken)
+	end := c.done
+	if s.ack == AckAuto {
+		end = c.quit
+	}
 	for {
 		d, err := s.Next(context.Background())
 		if e, ok := err.(*Error); ok && e.Reason == "waiters" {
@@ -203,14 +240,28 @@ func (s *Subscription) pumping() {
 			}
 			continue
 		}
+		if errors.Is(err, ErrBacklog) {
+			continue
+		}
 		if err != nil {
 			return
 		}
 		select {
 		case s.taken <- d:
-		case <-c.done:
+		case <-end:
+			s.putBack(d)
 			return
 		}
+	}
+}
+
+// putBack keeps the message that was read ahead for Next, if the server will not deliver it again.
+func (s *Subscription) putBack(d *Delivery) {
+	c := s.client
+	c.mu.Lock()
+	defer c.unlock()
+	if c.rules == Standard && s.ack == AckAuto {
+		s.left = slices.Insert(s.left, 0, d.frame)
 	}
 }
 
@@ -244,8 +295,8 @@ func (s *Subscription) Err() error {
 
 // Unsubscribe ends the subscription and waits up to Timing.Receipt for the receipt. Messages that arrive before the
 // receipt are delivered, and unconsumed ones can still be read with [Subscription.Next] and the like until it reports
-// the end (STOMP-UNSUBSCRIBE-004). The client allows acknowledging them (STOMP-UNSUBSCRIBE-008), but many servers
-// requeue unacknowledged messages on UNSUBSCRIBE and answer a later ACK with ERROR.
+// the end (STOMP-UNSUBSCRIBE-004). Unacknowledged messages go back to the server and can be acknowledged no more, so
+// acknowledge first what has been processed.
 func (s *Subscription) Unsubscribe(ctx context.Context) error {
 	const op = "unsubscribe"
 	c := s.client
@@ -255,10 +306,7 @@ func (s *Subscription) Unsubscribe(ctx context.Context) error {
 	if over {
 		return &Error{Op: op, Code: Handle, Reason: "unsubscribed", Cause: s.Err()}
 	}
-	return c.confirm(ctx, op, overhead+2*len(s.id), func(d *draft) {
-		d.frame.Command = frame.UNSUBSCRIBE
-		d.add("id", s.id)
-	})
+	return c.confirm(ctx, op, overhead+2*len(s.id), s.leave)
 }
 
 // Discard drops the unconsumed messages without acknowledging them, and returns their number.
@@ -266,17 +314,40 @@ func (s *Subscription) Discard() int {
 	c := s.client
 	c.mu.Lock()
 	defer c.unlock()
-	n := 0
+	return s.discard()
+}
+
+func (s *Subscription) discard() int {
+	n := len(s.left)
+	s.left = nil
 	for ; s.first != nil; n++ {
-		c.queue.remove(s.first)
+		s.client.queue.remove(s.first)
 	}
 	return n
+}
+
+// handOver moves the unconsumed messages of s, which has ended, out of the client's queue. There they would hold up the
+// other subscriptions for good; this way they are freed with s. The caller holds the lock.
+func (s *Subscription) handOver() {
+	for s.first != nil && s.client.rules == Standard {
+		s.left = append(s.left, s.first.event.Frame)
+		s.client.queue.remove(s.first)
+	}
+}
+
+// drained reports whether s has ended and has no message left. The caller holds the lock.
+func (s *Subscription) drained() bool {
+	if s.client.dropped && len(s.left) > 0 {
+		s.left, s.err = nil, s.client.err
+	}
+	return s.over && s.first == nil && len(s.left) == 0
 }
 
 // unsubscribed ends the subscription id in good order. The caller holds the lock.
 func (c *Client) unsubscribed(id string) {
 	if s := c.subs[id]; s != nil {
 		delete(c.subs, id)
+		s.handOver()
 		s.finish(io.EOF)
 	}
 }
@@ -287,6 +358,11 @@ func (s *Subscription) finish(err error) {
 		return
 	}
 	s.over, s.err = true, err
+	s.reject(err)
+}
+
+// reject fails the calls that wait for a message. The caller holds the lock.
+func (s *Subscription) reject(err error) {
 	for w := s.waiting.first; w != nil; w = s.waiting.first {
 		s.waiting.remove(w)
 		s.client.waiters.finish(w, Event{}, err)

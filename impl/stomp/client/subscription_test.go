@@ -25,7 +25,7 @@ func open(t *testing.T, c *client.Client, p *peer, id string, ack client.AckMode
 
 func TestUnsubscribeDrains(t *testing.T) {
 	// STOMP-UNSUBSCRIBE-004, STOMP-UNSUBSCRIBE-005, STOMP-UNSUBSCRIBE-008
-	virtual(t, client.Config{}, func(t *testing.T, c *client.Client, p *peer) {
+	virtual(t, moon, func(t *testing.T, c *client.Client, p *peer) {
 		s := open(t, c, p, "s", client.AckIndividual)
 		p.say(message("s", "1", "before"))
 		synctest.Wait()
@@ -93,7 +93,7 @@ func TestUnsubscribeEndsThoseThatWait(t *testing.T) {
 
 func TestLateReceiptEndsASubscription(t *testing.T) {
 	// STOMP-UNSUBSCRIBE-006, STOMP-WAIT-013
-	virtual(t, client.Config{}, func(t *testing.T, c *client.Client, p *peer) {
+	virtual(t, moon, func(t *testing.T, c *client.Client, p *peer) {
 		s := open(t, c, p, "s", client.AckAuto)
 		if err := s.Unsubscribe(ctx); !errors.Is(err, client.ErrTimeout) {
 			t.Fatal(err)
@@ -115,7 +115,7 @@ func TestLateReceiptEndsASubscription(t *testing.T) {
 
 func TestUnsubscribeFrameEndsAHandle(t *testing.T) {
 	// STOMP-UNSUBSCRIBE-007
-	virtual(t, client.Config{}, func(t *testing.T, c *client.Client, p *peer) {
+	virtual(t, moon, func(t *testing.T, c *client.Client, p *peer) {
 		s := open(t, c, p, "s", client.AckAuto)
 		if err := c.SendFrame(frame.New(frame.UNSUBSCRIBE, "id", "s")); err != nil {
 			t.Fatal(err)

@@ -17,26 +17,29 @@ const (
 	readers turn = iota
 	nobodys
 	callers
+	paused // nobody's, because the queue is full
 )
 
 // absence is how long nobody reads at most.
 const absence = 5 * time.Millisecond
 
-// vacated makes it nobody's turn if that is to be, and reports whether it is not the reader's any more. The reader
-// calls it.
+// vacated pauses or makes it nobody's turn if that is to be, and reports whether it is not the reader's any more. The
+// reader calls it.
 func (c *Client) vacated() bool {
 	c.mu.Lock()
 	defer c.unlock()
-	if !c.answered {
-		return false
-	}
+	answered := c.answered
 	c.answered = false
-	return c.vacate()
+	if c.full() {
+		c.pause()
+		return true
+	}
+	return answered && c.vacate()
 }
 
 // vacate makes it nobody's turn unless somebody waits. The caller has the turn, and holds the lock.
 func (c *Client) vacate() bool {
-	if c.err != nil || c.waiters.n > 0 || !c.transport.quick() {
+	if c.err != nil || c.waiters.n > 0 || !c.transport.quick() || c.full() {
 		return false
 	}
 	c.turns = nobodys
@@ -55,8 +58,8 @@ func (c *Client) recall() {
 	}
 }
 
-// readFor reads until w is finished or gives up, the client is closed, or ctx is done. The caller has the turn: it was
-// nobody's. W must not be told by its channel.
+// readFor reads until w is finished or gives up, the client is closed, the backlog is full, or ctx is done. The caller
+// has the turn: it was nobody's. W must not be told by its channel.
 func (c *Client) readFor(ctx context.Context, w *waiter) {
 	stop := func() bool { return true }
 	left := make(chan struct{})
@@ -84,7 +87,7 @@ func (c *Client) readFor(ctx context.Context, w *waiter) {
 	for {
 		open := c.readOnce()
 		c.mu.Lock()
-		over = !open || w.finished || w.expired || ctx.Err() != nil
+		over = !open || w.finished || w.expired || ctx.Err() != nil || c.full()
 		c.unlock()
 		if over {
 			return

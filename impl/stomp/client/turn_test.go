@@ -17,7 +17,7 @@ import (
 func eagerly(t *testing.T, f func(t *testing.T, c *client.Client, p *peer)) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
-		c, p, err := meet(t, client.NewEager, client.Config{}, connected)
+		c, p, err := meet(t, client.NewEager, moon, connected)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -172,7 +172,7 @@ func TestTheCallThatReadsDoesNotLinger(t *testing.T) {
 		ours, theirs := pair(t)
 		p := newPeer(t, theirs)
 		go func() { <-p.frames; p.say(connected) }()
-		c, err := client.NewEager(ctx, halfPipe{ours}, client.Config{Host: "h"})
+		c, err := client.NewEager(ctx, halfPipe{ours}, client.Config{Rules: client.MoonSTOMP, Host: "h"})
 		if err != nil {
 			t.Fatal(err)
 		}

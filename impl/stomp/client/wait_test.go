@@ -17,14 +17,14 @@ import (
 )
 
 func limits(change func(*client.Limits)) client.Config {
-	l := client.DefaultLimits()
+	l := client.MoonSTOMP.Limits()
 	change(&l)
-	return client.Config{Limits: l}
+	return client.Config{Rules: client.MoonSTOMP, Limits: l}
 }
 
 func TestQueueOfEventsIsLimited(t *testing.T) {
 	// STOMP-WAIT-001, STOMP-WAIT-008, STOMP-WAIT-016
-	virtual(t, client.Config{}, func(t *testing.T, c *client.Client, p *peer) {
+	virtual(t, moon, func(t *testing.T, c *client.Client, p *peer) {
 		subscribe(t, c, p, "s", "auto")
 		for i := range 1024 {
 			p.say(message("s", fmt.Sprint(i), ""))
@@ -87,7 +87,7 @@ func TestBudgetIsMet(t *testing.T) {
 	// STOMP-WAIT-002: 4194304 octets are allowed, one more is not.
 	const small = 4194304 - 4001000
 	for _, n := range []int{4194304, 4194305} {
-		virtual(t, client.Config{}, func(t *testing.T, c *client.Client, p *peer) {
+		virtual(t, moon, func(t *testing.T, c *client.Client, p *peer) {
 			subscribe(t, c, p, "s", "auto")
 			p.say(sized(4001000))
 			synctest.Wait()
@@ -118,7 +118,7 @@ func TestBudgetIsNoBodyLimit(t *testing.T) {
 	// STOMP-WAIT-003, STOMP-WAIT-006, STOMP-LIMIT-008
 	const mebi = 1 << 20
 	high := "MESSAGE\ndestination:/queue/a\nmessage-id:1\nsubscription:s\ncontent-length:1048576\n\n" + strings.Repeat("\xff", mebi) + "\x00"
-	virtual(t, client.Config{}, func(t *testing.T, c *client.Client, p *peer) {
+	virtual(t, moon, func(t *testing.T, c *client.Client, p *peer) {
 		subscribe(t, c, p, "s", "auto")
 		got := waiting(c, time.Minute, anything)
 		p.say(high)
@@ -132,7 +132,7 @@ func TestBudgetIsNoBodyLimit(t *testing.T) {
 			t.Errorf("octets of 65: %+v", s)
 		}
 	})
-	virtual(t, client.Config{}, func(t *testing.T, c *client.Client, p *peer) {
+	virtual(t, moon, func(t *testing.T, c *client.Client, p *peer) {
 		subscribe(t, c, p, "s", "auto")
 		p.say(high)
 		gone(t, c, p)
@@ -141,7 +141,7 @@ func TestBudgetIsNoBodyLimit(t *testing.T) {
 
 func TestWaitersAreLimited(t *testing.T) {
 	// STOMP-WAIT-004
-	virtual(t, client.Config{}, func(t *testing.T, c *client.Client, p *peer) {
+	virtual(t, moon, func(t *testing.T, c *client.Client, p *peer) {
 		subscribe(t, c, p, "s", "auto")
 		outcomes := make(chan error, 256)
 		for range 256 {
@@ -362,7 +362,7 @@ func TestPredicates(t *testing.T) {
 
 func TestWaitTimesOut(t *testing.T) {
 	// STOMP-WAIT-013
-	virtual(t, client.Config{}, func(t *testing.T, c *client.Client, p *peer) {
+	virtual(t, moon, func(t *testing.T, c *client.Client, p *peer) {
 		start := time.Now()
 		_, err := c.Receipt(t.Context(), 3*time.Second, "r", frame.New(frame.SEND, "destination", "d"))
 		if e := (*client.TimeoutError)(nil); !errors.As(err, &e) || !errors.Is(err, client.ErrTimeout) || code(err) != "" || time.Since(start) != 3*time.Second {
@@ -386,7 +386,7 @@ func TestWaitTimesOut(t *testing.T) {
 		quiet(t, c)
 	})
 	// Reusing an id that is pending is a refusal of the session, which closes.
-	virtual(t, client.Config{}, func(t *testing.T, c *client.Client, p *peer) {
+	virtual(t, moon, func(t *testing.T, c *client.Client, p *peer) {
 		if _, err := c.Receipt(t.Context(), time.Second, "r", frame.New(frame.SEND, "destination", "d")); !errors.Is(err, client.ErrTimeout) {
 			t.Fatal(err)
 		}
@@ -484,7 +484,7 @@ func TestTransportFailuresClose(t *testing.T) {
 		"message and beyond": func(c *client.Client, p *peer) { p.say(message("s", "1", ""), "BOGUS\n") },
 	} {
 		t.Run(name, func(t *testing.T) {
-			answering(t, client.Config{HeartBeat: beats(10000)}, beating(10000), func(t *testing.T, c *client.Client, p *peer) {
+			answering(t, client.Config{Rules: client.MoonSTOMP, HeartBeat: beats(10000)}, beating(10000), func(t *testing.T, c *client.Client, p *peer) {
 				subscribe(t, c, p, "s", "auto")
 				p.say(message("s", "0", ""))
 				got := waiting(c, time.Minute, func(client.Event) bool { return false })

@@ -15,10 +15,11 @@ type waiter struct {
 	until  time.Time // when it gives up; zero if never
 	kept   bool      // an answer that comes after that is still for it
 
-	registered bool // it counts against the limit
-	expired    bool // it gave up before it was finished
-	finished   bool // event or err is set, for good
-	direct     bool // the call waits for nothing else, and may read
+	registered bool  // it counts against the limit
+	expired    bool  // it gave up before it was finished
+	finished   bool  // event or err is set, for good
+	direct     bool  // the call waits for nothing else, and may read
+	obstacle   error // what kept the answer away, if it expired and that is known
 	event      Event
 	err        error
 	ready      chan struct{} // one slot, filled when finished or expired; nil if nobody waits yet
@@ -111,7 +112,7 @@ func (ws *waiters) reject(err error) {
 }
 
 // expire ends those that give up by now, and returns when the next one does, or zero.
-func (ws *waiters) expire(now time.Time) (next time.Time) {
+func (ws *waiters) expire(now time.Time, obstacle func() error) (next time.Time) {
 	due := func(w *waiter) bool {
 		if w.until.IsZero() || w.expired {
 			return false
@@ -125,6 +126,7 @@ func (ws *waiters) expire(now time.Time) (next time.Time) {
 		// STOMP-WAIT-013
 		ws.leave(w)
 		w.expired = true
+		w.obstacle = obstacle()
 		w.notify()
 		return true
 	}
@@ -169,7 +171,7 @@ func (c *Client) await(ctx context.Context, op string, w *waiter, within time.Du
 // result is what w was told first. It needs no lock: a waiter that did not expire changes no more.
 func (w *waiter) result(op string, within time.Duration) (Event, error) {
 	if w.expired {
-		return Event{}, &TimeoutError{Op: op, After: within}
+		return Event{}, &TimeoutError{Op: op, After: within, Cause: w.obstacle}
 	}
 	return w.event, w.err
 }

@@ -18,7 +18,8 @@ func (c *Client) signal() {
 // unsent returns how many octets wait to be written. The caller holds the lock.
 func (c *Client) unsent() int { return len(c.out) + c.inflight }
 
-// transmit sends f. What the session refuses closes the client if harsh. The caller holds the lock, and calls push.
+// transmit sends f. What the session refuses closes the client if harsh, under MoonSTOMP. The caller holds the lock, and
+// calls push.
 func (c *Client) transmit(op string, f *frame.Frame, harsh bool) error {
 	if c.over() {
 		return c.closed(op)
@@ -26,7 +27,7 @@ func (c *Client) transmit(op string, f *frame.Frame, harsh bool) error {
 	before := len(c.out)
 	out, err := c.session.Send(c.out, c.now(), f)
 	if err != nil {
-		if !harsh {
+		if !harsh || c.rules == Standard {
 			return declined(op, err)
 		}
 		// STOMP-WAIT-016
@@ -38,6 +39,8 @@ func (c *Client) transmit(op string, f *frame.Frame, harsh bool) error {
 		return err
 	}
 	switch f.Command {
+	case frame.SEND, frame.ACK, frame.NACK, frame.COMMIT:
+		c.unconfirmed = c.unconfirmed || c.value(f, "receipt") == ""
 	case frame.UNSUBSCRIBE:
 		id := c.value(f, "id")
 		if receipt := c.value(f, "receipt"); receipt != "" {
@@ -58,10 +61,11 @@ func (c *Client) transmit(op string, f *frame.Frame, harsh bool) error {
 	return nil
 }
 
-// put makes out, which is c.out and more, what is to be written, if there is room. The caller holds the lock.
+// put makes out, which is c.out and more, what is to be written. Under the standard rules senders wait for room
+// beforehand, and a heart-beat needs none. The caller holds the lock.
 func (c *Client) put(op string, out []byte, before int) error {
 	// STOMP-WAIT-005
-	if n := len(out) + c.inflight; n > c.limits.WriteBuffer {
+	if n := len(out) + c.inflight; c.rules == MoonSTOMP && n > c.limits.WriteBuffer {
 		err := exceeded(op, "write-buffer", c.limits.WriteBuffer, n)
 		c.stop(err, severed)
 		return err
@@ -165,6 +169,8 @@ func (c *Client) write() {
 // its way: the reader is given a moment for it. The caller holds the lock.
 func (c *Client) jam(err error) {
 	if c.ending != open {
+		c.unwritten = c.unsent()
+		c.out, c.ends, c.rest, c.inflight = nil, nil, nil, 0
 		c.ending, c.sever = severed, true
 		return
 	}

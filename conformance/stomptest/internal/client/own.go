@@ -65,8 +65,9 @@ type dialing struct {
 	done   chan struct{}
 }
 
-// dial begins to connect a client to address, for at most the reply deadline.
+// dial begins to connect a client to address, for at most the reply deadline, under the rules that the laws state.
 func (o *own) dial(address string, cfg client.Config) *dialing {
+	cfg.Rules = client.MoonSTOMP
 	d := &dialing{done: make(chan struct{})}
 	o.running.Go(func() {
 		defer close(d.done)
@@ -245,14 +246,14 @@ func anyEvent(client.Event) bool    { return true }
 
 // changedLimits are the default ones, changed.
 func changedLimits(change func(*client.Limits)) client.Limits {
-	l := client.DefaultLimits()
+	l := client.MoonSTOMP.Limits()
 	change(&l)
 	return l
 }
 
 // timing is the default one, changed.
 func timing(change func(*client.Timing)) client.Timing {
-	t := client.DefaultTiming()
+	t := client.MoonSTOMP.Timing()
 	change(&t)
 	return t
 }

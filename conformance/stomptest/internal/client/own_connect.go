@@ -74,7 +74,7 @@ func ownConnectCases() []conformance.Case {
 			o.Check(err != nil, "STOMP-CONNECT-018", "without CONNECTED there is no session", "an error", "none")
 		}, "STOMP-CONNECT-018"),
 		ownCase("connect/times", "connecting and receipts take 5 s by default, a look at the clock 25 ms", func(o *own) {
-			t := client.DefaultTiming()
+			t := client.MoonSTOMP.Timing()
 			o.CheckEqual("STOMP-CLOCK-007", "the defaults are 5 s, 5 s and 25 ms", "5s 5s 25ms", fmt.Sprint(t.Connect, t.Receipt, t.Tick))
 			for _, tick := range []time.Duration{time.Millisecond, longest} {
 				cl, _ := o.session(client.Config{Timing: timing(func(t *client.Timing) { t.Tick = tick })})

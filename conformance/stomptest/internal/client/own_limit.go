@@ -107,7 +107,7 @@ func (o *own) piped() (*client.Client, net.Conn) {
 		}
 		done <- err
 	})
-	cl, err := client.New(context.WithoutCancel(o.Context()), near, client.Config{Host: "assay", Timing: timing(func(t *client.Timing) {
+	cl, err := client.New(context.WithoutCancel(o.Context()), near, client.Config{Rules: client.MoonSTOMP, Host: "assay", Timing: timing(func(t *client.Timing) {
 		t.Connect, t.Write = o.Timing().Reply, time.Minute
 	})})
 	if err == nil {

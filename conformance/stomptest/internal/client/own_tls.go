@@ -30,7 +30,7 @@ func ownTLSCases() []conformance.Case {
 			s := o.secured(issuing().issue("127.0.0.1"))
 			c, err := tls.Dial("tcp", s.address, &tls.Config{InsecureSkipVerify: true})
 			o.must(err)
-			cl, err := client.New(o.Context(), c, client.Config{Host: "assay"})
+			cl, err := client.New(o.Context(), c, client.Config{Rules: client.MoonSTOMP, Host: "assay"})
 			if cl != nil {
 				o.clients = append(o.clients, cl)
 			}

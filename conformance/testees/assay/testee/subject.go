@@ -15,7 +15,7 @@ import (
 
 // Connect follows the connection to its end, after which it tells why that was.
 func (s *subject) Connect(ctx context.Context, o gotestee.Order) (string, error) {
-	cfg := client.Config{Host: "assay", Login: o.Login, Passcode: o.Passcode, Versions: every}
+	cfg := client.Config{Rules: client.MoonSTOMP, Host: "assay", Login: o.Login, Passcode: o.Passcode, Versions: every}
 	if v, ok := frame.ParseVersion(o.Version); ok {
 		cfg.Versions = []frame.Version{v}
 	}

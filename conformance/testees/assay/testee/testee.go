@@ -30,7 +30,9 @@ func Run(ctx context.Context, address string) error {
 	if !strings.HasPrefix(address, "ws://") {
 		address = "tcp://" + address
 	}
-	control, err := client.Dial(ctx, address, client.Config{Host: "assay", Login: "assay", Passcode: "assay", Versions: every, Dialer: network.DialContext})
+	control, err := client.Dial(ctx, address, client.Config{
+		Rules: client.MoonSTOMP, Host: "assay", Login: "assay", Passcode: "assay", Versions: every, Dialer: network.DialContext,
+	})
 	if err != nil {
 		return fmt.Errorf("control connection: %w", err)
 	}
