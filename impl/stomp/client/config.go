@@ -82,9 +82,6 @@ type Timing struct {
 	Tick time.Duration
 	// Write bounds how long a write of at most 64 KiB may block. Default 60 s.
 	Write time.Duration
-	// KeepAlive is after how long without sending the client sends an EOL, if it owes the server no heart-beats. Artemis
-	// closes a connection that is silent for a minute. Default 20 s.
-	KeepAlive time.Duration
 }
 
 // DefaultTiming returns the intervals of the zero Config.
@@ -115,7 +112,7 @@ func (l *Limits) fields() []field[int] {
 
 func (t *Timing) fields() []field[time.Duration] {
 	return []field[time.Duration]{
-		{"Connect", &t.Connect}, {"Receipt", &t.Receipt}, {"Tick", &t.Tick}, {"Write", &t.Write}, {"KeepAlive", &t.KeepAlive},
+		{"Connect", &t.Connect}, {"Receipt", &t.Receipt}, {"Tick", &t.Tick}, {"Write", &t.Write},
 	}
 }
 

@@ -101,7 +101,7 @@ func TestConfigIsCheckedBeforeAnyIO(t *testing.T) {
 		"only one limit":       {Rules: client.MoonSTOMP, Limits: client.Limits{Events: 5}},
 		"unknown rules":        {Rules: 7},
 		"negative backlog":     {Limits: client.Limits{Backlog: -1}},
-		"negative keep-alive":  {Timing: client.Timing{KeepAlive: -1}},
+		"negative tick":        {Timing: client.Timing{Tick: -1}},
 	}
 	for name, change := range map[string]func(*client.Timing, time.Duration){
 		"connect": func(v *client.Timing, d time.Duration) { v.Connect = d },

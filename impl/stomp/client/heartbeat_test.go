@@ -81,7 +81,7 @@ func TestSilentServerIsLeft(t *testing.T) {
 func TestNoHeartBeatsUnlessAgreed(t *testing.T) {
 	// STOMP-HEARTBEAT-016
 	for _, answer := range []string{connected, "CONNECTED\nversion:1.2\nheart-beat:0,0\n\n\x00"} {
-		answering(t, client.Config{Rules: client.MoonSTOMP, HeartBeat: beats(10)}, answer, func(t *testing.T, c *client.Client, p *peer) {
+		answering(t, client.Config{HeartBeat: beats(10)}, answer, func(t *testing.T, c *client.Client, p *peer) {
 			time.Sleep(time.Hour)
 			if c.Stats().Ticking || c.State() != client.Active || len(p.beats) > 0 {
 				t.Errorf("%+v, %d beats", c.Stats(), len(p.beats))

@@ -25,7 +25,7 @@ const (
 	//   - Whatever closes it drops all unconsumed events, and [Client.Close] drops unwritten data.
 	//   - The session is not lenient (see [session.Config]), so the default Tolerance is 100 ms.
 	//   - Limits and Timing that are not zero as a whole are used as given, and a zero field is refused
-	//     (STOMP-WAIT-017). Backlog, Body, Headers, Line and KeepAlive have no effect (STOMP-LIMIT-008).
+	//     (STOMP-WAIT-017). Backlog, Body, Headers and Line have no effect (STOMP-LIMIT-008).
 	//   - [Dial] connects once (STOMP-WAIT-018).
 	MoonSTOMP
 )
@@ -50,7 +50,7 @@ func (r Rules) Timing() Timing {
 	if r == MoonSTOMP {
 		return Timing{Connect: 5 * time.Second, Receipt: 5 * time.Second, Tick: 25 * time.Millisecond, Write: time.Minute}
 	}
-	return Timing{Connect: 5 * time.Second, Receipt: 30 * time.Second, Tick: time.Second, Write: time.Minute, KeepAlive: 20 * time.Second}
+	return Timing{Connect: 5 * time.Second, Receipt: 30 * time.Second, Tick: time.Second, Write: time.Minute}
 }
 
 // limits returns c.Limits with the defaults filled in.
@@ -68,10 +68,10 @@ func (c Config) limits() Limits {
 
 // timing returns c.Timing with the defaults filled in.
 func (c Config) timing() Timing {
-	t, d := c.Timing, Standard.Timing()
 	if c.Rules == MoonSTOMP {
-		t, d = cmp.Or(t, MoonSTOMP.Timing()), Timing{KeepAlive: d.KeepAlive}
+		return cmp.Or(c.Timing, MoonSTOMP.Timing())
 	}
+	t, d := c.Timing, Standard.Timing()
 	defaults := d.fields()
 	for i, f := range t.fields() {
 		*f.value = cmp.Or(*f.value, *defaults[i].value)
@@ -89,7 +89,7 @@ func (c Config) session() session.Config {
 		Tolerance: c.Tolerance.Milliseconds(),
 	}
 	if c.Rules == Standard {
-		cfg.Lenient, cfg.KeepAlive = true, c.timing().KeepAlive.Milliseconds()
+		cfg.Lenient = true
 		cfg.Frames = frame.Limits{Line: l.Line, Headers: l.Headers, Body: l.Body, Events: mostEvents}
 	}
 	return cfg

@@ -57,8 +57,8 @@ func TestManyAndLongHeaders(t *testing.T) {
 	})
 }
 
-func TestIdleClientKeepsItsConnectionAlive(t *testing.T) {
-	virtual(t, client.Config{}, func(t *testing.T, c *client.Client, p *peer) {
+func TestIdleClientKeepsArtemisFromClosing(t *testing.T) {
+	answering(t, client.Config{}, "CONNECTED\nversion:1.2\nserver:ActiveMQ-Artemis/2.57.0\n\n\x00", func(t *testing.T, c *client.Client, p *peer) {
 		time.Sleep(time.Minute)
 		quiet(t, c)
 		p.mu.Lock()

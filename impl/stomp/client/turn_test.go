@@ -172,7 +172,7 @@ func TestTheCallThatReadsDoesNotLinger(t *testing.T) {
 		ours, theirs := pair(t)
 		p := newPeer(t, theirs)
 		go func() { <-p.frames; p.say(connected) }()
-		c, err := client.NewEager(ctx, halfPipe{ours}, client.Config{Rules: client.MoonSTOMP, Host: "h"})
+		c, err := client.NewEager(ctx, halfPipe{ours}, client.Config{Host: "h"})
 		if err != nil {
 			t.Fatal(err)
 		}

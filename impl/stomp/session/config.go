@@ -40,12 +40,10 @@ type Config struct {
 	// Frames bounds the frames of both directions. A header that is sent may take half of Line, since escapes can
 	// double it. The zero value means [frame.DefaultLimits] and [frame.ClientBounds] (STOMP-LIMIT-008).
 	Frames frame.Limits
-	// KeepAlive is after how many milliseconds without sending Tick gives an EOL although the server has asked for no
-	// heart-beats, at most [heartbeat.MaxInterval]. 0 means never.
-	KeepAlive int64
 	// Lenient departs from the laws of the reference client where they fail with common brokers:
 	//
 	//   - A heart-beat is due after half the interval, so that it arrives within it (STOMP-HEARTBEAT-010).
+	//   - Artemis gets an EOL after 20 s of silence even if no heart-beats were agreed on (STOMP-HEARTBEAT-016).
 	//   - With a Tolerance of 0, the peer may also miss two heart-beats (STOMP-HEARTBEAT-011).
 	//   - A MESSAGE with the name of an unsettled delivery is a redelivery, and takes its place (STOMP-ACK-010).
 	//   - A cumulative ACK or NACK may cover what its own transaction has staged (STOMP-ACK-009).
@@ -100,9 +98,6 @@ func (c Config) Validate() error {
 	// STOMP-HEARTBEAT-012
 	if c.Tolerance < 0 || c.Tolerance > heartbeat.MaxInterval {
 		return &ConfigError{Field: "Tolerance", Min: 0, Max: heartbeat.MaxInterval, Found: c.Tolerance}
-	}
-	if c.KeepAlive < 0 || c.KeepAlive > heartbeat.MaxInterval {
-		return &ConfigError{Field: "KeepAlive", Min: 0, Max: heartbeat.MaxInterval, Found: c.KeepAlive}
 	}
 	return frame.DecoderConfig{Limits: c.Frames}.Validate()
 }

@@ -98,7 +98,7 @@ func (s *Session) onConnected(f *frame.Frame) *Error {
 		must(err)
 	}
 	s.tolerance = min(s.tolerance+s.missed*receive, heartbeat.MaxInterval)
-	if pace := s.pace(send); pace > 0 || receive > 0 {
+	if pace := s.pace(send, f); pace > 0 || receive > 0 {
 		// STOMP-HEARTBEAT-010
 		clock, err := heartbeat.New(pace, receive, s.tolerance, s.now)
 		must(err)

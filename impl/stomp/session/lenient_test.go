@@ -35,15 +35,13 @@ func TestExcusedSilenceDoesNotCount(t *testing.T) {
 	p.closed()
 }
 
-func TestKeepAliveYieldsToHeartBeats(t *testing.T) {
-	cfg := session.Config{KeepAlive: 300}
-	p := beating(t, cfg, "0,0", "0,0")
-	p.tick(299, "")
-	p.tick(300, "\n")
-
-	p = beating(t, cfg, "1000,0", "0,1000")
-	p.tick(999, "")
-	p.tick(1000, "\n")
+func TestOnlyArtemisIsKeptAlive(t *testing.T) {
+	for server, want := range map[string]string{"ActiveMQ-Artemis/2.57.0": "\n", "coilmq/1.0": ""} {
+		p := dial(t, lenient, "1.2")
+		p.receive("CONNECTED\nversion:1.2\nserver:"+server+"\n\n\x00", session.Connected)
+		p.tick(19_999, "")
+		p.tick(20_000, want)
+	}
 }
 
 func TestRedeliveryTakesThePlaceOfTheUnsettledOne(t *testing.T) {
@@ -96,9 +94,7 @@ func TestFramesBoundBothDirections(t *testing.T) {
 	p.refuse(f, session.ReasonHeaderPair, "STOMP-LIMIT-009")
 	p.receive("MESSAGE\nsubscription:s\nmessage-id:1\ndestination:/q\n\n"+strings.Repeat("x", 2<<20)+"\x00", session.Message)
 
-	for _, cfg := range []session.Config{{Frames: frame.Limits{Body: 1}}, {KeepAlive: -1}} {
-		if cfg.Validate() == nil {
-			t.Errorf("%+v is accepted", cfg)
-		}
+	if (session.Config{Frames: frame.Limits{Body: 1}}).Validate() == nil {
+		t.Error("a line limit of 0 is accepted")
 	}
 }

@@ -14,7 +14,6 @@ type Session struct {
 	bounds    frame.Bounds
 	tolerance int64
 	missed    int64 // how many heart-beats the peer may miss; they count towards the tolerance once their interval is known
-	keepAlive int64
 	lenient   bool
 
 	state   State
@@ -58,7 +57,7 @@ func New(cfg Config) (*Session, error) {
 	}
 	s := &Session{
 		profile: cfg.Profile, limits: cfg.Limits, bounds: bounds,
-		tolerance: cfg.Tolerance, keepAlive: cfg.KeepAlive, lenient: cfg.Lenient,
+		tolerance: cfg.Tolerance, lenient: cfg.Lenient,
 		version: frame.V12, enc: frame.Encoder{Version: frame.V12}, dec: dec,
 		subs:         make(map[string]*subscription),
 		transactions: make(map[string]*transaction),

@@ -1,6 +1,11 @@
 package session
 
-import "github.com/assay/assay/impl/stomp/heartbeat"
+import (
+	"strings"
+
+	"github.com/assay/assay/impl/stomp/frame"
+	"github.com/assay/assay/impl/stomp/heartbeat"
+)
 
 // Tick appends the heart-beat that is due at now, one LF, or nothing, and returns dst. It counts as sent: if it cannot
 // be written, call [Session.Fail] (STOMP-HEARTBEAT-015). An error is a [*Error] and has closed the session: the time was
@@ -39,14 +44,16 @@ func (s *Session) Tick(dst []byte, now int64) ([]byte, error) {
 
 // pace returns after how many milliseconds without sending a heart-beat is due, given the negotiated interval. 0 means
 // never.
-func (s *Session) pace(interval int64) int64 {
-	switch {
-	case interval == 0:
-		return s.keepAlive
-	case s.lenient:
-		return (interval + 1) / 2
+func (s *Session) pace(interval int64, connected *frame.Frame) int64 {
+	if !s.lenient {
+		return interval
 	}
-	return interval
+	// Artemis closes a connection without heart-beats after a silent minute. Other servers get no EOL that they did not
+	// ask for, since CoilMQ reads no frame after one.
+	if server, _ := connected.Get("server"); interval == 0 && strings.Contains(server, "Artemis") {
+		return 20_000
+	}
+	return (interval + 1) / 2
 }
 
 // Excuse says that the caller has not been reading, so that the peer's silence up to now does not count against it.
