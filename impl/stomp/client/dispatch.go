@@ -25,6 +25,10 @@ func (c *Client) dispatch(e Event) {
 		}
 	case session.Message:
 		s := c.subscriptionOf(e.Frame)
+		if c.rules == Standard && s != nil && s.ack != AckAuto && c.session.State() != session.Active {
+			// It could not be acknowledged, and would keep the receipt of DISCONNECT from being read.
+			return
+		}
 		before := ^uint64(0)
 		if s != nil && s.waiting.first != nil {
 			before = s.waiting.first.number

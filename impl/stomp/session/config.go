@@ -49,7 +49,8 @@ type Config struct {
 	//   - A cumulative ACK or NACK may cover what its own transaction has staged (STOMP-ACK-009).
 	//   - UNSUBSCRIBE gives the unsettled deliveries back to the server, so they can be settled no more
 	//     (STOMP-UNSUBSCRIBE-008).
-	//   - Once a subscription has ended, a MESSAGE for one that is not open is skipped (STOMP-SUBSCRIBE-014).
+	//   - Once a subscription has ended, a MESSAGE for one that is not open is skipped (STOMP-SUBSCRIBE-014). So is one
+	//     that follows the last frame of the session in its chunk (STOMP-ERROR-007).
 	Lenient bool
 }
 

@@ -74,12 +74,12 @@ func (s *Session) Receive(now int64, chunk []byte) ([]Event, error) {
 			events = append(events, Event{Kind: HeartBeat})
 			continue
 		}
+		if s.straggler(d.Frame) {
+			continue
+		}
 		// STOMP-ERROR-007, STOMP-DISCONNECT-005
 		if over != 0 {
 			return nil, s.give(problem(OpReceive, over, "a %s frame after the last one of the session", d.Frame.Command))
-		}
-		if s.straggler(d.Frame) {
-			continue
 		}
 		kind, err := s.handle(d.Frame, &over)
 		if err != nil {

@@ -122,12 +122,12 @@ func (s *Session) giveBack(sub *subscription) {
 // straggler reports whether f is a MESSAGE to skip. Artemis sends some after the receipt of UNSUBSCRIBE, and keeps them
 // in its queue too.
 func (s *Session) straggler(f *frame.Frame) bool {
-	if !s.lenient || !s.dropped || f.Command != frame.MESSAGE {
+	if !s.lenient || f.Command != frame.MESSAGE {
 		return false
 	}
 	id, named := s.value(f, "subscription")
 	sub := s.subs[id]
-	return named && (sub == nil || sub.phase == gone)
+	return s.state == Closed || s.dropped && named && (sub == nil || sub.phase == gone)
 }
 
 // drop removes a subscription. Its deliveries stay: STOMP-UNSUBSCRIBE-008.
