@@ -113,8 +113,6 @@ func (w *worker) dial() *client.Client {
 	}
 	if w.beats() {
 		cfg.HeartBeat = heartbeat.Pair{Send: 1000, Want: 1000}
-		// A broker's beats come with the pace of its timers, not to the millisecond.
-		cfg.Tolerance = 2 * time.Second
 	}
 	if w.endpoint.CAFile != "" {
 		pem, err := os.ReadFile(w.endpoint.CAFile)

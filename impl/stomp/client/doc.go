@@ -8,8 +8,8 @@
 // [New] uses an existing connection. [Client.Send] sends a message, [Client.SendReceipt] also waits until the server
 // has processed it, and [Client.SendAsync] allows many receipts in flight. [Client.Subscribe] returns a [Subscription],
 // which you read with [Subscription.Messages], [Subscription.Next] or [Subscription.C]; [Delivery.Ack] and
-// [Delivery.Nack] settle a message. [Client.Begin] starts a transaction. [Client.Disconnect] closes gracefully,
-// [Client.Close] immediately.
+// [Delivery.Nack] settle a message. [Client.Begin] starts a transaction. [Client.Disconnect] closes once the server
+// has processed everything, [Client.Close] without waiting for that.
 //
 // There is also a frame-level API: [Client.SendFrame] sends a frame, [Client.Wait] waits for the next event that
 // matches a predicate, and [Client.Receipt] sends a frame and waits for its receipt. The two levels may be mixed.
@@ -24,11 +24,14 @@
 //
 // # Limits
 //
-// [Limits] bounds unconsumed events, calls waiting for events, unwritten bytes, and the session's records. There is no
-// back-pressure on reading (STOMP-WAIT-008): if the server sends faster than you consume, the event queue fills and the
-// connection is closed. Consume quickly, or limit the number of unacknowledged messages on the server. Sending a
-// message blocks while the write buffer is full; [Client.SendFrame] does not. The limits apply to counts and frame
-// sizes, not to total memory (STOMP-LIMIT-020).
+// The zero [Config] is meant for ordinary work, and a zero field means its default. While unconsumed events fill
+// Limits.Events or Limits.EventBytes, the client stops reading, so that TCP slows the server down; heart-beats go on.
+// It reads further, up to Limits.Backlog, for a call that waits for a receipt or for another subscription's message,
+// and as much as it takes to keep the server from giving up on the connection. Behind a full backlog that nobody
+// consumes, such calls fail with [ErrBacklog], and no event is dropped. Sending waits while the write buffer is full.
+// docs/go-client.md has the numbers, and says what becomes of messages when a connection ends.
+//
+// The laws that this package cites hold in full under [MoonSTOMP], which lists where the default departs from them.
 //
 // Each connection has a reader goroutine, a writer goroutine and a timer. They end with the connection, and
 // [Client.Close] waits for them. Queued frames are coalesced into one write. A call that waits for a receipt does its

@@ -1,5 +1,5 @@
 // Package testee is the testee for Assay's own STOMP client: it carries out the orders of the client suite
-// (spec/testee.md) with package client, as a user of it would.
+// (spec/testee.md) with package client, under the rules [client.MoonSTOMP] that the laws state.
 //
 // This package serves Assay's own tests, and is an example for those who write a testee in Go.
 package testee
