@@ -26,6 +26,7 @@ const (
 	//   - The session is not lenient (see [session.Config]), so the default Tolerance is 100 ms.
 	//   - Limits and Timing that are not zero as a whole are used as given, and a zero field is refused
 	//     (STOMP-WAIT-017). Backlog, Body, Headers and Line have no effect (STOMP-LIMIT-008).
+	//   - [Subscription.Next] returns a queued message even if its context is done.
 	//   - [Dial] connects once (STOMP-WAIT-018).
 	MoonSTOMP
 )

@@ -146,12 +146,16 @@ func (s *Subscription) ID() string { return s.id }
 // Destination returns the subscribed destination.
 func (s *Subscription) Destination() string { return s.destination }
 
-// Next returns the next message. It blocks until one arrives or ctx is done, which does not end the subscription. The
-// error is [io.EOF] once the subscription has ended and all messages are consumed. Any other error is the reason why
-// the client closed, matches [ErrBacklog], or reports that too many calls are waiting. Messages of [AckAuto] that had
-// arrived when the connection ended come before that error.
+// Next returns the next message, and blocks until there is one. Once ctx is done it fails and takes no message, which
+// does not end the subscription. The error is [io.EOF] once the subscription has ended and all messages are consumed.
+// Any other error is the reason why the client closed, matches [ErrBacklog], or reports that too many calls are
+// waiting. Messages of [AckAuto] that had arrived when the connection ended come before that error.
 func (s *Subscription) Next(ctx context.Context) (*Delivery, error) {
 	const op = "next"
+	// A consumer that is behind never waits, and would not notice otherwise.
+	if s.client.rules == Standard && ctx.Err() != nil {
+		return nil, interrupted(op, context.Cause(ctx))
+	}
 	w := &waiter{ready: make(chan struct{}, 1)}
 	d, err := s.takeOrWait(op, w)
 	if d != nil || err != nil {
