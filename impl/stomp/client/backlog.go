@@ -105,6 +105,22 @@ func (c *Client) breakDeadlock(stuck time.Duration) {
 	}
 }
 
+// atRisk returns the subscriptions whose messages a recent pause may have held up at the server, which counts them as
+// delivered.
+func (c *Client) atRisk() (subs []*Subscription) {
+	c.mu.Lock()
+	defer c.unlock()
+	if c.backlog.review.IsZero() {
+		return nil
+	}
+	for _, s := range c.subs {
+		if s.ack == AckAuto {
+			subs = append(subs, s)
+		}
+	}
+	return subs
+}
+
 // obstacle returns why a call that waits gets no answer, if the backlog is why. The caller holds the lock.
 func (c *Client) obstacle() error {
 	if c.turns != paused || c.queue.first == nil {

@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"github.com/assay/assay/impl/stomp/frame"
@@ -218,8 +219,15 @@ func (c *Client) SendAsync(ctx context.Context, m Message) (*Pending, error) {
 
 // Disconnect sends DISCONNECT, waits for its receipt for up to Timing.Receipt or until ctx is done, and then closes the
 // client in any case (STOMP-DISCONNECT-001, STOMP-DISCONNECT-007). A nil error means that the server processed all
-// earlier frames. Unconsumed messages of [AckAuto] can still be read with [Subscription.Next].
+// earlier frames. Unconsumed messages of [AckAuto] can still be read with [Subscription.Next]. A client that is behind
+// first ends those subscriptions, so that it gets the messages that are on their way.
 func (c *Client) Disconnect(ctx context.Context) error {
+	// Artemis closes at DISCONNECT without writing what it holds, which loses those messages and the receipt.
+	for _, s := range c.atRisk() {
+		if errors.Is(s.Unsubscribe(ctx), ErrTimeout) {
+			break
+		}
+	}
 	err := c.confirm(ctx, "disconnect", overhead, func(d *draft) { d.frame.Command = frame.DISCONNECT })
 	c.shutDown(severed)
 	return err

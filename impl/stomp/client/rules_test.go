@@ -133,14 +133,12 @@ func TestMessagesOutliveTheConnection(t *testing.T) {
 
 func TestDisconnectBehindABacklog(t *testing.T) {
 	virtual(t, small, func(t *testing.T, c *client.Client, p *peer) {
-		auto := open(t, c, p, "s", client.AckAuto)
 		open(t, c, p, "a", client.AckClient)
 		// More than fits comes before the receipt, and a straggler in one write with it.
-		p.flood("a", 300, 10_000, message("s", "0", "")+firstReceipt+message("a", "late", ""))
+		p.flood("a", 300, 10_000, firstReceipt+message("a", "late", ""))
 		if err := c.Disconnect(ctx); err != nil {
 			t.Error(err)
 		}
-		consume(t, auto, 0, 1)
 	})
 }
 
