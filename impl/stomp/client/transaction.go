@@ -40,6 +40,8 @@ func (t *Transaction) SendReceipt(ctx context.Context, m Message) error {
 }
 
 // Ack is [Delivery.Ack] within the transaction. If the transaction is aborted, the delivery becomes unsettled again.
+// In [AckClient] mode it covers all earlier messages, so a second one for the same subscription is refused: acknowledge
+// the last message only (STOMP-ACK-009).
 func (t *Transaction) Ack(ctx context.Context, d *Delivery) error {
 	return t.settle(ctx, "ack", frame.ACK, d)
 }

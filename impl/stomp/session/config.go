@@ -46,7 +46,6 @@ type Config struct {
 	//   - Artemis gets an EOL after 20 s of silence even if no heart-beats were agreed on (STOMP-HEARTBEAT-016).
 	//   - With a Tolerance of 0, the peer may also miss two heart-beats (STOMP-HEARTBEAT-011).
 	//   - A MESSAGE with the name of an unsettled delivery is a redelivery, and takes its place (STOMP-ACK-010).
-	//   - A cumulative ACK or NACK may cover what its own transaction has staged (STOMP-ACK-009).
 	//   - UNSUBSCRIBE gives the unsettled deliveries back to the server, so they can be settled no more
 	//     (STOMP-UNSUBSCRIBE-008).
 	//   - Once a subscription has ended, a MESSAGE for one that is not open is skipped (STOMP-SUBSCRIBE-014). So is one

@@ -75,16 +75,6 @@ func TestMessageAfterTheEndOfItsSubscriptionIsSkipped(t *testing.T) {
 	active(t, lenient, "1.2").closes(late, session.ReasonMessage, "STOMP-SUBSCRIBE-014")
 }
 
-func TestTransactionExtendsItsCumulativeAck(t *testing.T) {
-	p := with(t, lenient, "1.2", "SUBSCRIBE id=s destination=/q ack=client", "BEGIN transaction=t", "BEGIN transaction=u")
-	p.deliver("s", "a", "b", "c", "d")
-	p.say("ACK id=a transaction=t", "ACK id=c transaction=t")
-	p.refuseLine("ACK id=d transaction=u", session.ReasonOverlap, "STOMP-ACK-009")
-	p.refuseLine("ACK id=d", session.ReasonOverlap, "STOMP-ACK-009")
-	p.say("COMMIT transaction=t")
-	p.pending(1)
-}
-
 func TestFramesBoundBothDirections(t *testing.T) {
 	p := with(t, session.Config{Frames: frame.Limits{Line: 101, Headers: 8, Body: 2 << 20, Events: 8}}, "1.2", "SUBSCRIBE id=s destination=/q")
 	f := frame.New(frame.SEND, "destination", "/q", "k", strings.Repeat(":", 49))

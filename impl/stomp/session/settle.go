@@ -17,8 +17,6 @@ func (s *Session) settle(f *frame.Frame) *Error {
 	case d.staged != nil:
 		// STOMP-ACK-008
 		return refuse(ReasonStaged, "the delivery that %s names is staged in a transaction", f.Command)
-	case s.lenient && d.sub.first.staged == tx:
-		// It extends what its own transaction has staged.
 	case d.sub.mode == cumulative && d.sub.first.staged != nil:
 		// STOMP-ACK-009: what is staged of a cumulative subscription is always a beginning of its list, because this
 		// line lets nothing be staged behind it. So the first delivery tells.
@@ -27,9 +25,7 @@ func (s *Session) settle(f *frame.Frame) *Error {
 	// STOMP-ACK-007
 	at := d
 	if d.sub.mode == cumulative {
-		for at.prev != nil && at.prev.staged == nil {
-			at = at.prev
-		}
+		at = d.sub.first
 	}
 	for {
 		next, last := at.next, at == d
