@@ -6,6 +6,7 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"slices"
 	"sync"
 	"time"
 	"unicode/utf8"
@@ -108,14 +109,33 @@ func (s *socket) write(batch []byte, ends []int, within time.Duration, done func
 		if !utf8.Valid(batch[from:to]) {
 			kind = websocket.MessageBinary
 		}
-		timer.Reset(within)
-		if err := s.conn.Write(s.ctx, kind, batch[from:to]); err != nil {
+		if err := s.writeMessage(kind, batch[from:to], func() { timer.Reset(within) }); err != nil {
 			return err
 		}
 		done(to - from)
 		from = to
 	}
 	return nil
+}
+
+// writeMessage writes p as one message, and calls before ahead of each piece. A piece is a fragment, since Artemis closes
+// the connection at a WebSocket frame of more than 64 KiB.
+func (s *socket) writeMessage(kind websocket.MessageType, p []byte, before func()) error {
+	if len(p) <= piece {
+		before()
+		return s.conn.Write(s.ctx, kind, p)
+	}
+	w, err := s.conn.Writer(s.ctx, kind)
+	if err != nil {
+		return err
+	}
+	for fragment := range slices.Chunk(p, piece) {
+		before()
+		if _, err := w.Write(fragment); err != nil {
+			return err
+		}
+	}
+	return w.Close()
 }
 
 func (s *socket) try([]byte) int { return 0 }
