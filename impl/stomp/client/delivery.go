@@ -52,19 +52,7 @@ func (d *Delivery) settle(ctx context.Context, op string, command frame.Command,
 	if d.settled.Load() {
 		return misuse(op, "ack-id", "the delivery was settled before")
 	}
-	f := &frame.Frame{Command: command, Headers: make([]frame.Header, 0, 3)}
-	switch c.version {
-	case frame.V12:
-		// STOMP-ACK-003
-		id, _ := d.frame.Get("ack")
-		f.Headers = append(f.Headers, frame.Header{Name: "id", Value: id})
-	case frame.V11:
-		// STOMP-ACK-002
-		f.Headers = append(f.Headers, frame.Header{Name: "message-id", Value: d.ID()}, frame.Header{Name: "subscription", Value: d.subscription.id})
-	default:
-		// STOMP-ACK-001
-		f.Headers = append(f.Headers, frame.Header{Name: "message-id", Value: d.ID()})
-	}
+	f := d.answer(command)
 	if transaction != "" {
 		f.Headers = append(f.Headers, frame.Header{Name: "transaction", Value: transaction})
 	}
@@ -76,4 +64,22 @@ func (d *Delivery) settle(ctx context.Context, op string, command frame.Command,
 		d.settled.Store(true)
 	}
 	return nil
+}
+
+// answer returns the ACK or NACK of d.
+func (d *Delivery) answer(command frame.Command) *frame.Frame {
+	f := &frame.Frame{Command: command, Headers: make([]frame.Header, 0, 3)}
+	switch d.subscription.client.version {
+	case frame.V12:
+		// STOMP-ACK-003
+		id, _ := d.frame.Get("ack")
+		f.Headers = append(f.Headers, frame.Header{Name: "id", Value: id})
+	case frame.V11:
+		// STOMP-ACK-002
+		f.Headers = append(f.Headers, frame.Header{Name: "message-id", Value: d.ID()}, frame.Header{Name: "subscription", Value: d.subscription.id})
+	default:
+		// STOMP-ACK-001
+		f.Headers = append(f.Headers, frame.Header{Name: "message-id", Value: d.ID()})
+	}
+	return f
 }
