@@ -2,10 +2,7 @@ package client
 
 import (
 	"fmt"
-	"strings"
 	"time"
-
-	"github.com/assay/assay/impl/stomp/frame"
 )
 
 // Servers close a connection on which one write blocks for long: RabbitMQ after 30 s, Assay's broker after 60 s. Reading
@@ -18,20 +15,11 @@ const (
 
 // backlog is what the client needs to know to decide whether it reads on while its queue is full.
 type backlog struct {
-	greedy  bool      // the server cannot be slowed down
 	senders int       // calls that wait for room to send
 	credit  int       // what is left of the ration
 	review  time.Time // when the next ration is due; zero if the client has not paused since the last
 	moved   time.Time // when the client last paused, or saw that an event had been consumed
 	size    int       // of the queue at that time
-}
-
-// ignoresBackPressure reports whether the server that sent this CONNECTED has to be read as fast as it sends. RabbitMQ
-// takes messages off their queue whether or not it can write them, and discards those of AckAuto at UNSUBSCRIBE. While
-// its write is blocked it reads no heart-beats, and then drops the client for their absence.
-func ignoresBackPressure(connected *frame.Frame) bool {
-	server, _ := connected.Get("server")
-	return strings.HasPrefix(server, "RabbitMQ/")
 }
 
 // full reports whether reading is to pause. All that the server sends shares one stream, so what a call waits for may
@@ -44,8 +32,9 @@ func (c *Client) full() bool {
 	case c.waiters.n > 0 && len(c.waiters.receipts) > 0, b.senders > 0, c.broken != nil:
 		// A server may read nothing while it cannot write, and one that has gone may have said why.
 		return q.size >= c.limits.Backlog
-	case c.waiters.n > 0, b.credit > 0, b.greedy:
-		// These may last for ever, so they leave room for the others.
+	case c.waiters.n > 0, b.credit > 0, c.rabbitMQ:
+		// These may last for ever, so they leave room for the others. RabbitMQ reads no heart-beats while its write is
+		// blocked, and then drops the client for their absence.
 		return q.size >= c.limits.Backlog-c.limits.Backlog/4
 	}
 	return true

@@ -50,15 +50,16 @@ type Client struct {
 	kicked   bool    // it was interrupted
 	answered bool    // the last thing read was the receipt of a call that waited
 
-	queue   queue
-	backlog backlog
-	dropped bool // Close has dropped the unconsumed events
-	waiters waiters
-	subs    map[string]*Subscription // by id, those that may get messages
-	leaving map[string]string        // ids of subscriptions by the receipt of their UNSUBSCRIBE
-	serial  uint64                   // of the last id made
-	spares  []*Pending               // to be used again
-	draft   draft                    // of a frame being sent
+	queue    queue
+	backlog  backlog
+	rabbitMQ bool // the server is that, and the rules allow for it
+	dropped  bool // Close has dropped the unconsumed events
+	waiters  waiters
+	subs     map[string]*Subscription // by id, those that may get messages
+	leaving  map[string]string        // ids of subscriptions by the receipt of their UNSUBSCRIBE
+	serial   uint64                   // of the last id made
+	spares   []*Pending               // to be used again
+	draft    draft                    // of a frame being sent
 }
 
 // ending says what the writer does when the client is closed.

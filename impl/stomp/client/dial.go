@@ -30,12 +30,6 @@ func Dial(ctx context.Context, address string, cfg Config) (*Client, error) {
 	return c, err
 }
 
-// refusesHost reports whether err is an ERROR about the virtual host. A refused login must not be tried twice.
-func refusesHost(err error) bool {
-	e, ok := errors.AsType[*Error](err)
-	return ok && e.Code == BrokerError && strings.HasPrefix(string(e.Frame.Body), "Virtual host ")
-}
-
 // dialOnce makes one connection. Ctx ends in time.
 func dialOnce(ctx context.Context, address string, cfg Config) (*Client, error) {
 	const op = "connect"

@@ -12,7 +12,7 @@ func (c *Client) dispatch(e Event) {
 	c.answered = false
 	switch e.Kind {
 	case session.Connected:
-		c.backlog.greedy = ignoresBackPressure(e.Frame)
+		c.rabbitMQ = c.rules == Standard && isRabbitMQ(e.Frame)
 		// STOMP-WAIT-009
 		if w := c.waiters.connect; w != nil {
 			c.waiters.connect = nil
@@ -27,6 +27,9 @@ func (c *Client) dispatch(e Event) {
 		s := c.subscriptionOf(e.Frame)
 		if c.rules == Standard && s != nil && s.ack != AckAuto && c.session.State() != session.Active {
 			// It could not be acknowledged, and would keep the receipt of DISCONNECT from being read.
+			return
+		}
+		if s != nil && s.claims && !c.claim(s, e.Frame) {
 			return
 		}
 		before := ^uint64(0)

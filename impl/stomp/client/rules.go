@@ -27,7 +27,7 @@ const (
 	//   - Limits and Timing that are not zero as a whole are used as given, and a zero field is refused
 	//     (STOMP-WAIT-017). Backlog, Body, Headers and Line have no effect (STOMP-LIMIT-008).
 	//   - [Subscription.Next] returns a queued message even if its context is done.
-	//   - [Dial] connects once (STOMP-WAIT-018).
+	//   - No allowance is made for particular brokers, so [Dial] connects once (STOMP-WAIT-018).
 	MoonSTOMP
 )
 

@@ -1,11 +1,9 @@
 package client_test
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"io"
-	"net"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -194,42 +192,4 @@ func TestUnconfirmedSubscriptionIsWithdrawn(t *testing.T) {
 			t.Errorf("%+v", s)
 		}
 	})
-}
-
-func TestRefusedDefaultHostIsFollowedByTheRoot(t *testing.T) {
-	const noHost = "Virtual host '127.0.0.1' access denied"
-	for _, try := range []struct {
-		cfg           client.Config
-		refusal, want string
-	}{
-		{client.Config{}, noHost, "[127.0.0.1 /] true"},
-		{client.Config{}, "Access refused for user 'guest'", "[127.0.0.1] false"},
-		{client.Config{Host: "h"}, noHost, "[h] false"},
-		{moon, noHost, "[127.0.0.1] false"},
-	} {
-		synctest.Test(t, func(t *testing.T) {
-			var hosts []string
-			try.cfg.Dialer = func(context.Context, string, string) (net.Conn, error) {
-				ours, theirs := pair(t)
-				p := newPeer(t, theirs)
-				go func() {
-					host, _ := (<-p.frames).Get("host")
-					hosts = append(hosts, host)
-					if host == "/" {
-						p.say(connected)
-					} else {
-						p.say("ERROR\nmessage:Bad CONNECT\n\n", try.refusal, "\x00")
-					}
-				}()
-				return ours, nil
-			}
-			c, err := client.Dial(ctx, here, try.cfg)
-			if err == nil {
-				defer c.Close()
-			}
-			if got := fmt.Sprint(hosts, err == nil); got != try.want {
-				t.Errorf("%s, want %s: %v", got, try.want, err)
-			}
-		})
-	}
 }

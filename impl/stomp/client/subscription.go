@@ -16,7 +16,7 @@ type AckMode uint8
 
 const (
 	// AckAuto treats a message as acknowledged once the server has sent it. The server does not send it again, whether
-	// or not it was consumed.
+	// or not it was consumed. On a queue of RabbitMQ, the client acknowledges each message as it arrives.
 	AckAuto AckMode = iota
 	// AckClient makes acknowledgements cumulative: one covers all earlier messages of the subscription.
 	AckClient
@@ -55,6 +55,7 @@ type Subscription struct {
 	id          string
 	destination string
 	ack         AckMode
+	claims      bool // the client acknowledges each message as it arrives; see mustClaim
 
 	// Guarded by client.mu.
 	first, last *node // messages that nobody took
@@ -82,6 +83,11 @@ func (c *Client) Subscribe(ctx context.Context, destination string, o SubscribeO
 	form := func(d *draft) {
 		if s.id == "" {
 			s.id = c.name("assay-s")
+		}
+		s.claims = c.mustClaim(s)
+		if s.claims {
+			o.Ack = AckIndividual
+			o.Headers = withWindow(o.Headers)
 		}
 		d.frame.Command = frame.SUBSCRIBE
 		d.add("id", s.id)

@@ -48,8 +48,9 @@ type Config struct {
 	//   - A MESSAGE with the name of an unsettled delivery is a redelivery, and takes its place (STOMP-ACK-010).
 	//   - UNSUBSCRIBE gives the unsettled deliveries back to the server, so they can be settled no more
 	//     (STOMP-UNSUBSCRIBE-008).
-	//   - Once a subscription has ended, a MESSAGE for one that is not open is skipped (STOMP-SUBSCRIBE-014). So is one
-	//     that follows the last frame of the session in its chunk (STOMP-ERROR-007).
+	//   - Once a subscription has ended, a MESSAGE for one that is not open is skipped, and so is the ERROR that RabbitMQ
+	//     sends in its place (STOMP-SUBSCRIBE-014).
+	//   - Frames that follow the last one of the session in its chunk are skipped (STOMP-ERROR-007).
 	Lenient bool
 }
 

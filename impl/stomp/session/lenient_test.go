@@ -70,7 +70,9 @@ func TestMessageAfterTheEndOfItsSubscriptionIsSkipped(t *testing.T) {
 	const late = "MESSAGE\nsubscription:s\nmessage-id:1\ndestination:/q\n\n\x00"
 	p := with(t, lenient, "1.2", "SUBSCRIBE id=s destination=/q", "UNSUBSCRIBE id=s")
 	p.receive(late)
+	p.receive("ERROR\nmessage:Subscription not found\n\nThere is no current subscription with tag 'T_s'.\x00")
 	p.state(session.Active)
+	p.receive("ERROR\n\n\x00ERROR\n\n\x00", session.ServerError)
 
 	active(t, lenient, "1.2").closes(late, session.ReasonMessage, "STOMP-SUBSCRIBE-014")
 }

@@ -1,6 +1,10 @@
 package session
 
-import "github.com/assay/assay/impl/stomp/frame"
+import (
+	"bytes"
+
+	"github.com/assay/assay/impl/stomp/frame"
+)
 
 // ackMode says what an ACK of a subscription settles.
 type ackMode uint8
@@ -119,15 +123,23 @@ func (s *Session) giveBack(sub *subscription) {
 	}
 }
 
-// straggler reports whether f is a MESSAGE to skip. Artemis sends some after the receipt of UNSUBSCRIBE, and keeps them
-// in its queue too.
+// straggler reports whether f is to be skipped, because it was on its way when its subscription or the session ended.
 func (s *Session) straggler(f *frame.Frame) bool {
-	if !s.lenient || f.Command != frame.MESSAGE {
+	switch {
+	case !s.lenient:
 		return false
+	case s.state == Closed:
+		return true
+	case !s.dropped && s.leaving == 0:
+		return false
+	case f.Command == frame.ERROR:
+		// RabbitMQ sends this in place of each such message, and keeps the connection open.
+		return bytes.HasPrefix(f.Body, []byte("There is no current subscription with tag"))
 	}
+	// Artemis sends messages after the receipt of UNSUBSCRIBE, and keeps them in its queue too.
 	id, named := s.value(f, "subscription")
 	sub := s.subs[id]
-	return s.state == Closed || s.dropped && named && (sub == nil || sub.phase == gone)
+	return f.Command == frame.MESSAGE && named && (sub == nil || sub.phase == gone)
 }
 
 // drop removes a subscription. Its deliveries stay: STOMP-UNSUBSCRIBE-008.
