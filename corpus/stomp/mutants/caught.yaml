@@ -131,11 +131,11 @@
   law: STOMP-DISCONNECT-001
   by: case stomp/client/disconnect/waits-for-the-receipt@1.1
 - mutant: client-end-disconnect-hangs-when-the-broker-has-gone
-  hash: a18b38de96f5
+  hash: 2668757864d3
   law: STOMP-ERROR-013
   by: case stomp/client/disconnect/closed-without-the-receipt@1.0
 - mutant: client-end-disconnect-waits-out-its-time
-  hash: b2525d3abea0
+  hash: 2ba8123a44f6
   law: STOMP-ERROR-005
   by: case stomp/client/own/disconnect/does-not-hang-for-the-last-frame
 - mutant: client-end-failed-write-is-ignored
@@ -163,11 +163,11 @@
   law: STOMP-DISCONNECT-002
   by: case stomp/client/own/disconnect/nothing-after-it
 - mutant: client-end-ticks-are-slow
-  hash: acb8598df0f9
+  hash: 8733e5105128
   law: STOMP-CLOCK-007
   by: case stomp/client/own/connect/times
 - mutant: client-end-unanswered-disconnect-leaves-it-open
-  hash: 1c303ba9c22c
+  hash: 78b6ba0ce2c4
   law: STOMP-DISCONNECT-007
   by: case stomp/client/own/disconnect/always-stops
 - mutant: client-error-arguments-are-invalid
@@ -215,7 +215,7 @@
   law: STOMP-ERROR-009
   by: case stomp/client/own/error/waiter-gets-it-first
 - mutant: client-error-timeout-is-an-argument
-  hash: 820c7404c873
+  hash: 1d0bd1b70036
   law: STOMP-ERROR-011
   by: case stomp/client/own/error/kinds-of-end
 - mutant: client-error-truncation-is-an-end
@@ -383,7 +383,7 @@
   law: STOMP-WAIT-013
   by: case stomp/client/own/wait/timeout-removes-the-waiter
 - mutant: client-wait-limits-may-be-0
-  hash: 9c75ee658408
+  hash: d7aad1712dc7
   law: STOMP-WAIT-017
   by: case stomp/client/own/connect/bad-configuration-does-no-io
 - mutant: client-wait-microseconds-can-be-waited
@@ -403,7 +403,7 @@
   law: STOMP-WAIT-003
   by: case stomp/client/own/limit/json-is-not-body
 - mutant: client-wait-octets-on-their-way-do-not-count
-  hash: bf4a5298edae
+  hash: e549f842a593
   law: STOMP-WAIT-005
   by: case stomp/client/own/limit/write-buffer
 - mutant: client-wait-one-event-too-many
@@ -463,7 +463,7 @@
   law: STOMP-WAIT-002
   by: case stomp/client/own/limit/event-octets
 - mutant: client-wait-refused-frames-leave-it-open
-  hash: 3afbc40c3b26
+  hash: 539c2887356e
   law: STOMP-WAIT-016
   by: case stomp/client/own/failure/closes-everything
 - mutant: client-wait-taken-events-still-cost
@@ -471,7 +471,7 @@
   law: STOMP-WAIT-002
   by: case stomp/client/own/limit/event-octets
 - mutant: client-wait-timeout-closes
-  hash: b43716eb0e15
+  hash: 66ecd1902bc2
   law: STOMP-WAIT-013
   by: case stomp/client/own/wait/timeout-removes-the-waiter
 - mutant: client-wait-waiters-outlive-a-fatal-error
@@ -1355,7 +1355,7 @@
   law: STOMP-CLIENT-006
   by: vector session-close-by-syntax
 - mutant: session-client-closed-is-looked-at-first
-  hash: cbc1a94340ea
+  hash: f44a05337a4c
   law: STOMP-CLIENT-003
   by: vector session-checks-in-closed
 - mutant: session-client-end-does-not-see-truncation
@@ -1451,11 +1451,11 @@
   law: STOMP-CLOCK-005
   by: vector session-clock-refused-send-advances
 - mutant: session-clock-size-is-looked-at-before-the-time
-  hash: b24c9694b424
+  hash: 737462cb6755
   law: STOMP-CLIENT-003
   by: vector session-checks-in-order
 - mutant: session-clock-size-is-looked-at-before-the-time
-  hash: b24c9694b424
+  hash: 737462cb6755
   law: STOMP-CLOCK-005
   by: vector session-clock-refused-size-advances
 - mutant: session-clock-tick-in-the-past-is-ignored
@@ -1631,7 +1631,7 @@
   law: STOMP-HEARTBEAT-013
   by: vector session-one-beat-a-tick
 - mutant: session-heartbeat-no-clock-without-beats-of-its-own
-  hash: 84f47933fe28
+  hash: a10d3cccef19
   law: STOMP-HEARTBEAT-011
   by: vector session-peer-alive-at-the-margin
 - mutant: session-heartbeat-only-frames-are-signs-of-life
@@ -1639,7 +1639,7 @@
   law: STOMP-HEARTBEAT-014
   by: vector session-part-of-a-frame-is-life
 - mutant: session-heartbeat-refused-send-is-a-sign-of-life
-  hash: 7b3f87052724
+  hash: 69886da47567
   law: STOMP-HEARTBEAT-014
   by: vector session-refused-send-does-not-move-the-beat
 - mutant: session-heartbeat-send-is-no-sign-of-life
@@ -1691,11 +1691,11 @@
   law: STOMP-LIMIT-018
   by: vector session-limit-capacities-are-apart
 - mutant: session-limit-decoder-takes-as-many-events-as-deliveries
-  hash: c7fa00366ff4
+  hash: 8d685c699448
   law: STOMP-LIMIT-008
   by: vector session-limit-events-1024
 - mutant: session-limit-decoder-takes-larger-bodies
-  hash: 85dc79500ef2
+  hash: 846736691b27
   law: STOMP-LIMIT-008
   by: vector session-limit-body-1048577
 - mutant: session-limit-default-of-deliveries
