@@ -148,9 +148,13 @@ func (c *Client) Err() error {
 // that it could not write. Only [Client.Disconnect] tells that the server has processed them. Close returns after all of
 // the client's goroutines have ended.
 func (c *Client) Close() error {
+	if c.rules == MoonSTOMP {
+		c.shutDown(severed)
+		return nil
+	}
 	c.mu.Lock()
 	how := severed
-	if c.rules == Standard && c.unconfirmed && !c.over() {
+	if c.unconfirmed && !c.over() {
 		how = flushing
 		defer time.AfterFunc(linger, c.transport.abort).Stop()
 	}
