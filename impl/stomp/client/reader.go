@@ -12,7 +12,7 @@ import (
 const (
 	smallRead = 4 << 10
 	largeRead = 64 << 10
-	// mostEvents is how many events a feed of the session may bring (STOMP-LIMIT-008).
+	// mostEvents is how many events a feed of the session may bring under MoonSTOMP (STOMP-LIMIT-008).
 	mostEvents = 1024
 )
 
@@ -57,7 +57,10 @@ func (c *Client) received(chunk []byte) (open bool) {
 		c.alarm.last = time.Now().Add(lastWords)
 	}
 	for c.err == nil && len(chunk) > 0 {
-		n := portion(chunk)
+		n := len(chunk)
+		if c.rules == MoonSTOMP {
+			n = portion(chunk)
+		}
 		events, err := c.session.Receive(c.now(), chunk[:n])
 		if err != nil {
 			// STOMP-CLIENT-006, STOMP-WAIT-016

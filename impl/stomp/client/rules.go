@@ -2,6 +2,7 @@ package client
 
 import (
 	"cmp"
+	"math"
 	"time"
 
 	"github.com/assay/assay/impl/stomp/frame"
@@ -91,7 +92,7 @@ func (c Config) session() session.Config {
 	}
 	if c.Rules == Standard {
 		cfg.Lenient = true
-		cfg.Frames = frame.Limits{Line: l.Line, Headers: l.Headers, Body: l.Body, Events: mostEvents}
+		cfg.Frames = frame.Limits{Line: l.Line, Headers: l.Headers, Body: l.Body, Events: math.MaxInt}
 	}
 	return cfg
 }
