@@ -2,7 +2,6 @@ package client
 
 import (
 	"slices"
-	"strings"
 	"unicode/utf8"
 	"unsafe"
 
@@ -37,20 +36,21 @@ func detach(f *frame.Frame) (*frame.Frame, int) {
 	for _, h := range f.Headers {
 		n += len(h.Name) + len(h.Value)
 	}
-	var b strings.Builder
-	b.Grow(n)
-	keep := func(s string) string {
-		b.WriteString(s)
-		return b.String()[b.Len()-len(s):]
+	// One allocation holds the body and the headers' text.
+	b := append(slices.Grow([]byte(nil), len(f.Body)+n), f.Body...)
+	c := &frame.Frame{Command: f.Command, Headers: make([]frame.Header, len(f.Headers))}
+	if len(b) > 0 {
+		c.Body = slices.Clip(b)
 	}
-	c := &frame.Frame{Command: f.Command, Headers: make([]frame.Header, len(f.Headers)), Body: slices.Clone(f.Body)}
+	keep := func(s string) string {
+		b = append(b, s...)
+		return unsafe.String(unsafe.SliceData(b[len(b)-len(s):]), len(s))
+	}
 	for i, h := range f.Headers {
 		c.Headers[i] = frame.Header{Name: keep(h.Name), Value: keep(h.Value)}
 	}
 	const fixed, perHeader = int(unsafe.Sizeof(node{}) + unsafe.Sizeof(*f)), int(unsafe.Sizeof(frame.Header{}))
-	size := fixed + perHeader*len(c.Headers) + b.Cap() + cap(c.Body)
-	c.Body = slices.Clip(c.Body)
-	return c, size
+	return c, fixed + perHeader*len(c.Headers) + cap(b)
 }
 
 // eventSize returns how many octets e would have as compact JSON: an object with the name of the event, and with the id
