@@ -12,6 +12,7 @@ func (c *Client) dispatch(e Event) {
 	c.answered = false
 	switch e.Kind {
 	case session.Connected:
+		c.rabbitMQ = c.rules == Standard && isRabbitMQ(e.Frame)
 		// STOMP-WAIT-009
 		if w := c.waiters.connect; w != nil {
 			c.waiters.connect = nil
@@ -24,6 +25,13 @@ func (c *Client) dispatch(e Event) {
 		}
 	case session.Message:
 		s := c.subscriptionOf(e.Frame)
+		if c.rules == Standard && s != nil && s.ack != AckAuto && c.session.State() != session.Active {
+			// It could not be acknowledged, and would keep the receipt of DISCONNECT from being read.
+			return
+		}
+		if s != nil && s.claims && !c.claim(s, e.Frame) {
+			return
+		}
 		before := ^uint64(0)
 		if s != nil && s.waiting.first != nil {
 			before = s.waiting.first.number
@@ -90,8 +98,14 @@ func (c *Client) receipt(e Event) bool {
 	return true
 }
 
-// enqueue keeps an event that nobody waits for, or closes the client if it does not fit.
+// enqueue keeps an event that nobody waits for, or under MoonSTOMP closes the client if it does not fit.
 func (c *Client) enqueue(e Event, s *Subscription) {
+	if c.rules == Standard {
+		var size int
+		e.Frame, size = detach(e.Frame)
+		c.queue.add(e, size, s)
+		return
+	}
 	// STOMP-WAIT-001, STOMP-WAIT-008
 	if c.queue.n >= c.limits.Events {
 		c.stop(exceeded("receive", "events", c.limits.Events, c.queue.n+1), severed)

@@ -1,7 +1,9 @@
 package client
 
 import (
+	"slices"
 	"unicode/utf8"
+	"unsafe"
 
 	"github.com/assay/assay/impl/stomp/frame"
 	"github.com/assay/assay/impl/stomp/session"
@@ -25,6 +27,30 @@ func ReceiptID(e Event) (string, bool) {
 		return "", false
 	}
 	return e.Frame.Get("receipt-id")
+}
+
+// detach returns a copy of f and how much memory that takes in the queue. F itself shares the decoder's blocks with its
+// neighbours, so one message that stays behind would keep many others alive, uncounted.
+func detach(f *frame.Frame) (*frame.Frame, int) {
+	n := 0
+	for _, h := range f.Headers {
+		n += len(h.Name) + len(h.Value)
+	}
+	// One allocation holds the body and the headers' text.
+	b := append(slices.Grow([]byte(nil), len(f.Body)+n), f.Body...)
+	c := &frame.Frame{Command: f.Command, Headers: make([]frame.Header, len(f.Headers))}
+	if len(b) > 0 {
+		c.Body = slices.Clip(b)
+	}
+	keep := func(s string) string {
+		b = append(b, s...)
+		return unsafe.String(unsafe.SliceData(b[len(b)-len(s):]), len(s))
+	}
+	for i, h := range f.Headers {
+		c.Headers[i] = frame.Header{Name: keep(h.Name), Value: keep(h.Value)}
+	}
+	const fixed, perHeader = int(unsafe.Sizeof(node{}) + unsafe.Sizeof(*f)), int(unsafe.Sizeof(frame.Header{}))
+	return c, fixed + perHeader*len(c.Headers) + cap(b)
 }
 
 // eventSize returns how many octets e would have as compact JSON: an object with the name of the event, and with the id

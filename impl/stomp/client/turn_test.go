@@ -17,7 +17,7 @@ import (
 func eagerly(t *testing.T, f func(t *testing.T, c *client.Client, p *peer)) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
-		c, p, err := meet(t, client.NewEager, client.Config{}, connected)
+		c, p, err := meet(t, client.NewEager, moon, connected)
 		if err != nil {
 			t.Fatal(err)
 		}

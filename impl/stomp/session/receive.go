@@ -45,7 +45,7 @@ type Event struct {
 // the session is closed, and another frame in the same chunk is an error (STOMP-ERROR-007, STOMP-DISCONNECT-005).
 //
 // An unsettled delivery keeps the string of one header of its MESSAGE and the decoder's block around it, about 20 KiB,
-// which it shares with its neighbours.
+// which it shares with its neighbours. In a lenient session it keeps a copy of the string.
 func (s *Session) Receive(now int64, chunk []byte) ([]Event, error) {
 	// STOMP-CLIENT-007
 	if s.state == Fresh || s.state == Closed {
@@ -72,6 +72,9 @@ func (s *Session) Receive(now int64, chunk []byte) ([]Event, error) {
 	for _, d := range decoded {
 		if d.Frame == nil {
 			events = append(events, Event{Kind: HeartBeat})
+			continue
+		}
+		if s.straggler(d.Frame) {
 			continue
 		}
 		// STOMP-ERROR-007, STOMP-DISCONNECT-005

@@ -1,6 +1,10 @@
 package session
 
-import "github.com/assay/assay/impl/stomp/frame"
+import (
+	"bytes"
+
+	"github.com/assay/assay/impl/stomp/frame"
+)
 
 // ackMode says what an ACK of a subscription settles.
 type ackMode uint8
@@ -93,6 +97,9 @@ func (s *Session) unsubscribe(f *frame.Frame, receipt bool) (*subscription, *Err
 	if sub.phase == leaving {
 		return nil, refuse(ReasonUnsubscribing, "the receipt of UNSUBSCRIBE %.40q has not arrived yet", id)
 	}
+	if s.lenient {
+		s.giveBack(sub)
+	}
 	if !receipt {
 		// STOMP-UNSUBSCRIBE-007
 		s.drop(sub)
@@ -104,12 +111,44 @@ func (s *Session) unsubscribe(f *frame.Frame, receipt bool) (*subscription, *Err
 	return sub, nil
 }
 
+// giveBack forgets the deliveries of sub that no transaction has staged. RabbitMQ and Artemis answer an ACK after
+// UNSUBSCRIBE with ERROR.
+func (s *Session) giveBack(sub *subscription) {
+	for d := sub.first; d != nil; {
+		next := d.next
+		if d.staged == nil {
+			s.forget(d)
+		}
+		d = next
+	}
+}
+
+// straggler reports whether f is to be skipped, because it was on its way when its subscription or the session ended.
+func (s *Session) straggler(f *frame.Frame) bool {
+	switch {
+	case !s.lenient:
+		return false
+	case s.state == Closed:
+		return true
+	case !s.dropped && s.leaving == 0:
+		return false
+	case f.Command == frame.ERROR:
+		// RabbitMQ sends this in place of each such message, and keeps the connection open.
+		return bytes.HasPrefix(f.Body, []byte("There is no current subscription with tag"))
+	}
+	// Artemis sends messages after the receipt of UNSUBSCRIBE, and keeps them in its queue too.
+	id, named := s.value(f, "subscription")
+	sub := s.subs[id]
+	return f.Command == frame.MESSAGE && named && (sub == nil || sub.phase == gone)
+}
+
 // drop removes a subscription. Its deliveries stay: STOMP-UNSUBSCRIBE-008.
 func (s *Session) drop(sub *subscription) {
 	if sub.phase == leaving {
 		s.leaving--
 	}
 	s.open--
+	s.dropped = true
 	sub.phase = gone
 	if s.version == frame.V10 {
 		s.unlist(sub)

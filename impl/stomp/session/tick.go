@@ -1,6 +1,11 @@
 package session
 
-import "github.com/assay/assay/impl/stomp/heartbeat"
+import (
+	"strings"
+
+	"github.com/assay/assay/impl/stomp/frame"
+	"github.com/assay/assay/impl/stomp/heartbeat"
+)
 
 // Tick appends the heart-beat that is due at now, one LF, or nothing, and returns dst. It counts as sent: if it cannot
 // be written, call [Session.Fail] (STOMP-HEARTBEAT-015). An error is a [*Error] and has closed the session: the time was
@@ -35,6 +40,28 @@ func (s *Session) Tick(dst []byte, now int64) ([]byte, error) {
 		dst = append(dst, '\n')
 	}
 	return dst, nil
+}
+
+// pace returns after how many milliseconds without sending a heart-beat is due, given the negotiated interval. 0 means
+// never.
+func (s *Session) pace(interval int64, connected *frame.Frame) int64 {
+	if !s.lenient {
+		return interval
+	}
+	// Artemis closes a connection without heart-beats after a silent minute. Other servers get no EOL that they did not
+	// ask for, since CoilMQ reads no frame after one.
+	if server, _ := connected.Get("server"); interval == 0 && strings.Contains(server, "Artemis") {
+		return 20_000
+	}
+	return (interval + 1) / 2
+}
+
+// Excuse says that the caller has not been reading, so that the peer's silence up to now does not count against it.
+func (s *Session) Excuse(now int64) {
+	if s.clock != nil && now >= s.now {
+		s.now, s.heard = now, now
+		must(s.clock.Received(now))
+	}
 }
 
 // Next returns the first time, in milliseconds, at which Tick will give a heart-beat or find the peer dead if nothing

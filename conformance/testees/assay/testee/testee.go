@@ -1,5 +1,5 @@
 // Package testee is the testee for Assay's own STOMP client: it carries out the orders of the client suite
-// (spec/testee.md) with package client, as a user of it would.
+// (spec/testee.md) with package client, under the rules [client.MoonSTOMP] that the laws state.
 //
 // This package serves Assay's own tests, and is an example for those who write a testee in Go.
 package testee
@@ -30,7 +30,9 @@ func Run(ctx context.Context, address string) error {
 	if !strings.HasPrefix(address, "ws://") {
 		address = "tcp://" + address
 	}
-	control, err := client.Dial(ctx, address, client.Config{Host: "assay", Login: "assay", Passcode: "assay", Versions: every, Dialer: network.DialContext})
+	control, err := client.Dial(ctx, address, client.Config{
+		Rules: client.MoonSTOMP, Host: "assay", Login: "assay", Passcode: "assay", Versions: every, Dialer: network.DialContext,
+	})
 	if err != nil {
 		return fmt.Errorf("control connection: %w", err)
 	}
