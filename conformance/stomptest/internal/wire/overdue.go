@@ -19,7 +19,9 @@ type overdueAnswer struct {
 }
 
 func (p *Conn) noteOverdue(match Match, waited time.Duration) {
-	if s := p.Client; p.traffic != nil && waited >= s.Timing().Reply {
+	// No heart-beat goes out during a wait, and a target owes no answer to a client that it may have given up.
+	mayBeGivenUp := p.Promise > 0 && p.LongestSilence() > p.Promise
+	if s := p.Client; p.traffic != nil && waited >= s.Timing().Reply && !mayBeGivenUp {
 		s.overdue = append(s.overdue, overdueAnswer{conn: p, match: match})
 		casecontext.ServerOf(s.Context()).Overdue()
 	}
