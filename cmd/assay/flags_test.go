@@ -215,6 +215,8 @@ func TestTheManualQuotesFlagsAndKeysThatExist(t *testing.T) {
 	// Examples of what reports hide, and flags of other programs.
 	foreign := []string{"--api-key", "--port", "--ws", "--since"}
 	pages, _ := filepath.Glob("../../docs/*.md")
+	// An upgrade step names what is gone.
+	pages = slices.DeleteFunc(pages, func(page string) bool { return filepath.Base(page) == "changelog.md" })
 	for _, page := range append(pages, "../../README.md", "../../spec/profile.md") {
 		text, err := os.ReadFile(page)
 		if err != nil {

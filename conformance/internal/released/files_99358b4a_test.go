@@ -51,15 +51,18 @@ func showsAgain(t *testing.T, name string, cfg conformance.Config) conformance.C
 	return got
 }
 
-// excusedByKey changes the headlines of a baseline, so that only a key can match.
-func excusedByKey(t *testing.T, name string, got conformance.CaseResult) {
+// stillExcused demands that a stored baseline excuses its finding, and that the key alone would not.
+func stillExcused(t *testing.T, name string, got conformance.CaseResult) {
 	t.Helper()
 	b := sixthBaseline(t, name)
-	for i := range b.Defects {
-		b.Defects[i].Headline = "Another wording"
-	}
 	if d := b.CompareDefects([]conformance.CaseResult{got}, time.Now(), false); d.Known != 1 || d.Exit() != conformance.ExitHeld {
 		t.Errorf("%+v; %s", d, suitetest.Told(got))
+	}
+	for i := range b.Defects {
+		b.Defects[i].Headline = "Another defect with this key"
+	}
+	if d := b.CompareDefects([]conformance.CaseResult{got}, time.Now(), false); len(d.New) != 1 {
+		t.Errorf("another defect's entry excuses it: %+v", d)
 	}
 }
 
@@ -69,7 +72,7 @@ func onProgram(name string) conformance.Config {
 
 func TestLockstepReplayAndItsBaseline(t *testing.T) {
 	testtier.Slow(t)
-	excusedByKey(t, "lockstep", showsAgain(t, "lockstep", onProgram("bus")))
+	stillExcused(t, "lockstep", showsAgain(t, "lockstep", onProgram("bus")))
 }
 
 func TestFeedReplayAndItsBaseline(t *testing.T) {
@@ -78,7 +81,7 @@ func TestFeedReplayAndItsBaseline(t *testing.T) {
 	t.Cleanup(server.Close)
 	profile, err := conformance.LoadProfile(sixth+"feed-profile.yaml", suites.Sections()...)
 	check(t, err)
-	excusedByKey(t, "feed", showsAgain(t, "feed", conformance.Config{Target: suitetest.Target(t, server.URL), Profile: profile}))
+	stillExcused(t, "feed", showsAgain(t, "feed", conformance.Config{Target: suitetest.Target(t, server.URL), Profile: profile}))
 }
 
 func TestReplayWithASendersStore(t *testing.T) {
