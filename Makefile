@@ -158,7 +158,7 @@ compat: $(APIDIFF) ## Compare the exported API and the wording of checks with ea
 # The snapshot of the released API is in a format of golang.org/x/tools, so go.mod needs the version that this apidiff has. After a
 # change of both, delete api.xz below conformance/internal/released/testdata, and compat writes it again.
 $(APIDIFF):
-	GOBIN=$(TOOLS) go install golang.org/x/exp/cmd/apidiff@v0.0.0-20261121134650-e1094eeca1b5
+	GOBIN=$(TOOLS) go install golang.org/x/exp/cmd/apidiff@v0.0.0-20261211212107-2c960c75c82f
 
 # The binaries are discarded, so they are not optimised.
 UNOPTIMISED := -gcflags='all=-N -l -dwarf=false'

@@ -3,7 +3,7 @@
 //   node adapter.mjs PATH        PATH, or ASSAY_DATABUS_ORIGINAL, is the folder of the built package, or its module
 //
 // It speaks spec/adapter.md: one request a line on standard input, one reply a line on standard output. The package is on no registry:
-// build it where it is, by its own means. Node 20.6 or later.
+// build it where it is, by its own means. Node 26 or later.
 //
 // Everything that the library takes from a browser is replaced, so that a request is one task with its microtasks and nothing else happens.
 // A bus is made with its page, and anew if writes begin to fail before its first use: it looks at its storage only while it is made.

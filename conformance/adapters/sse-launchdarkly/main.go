@@ -13,7 +13,7 @@ import (
 
 func main() {
 	os.Exit(sseclient.Main(sseclient.Library{
-		Software: "launchdarkly/eventsource 1.11.0 (Go)",
+		Software: "launchdarkly/eventsource 1.14.2 (Go)",
 		Absent: map[string]string{
 			sseclient.Envelope:      "reads any stream of events",
 			sseclient.StateReported: "tells of errors, not of its state",

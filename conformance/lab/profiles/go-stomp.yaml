@@ -1,7 +1,7 @@
 # Refuses a wrong login, or none, after one second. Its smallest heart-beat is set to 500 ms; its own default is a minute.
 # STOMP 1.0 is refused by its source on purpose.
 name: go-stomp
-title: go-stomp 3.1.5 server
+title: go-stomp 3.2.1 server
 login: guest
 passcode: guest
 host: localhost
