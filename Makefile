@@ -7,7 +7,6 @@ TOOLS := $(CURDIR)/.cache/bin
 STATICCHECK := $(TOOLS)/staticcheck
 GOFUMPT := $(TOOLS)/gofumpt
 GREMLINS := $(TOOLS)/gremlins
-APIDIFF := $(TOOLS)/apidiff
 SOURCE_VET := $(TOOLS)/vet
 # Oldest first.
 RELEASES := 411b4f3 37c3795 e00f15e a146f21e 326287ca 99358b4a 523dc800 5fdad18d c62bafb2
@@ -152,13 +151,8 @@ lockstep: ## Run substrate and data bus in lockstep with their models, at length
 	$(foreach p,$(EXPLORED),go run ./cmd/assay fuzz $(p) --only '**/model/*' --for 3m --out .cache/lockstep/$(p);)
 
 .PHONY: compat
-compat: $(APIDIFF) ## Compare the exported API and the wording of checks with each release, and open what they stored; SLOW_DONE=1: without the slow tests
-	ASSAY_SKIP_SLOW=$(SLOW_DONE) .ci/compat $(APIDIFF) $(RELEASES)
-
-# The snapshot of the released API is in a format of golang.org/x/tools, so go.mod needs the version that this apidiff has. After a
-# change of both, delete api.xz below conformance/internal/released/testdata, and compat writes it again.
-$(APIDIFF):
-	GOBIN=$(TOOLS) go install golang.org/x/exp/cmd/apidiff@v0.0.0-20261211212107-2c960c75c82f
+compat: ## Run the examples of the released manual, compare the wording of checks with each release, and open what they stored; SLOW_DONE=1: without the slow tests
+	ASSAY_SKIP_SLOW=$(SLOW_DONE) .ci/compat $(RELEASES)
 
 # The binaries are discarded, so they are not optimised.
 UNOPTIMISED := -gcflags='all=-N -l -dwarf=false'

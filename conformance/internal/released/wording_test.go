@@ -17,7 +17,7 @@ import (
 	"github.com/assay/assay/corpus"
 )
 
-var trees = flag.String("released-trees", "", "the folder with api, api-released, and release-COMMIT for each commit among the arguments")
+var trees = flag.String("released-trees", "", "the folder with release-COMMIT for each commit among the arguments")
 
 // Released baselines hash the reasons of findings. This finds those that are constants passed as a reason, which is most of them.
 func TestRewordedReasonsAreListed(t *testing.T) {
