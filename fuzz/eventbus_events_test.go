@@ -14,6 +14,7 @@ import (
 	"github.com/assay/assay/impl/eventbus"
 	"github.com/assay/assay/impl/eventbus/sse"
 	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
 )
 
 // eventSeeds are events of many shapes.
@@ -148,7 +149,7 @@ func carriedBy(e *eventbus.Event, text []byte) error {
 	if err != nil {
 		return err
 	}
-	stream := eventbusmodel.ParseStream(frame)
+	stream := ssestream.ParseStream(frame)
 	if len(stream.Events) != 1 {
 		return fmt.Errorf("the frame %q has %d events", frame, len(stream.Events))
 	}

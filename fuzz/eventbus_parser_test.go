@@ -9,6 +9,7 @@ import (
 
 	"github.com/assay/assay/impl/eventbus/sse"
 	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
 )
 
 // eventbusStreams are bodies that show what a parser may get wrong.
@@ -34,7 +35,7 @@ func FuzzEventbusParser(f *testing.F) {
 		}
 	}
 	f.Fuzz(func(t *testing.T, body, cuts []byte, lastEventID string) {
-		want := eventbusmodel.ParseStreamAfter(lastEventID, body)
+		want := ssestream.ParseStreamAfter(lastEventID, body)
 		for _, cuts := range [][]byte{cuts, nil, {1}} {
 			if err := parsesAs(want, body, cuts, lastEventID); err != nil {
 				t.Fatalf("%q cut by %v after %q: %v", body, cuts, lastEventID, err)
@@ -44,12 +45,12 @@ func FuzzEventbusParser(f *testing.F) {
 }
 
 // parsesAs feeds a parser with a body in chunks whose lengths are those of cuts, over and over; no cuts: whole.
-func parsesAs(want eventbusmodel.Stream, body, cuts []byte, lastEventID string) error {
+func parsesAs(want ssestream.Stream, body, cuts []byte, lastEventID string) error {
 	p, err := sse.NewParser(sse.Limits{}, lastEventID)
 	if err != nil {
 		return err
 	}
-	var events []eventbusmodel.StreamEvent
+	var events []ssestream.StreamEvent
 	for turn := 0; len(body) > 0; turn++ {
 		n := len(body)
 		if len(cuts) > 0 {
@@ -64,7 +65,7 @@ func parsesAs(want eventbusmodel.Stream, body, cuts []byte, lastEventID string) 
 			if !ok {
 				break
 			}
-			events = append(events, eventbusmodel.StreamEvent{Type: m.Type, Data: string(m.Data), LastEventID: m.ID})
+			events = append(events, ssestream.StreamEvent{Type: m.Type, Data: string(m.Data), LastEventID: m.ID})
 			if err := decodesAs(m.Data); err != nil {
 				return err
 			}

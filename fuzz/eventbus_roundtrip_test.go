@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/impl/eventbus/sse"
-	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
 )
 
 // noAbort is a signal that never comes.
@@ -51,12 +51,12 @@ func FuzzEventbusRoundTrip(f *testing.F) {
 			kind = "message"
 		}
 		text := strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(string(data))
-		want := []eventbusmodel.StreamEvent{
+		want := []ssestream.StreamEvent{
 			{Type: "message", Data: "before"},
 			{Type: plainText(kind), Data: plainText(text), LastEventID: plainText(id)},
 			{Type: "message", Data: "after", LastEventID: plainText(id)},
 		}
-		got := eventbusmodel.ParseStream(body)
+		got := ssestream.ParseStream(body)
 		if !slices.Equal(got.Events, want) || got.Retried {
 			t.Fatalf("wrote %q\n got %q\nwant %q", body, got.Events, want)
 		}
@@ -68,5 +68,5 @@ func FuzzEventbusRoundTrip(f *testing.F) {
 
 // plainText is what a reader makes of octets that may not be UTF-8.
 func plainText(s string) string {
-	return eventbusmodel.DecodeText([]byte(s))
+	return ssestream.DecodeText([]byte(s))
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/assay/assay/corpus"
 	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
 )
 
 // machineStream runs a vector on the machines, which read a body whole and know the bound of one without a blank line by its
@@ -58,7 +59,7 @@ func machineParse(v *corpus.EventbusVector) error {
 	if v.Want.Error != nil {
 		body = body[:*v.Want.Error.Offset]
 	}
-	s := eventbusmodel.ParseStream(body)
+	s := ssestream.ParseStream(body)
 	got := make([]corpus.StreamEvent, len(s.Events))
 	for i, e := range s.Events {
 		got[i] = corpus.StreamEvent{Type: e.Type, Data: corpus.Text(e.Data), ID: corpus.Text(e.LastEventID)}

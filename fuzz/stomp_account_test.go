@@ -9,18 +9,18 @@ import (
 
 	"github.com/assay/assay/impl/stomp/broker"
 	"github.com/assay/assay/impl/stomp/frame"
-	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // A posting is a message as it becomes visible: its user-defined headers are those that say nothing about one hop.
 type posting struct{ destination, headers, body string }
 
-func post(destination string, f stompmodel.Frame) posting {
+func post(destination string, f stompcodec.Frame) posting {
 	hop := []string{
 		"destination", "content-length", "receipt", "transaction", "subscription", "message-id", "ack", "redelivered", "delivery-count",
 		"dead-letter-source",
 	}
-	own := slices.DeleteFunc(slices.Clone(f.Headers), func(h stompmodel.Header) bool { return slices.Contains(hop, h.Name) })
+	own := slices.DeleteFunc(slices.Clone(f.Headers), func(h stompcodec.Header) bool { return slices.Contains(hop, h.Name) })
 	return posting{destination, fmt.Sprintf("%q", own), string(f.Body)}
 }
 
@@ -39,10 +39,10 @@ type account struct {
 // listen reads a session up to the octet that a decoder refuses.
 func listen(stream []byte) *account {
 	a := &account{start: frame.V12}
-	version := func(f stompmodel.Frame) stompmodel.Version { return stompmodel.Version(offered(trimmedVersions(f))) }
-	cfg := stompmodel.DefaultCodecConfig(stompmodel.V12)
+	version := func(f stompcodec.Frame) stompcodec.Version { return stompcodec.Version(offered(trimmedVersions(f))) }
+	cfg := stompcodec.DefaultCodecConfig(stompcodec.V12)
 	cfg.OnConnect = version
-	m, err := stompmodel.NewCodec(cfg)
+	m, err := stompcodec.NewCodec(cfg)
 	if err != nil {
 		panic(err)
 	}
@@ -75,7 +75,7 @@ func listen(stream []byte) *account {
 }
 
 // trimmedVersions is a look-up in which the reference takes the spaces off the list of versions.
-func trimmedVersions(f stompmodel.Frame) func(string) (string, bool) {
+func trimmedVersions(f stompcodec.Frame) func(string) (string, bool) {
 	return func(name string) (string, bool) {
 		v, ok := f.Get(name)
 		parts := strings.Split(v, ",")
@@ -86,10 +86,10 @@ func trimmedVersions(f stompmodel.Frame) func(string) (string, bool) {
 	}
 }
 
-func (a *account) tell(v stompmodel.Version, f stompmodel.Frame, open map[string][]posting) {
+func (a *account) tell(v stompcodec.Version, f stompcodec.Frame, open map[string][]posting) {
 	get := func(name string) (string, bool) {
 		value, ok := f.Get(name)
-		if v == stompmodel.V10 {
+		if v == stompcodec.V10 {
 			// STOMP-HDR-008
 			value = strings.Trim(value, " ")
 		}

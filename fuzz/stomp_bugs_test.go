@@ -15,7 +15,7 @@ import (
 	"github.com/assay/assay/impl/stomp/broker"
 	"github.com/assay/assay/impl/stomp/client"
 	"github.com/assay/assay/impl/stomp/frame"
-	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // asVector is a bug report as the experiment on a decoder that it is.
@@ -32,7 +32,7 @@ func TestBugsOnCodecs(t *testing.T) {
 				t.Error(err)
 			}
 			for _, name := range b.Versions {
-				if err := machineDecode(&v, stompmodel.Version(name)); err != nil {
+				if err := machineDecode(&v, stompcodec.Version(name)); err != nil {
 					t.Errorf("machine in %s: %v", name, err)
 				}
 				w := twin{version: versionNamed(t, name)}

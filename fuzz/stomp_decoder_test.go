@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // FuzzStompDecoder holds the reference decoder to the codec machine: any octets under any version, small limits, any
@@ -59,7 +59,7 @@ func (w twin) everyWay(stream []byte, chunks [][]byte) error {
 // independent checks that the chunks made no difference (STOMP-FRAME-012), but for the count of events (STOMP-LIMIT-006) and for
 // the events that the failing feed completed (STOMP-FRAME-017).
 func independent(single, o outcome, chunks [][]byte) error {
-	if o.rule == stompmodel.RuleEventLimit {
+	if o.rule == stompcodec.RuleEventLimit {
 		return identical(single.events[:min(len(o.events), len(single.events))], o.events)
 	}
 	if o.rule != single.rule || o.place != single.place || o.octet != single.octet {

@@ -9,7 +9,7 @@ import (
 
 	"github.com/assay/assay/corpus"
 	"github.com/assay/assay/impl/stomp/frame"
-	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // FuzzStompRoundTrip holds the reference encoder to the slow one of the model, and both to the decoders: a frame is refused by
@@ -129,7 +129,7 @@ func boundsFrom(n uint32) *frame.Bounds {
 }
 
 func roundTrip(v frame.Version, f *frame.Frame, bounds *frame.Bounds) error {
-	slow, refusal := stompmodel.Encode(modelVersion(v), modelFrame(f))
+	slow, refusal := stompcodec.Encode(modelVersion(v), modelFrame(f))
 	over := exceeded(f, bounds)
 	refused := refusal != nil || len(over) > 0
 	before := []byte("before")
@@ -176,13 +176,13 @@ func blameless(v frame.Version, server bool, out []byte) error {
 }
 
 // refusedFor checks that a refusal has a typed reason that the frame gives, and left no octet.
-func refusedFor(rules map[stompmodel.Rule]bool, out, before []byte, written *bytes.Buffer, errs ...error) error {
+func refusedFor(rules map[stompcodec.Rule]bool, out, before []byte, written *bytes.Buffer, errs ...error) error {
 	if !bytes.Equal(out, before) || written.Len() != 0 {
 		return fmt.Errorf("refused, but wrote %q and %q", out, written)
 	}
 	for _, err := range errs {
 		var typed *frame.Error
-		if !errors.As(err, &typed) || !rules[stompmodel.Rule(typed.Rule.String())] {
+		if !errors.As(err, &typed) || !rules[stompcodec.Rule(typed.Rule.String())] {
 			return fmt.Errorf("refused for %w, but the faults are %v", err, rules)
 		}
 	}
@@ -190,24 +190,24 @@ func refusedFor(rules map[stompmodel.Rule]bool, out, before []byte, written *byt
 }
 
 // rulePair is the rule of STOMP-LIMIT-009, which the model, having no capacity limits, does not know.
-const rulePair stompmodel.Rule = "pair-limit"
+const rulePair stompcodec.Rule = "pair-limit"
 
 // exceeded returns the bounds that the frame is over: STOMP-LIMIT-009, STOMP-LIMIT-010, STOMP-LIMIT-011.
-func exceeded(f *frame.Frame, b *frame.Bounds) []stompmodel.Rule {
+func exceeded(f *frame.Frame, b *frame.Bounds) []stompcodec.Rule {
 	if b == nil {
 		return nil
 	}
-	var out []stompmodel.Rule
+	var out []stompcodec.Rule
 	for _, h := range f.Headers {
 		if len(h.Name)+len(h.Value) > b.Pair {
 			out = append(out, rulePair)
 		}
 	}
 	if len(counted(f).Headers) > b.Headers {
-		out = append(out, stompmodel.RuleHeaderLimit)
+		out = append(out, stompcodec.RuleHeaderLimit)
 	}
 	if len(f.Body) > b.Body {
-		out = append(out, stompmodel.RuleBodyLimit)
+		out = append(out, stompcodec.RuleBodyLimit)
 	}
 	return out
 }
@@ -224,24 +224,24 @@ func counted(f *frame.Frame) *frame.Frame {
 
 // faults returns the rules of everything that is wrong with f, found by giving the model one piece of it at a time: which of
 // several faults an encoder names is left to it.
-func faults(v stompmodel.Version, f stompmodel.Frame) map[stompmodel.Rule]bool {
-	out := map[stompmodel.Rule]bool{}
-	try := func(f stompmodel.Frame) {
-		if _, err := stompmodel.Encode(v, f); err != nil {
+func faults(v stompcodec.Version, f stompcodec.Frame) map[stompcodec.Rule]bool {
+	out := map[stompcodec.Rule]bool{}
+	try := func(f stompcodec.Frame) {
+		if _, err := stompcodec.Encode(v, f); err != nil {
 			out[err.Rule] = true
 		}
 	}
-	bare := stompmodel.Frame{Command: f.Command}
+	bare := stompcodec.Frame{Command: f.Command}
 	try(bare)
 	if len(out) > 0 {
 		return out
 	}
-	try(stompmodel.Frame{Command: f.Command, Body: f.Body})
+	try(stompcodec.Frame{Command: f.Command, Body: f.Body})
 	if n, ok := f.Get("content-length"); ok {
-		try(stompmodel.Frame{Command: "SEND", Headers: []stompmodel.Header{{Name: "content-length", Value: n}}, Body: f.Body})
+		try(stompcodec.Frame{Command: "SEND", Headers: []stompcodec.Header{{Name: "content-length", Value: n}}, Body: f.Body})
 	}
 	part := func(name, value string) {
-		try(stompmodel.Frame{Command: f.Command, Headers: []stompmodel.Header{{Name: name, Value: value}}})
+		try(stompcodec.Frame{Command: f.Command, Headers: []stompcodec.Header{{Name: name, Value: value}}})
 	}
 	for _, h := range f.Headers {
 		if h.Name == "" {
@@ -263,8 +263,8 @@ func faults(v stompmodel.Version, f stompmodel.Frame) map[stompmodel.Rule]bool {
 		}
 	}
 	// STOMP-HDR-003 has no rule of its own in the reference, which names the kind of fault.
-	if out[stompmodel.RuleHeader10] {
-		out[stompmodel.RuleHeaderShape], out[stompmodel.RuleUnrepresentable] = true, true
+	if out[stompcodec.RuleHeader10] {
+		out[stompcodec.RuleHeaderShape], out[stompcodec.RuleUnrepresentable] = true, true
 	}
 	return out
 }

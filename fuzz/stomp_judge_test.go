@@ -6,7 +6,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/assay/assay/corpus"
-	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // judgeStream returns what is wrong with the octets that a sender put on the wire, a server if server is true. It reads them by the rules of
@@ -14,8 +14,8 @@ import (
 // is no fault. A law is named once, for its first breach.
 //
 // The codec machine decides what the grammar says; above it stand the laws that bind a sender and that a receiver lets pass.
-func judgeStream(version stompmodel.Version, server bool, stream []byte) ([]corpus.Finding, error) {
-	m, err := stompmodel.NewCodec(stompmodel.DefaultCodecConfig(version))
+func judgeStream(version stompcodec.Version, server bool, stream []byte) ([]corpus.Finding, error) {
+	m, err := stompcodec.NewCodec(stompcodec.DefaultCodecConfig(version))
 	if err != nil {
 		return nil, err
 	}
@@ -54,27 +54,27 @@ func (j *judge) say(law, verdict string) {
 }
 
 // refused judges octets of which the last one broke a rule.
-func (j *judge) refused(v stompmodel.Version, octets []byte, rule stompmodel.Rule) {
+func (j *judge) refused(v stompcodec.Version, octets []byte, rule stompcodec.Rule) {
 	command, _, _ := strings.Cut(strings.TrimSuffix(string(octets), "\n"), "\n")
-	if v == stompmodel.V12 {
+	if v == stompcodec.V12 {
 		command = strings.TrimSuffix(command, "\r")
 	}
 	switch rule {
-	case stompmodel.RuleLineLimit, stompmodel.RuleHeaderLimit, stompmodel.RuleBodyLimit, stompmodel.RuleEventLimit:
+	case stompcodec.RuleLineLimit, stompcodec.RuleHeaderLimit, stompcodec.RuleBodyLimit, stompcodec.RuleEventLimit:
 		// The limits are a receiver's own.
 		return
-	case stompmodel.RuleUnknownCommand:
+	case stompcodec.RuleUnknownCommand:
 		// A beat that ends in CR LF before 1.2: STOMP-HEARTBEAT-006, which begins with 1.1.
-		if string(octets) == "\r\n" && v == stompmodel.V11 {
+		if string(octets) == "\r\n" && v == stompcodec.V11 {
 			j.say("STOMP-HEARTBEAT-006", "fail")
 			return
 		}
-	case stompmodel.RuleEscape:
+	case stompcodec.RuleEscape:
 		// STOMP-ESC-006: CR is never written as an escape in 1.1.
-		if v == stompmodel.V11 && bytes.Contains(octets, []byte(`\r`)) {
+		if v == stompcodec.V11 && bytes.Contains(octets, []byte(`\r`)) {
 			j.say("STOMP-ESC-006", "fail")
 		}
-	case stompmodel.RuleTerminator:
+	case stompcodec.RuleTerminator:
 		// STOMP-BODY-001: a count of octets is the announcement of a body.
 		if !v.MayHaveBody(command) {
 			j.say("STOMP-BODY-001", "fail")
@@ -84,16 +84,16 @@ func (j *judge) refused(v stompmodel.Version, octets []byte, rule stompmodel.Rul
 }
 
 // frame judges what a receiver takes.
-func (j *judge) frame(v stompmodel.Version, f stompmodel.Frame) {
+func (j *judge) frame(v stompcodec.Version, f stompcodec.Frame) {
 	switch {
 	case j.server && !v.ServerCommand(f.Command):
 		j.say("STOMP-FRAME-004", "fail")
-	case !j.server && !v.ClientCommand(f.Command) && v == stompmodel.V10:
+	case !j.server && !v.ClientCommand(f.Command) && v == stompcodec.V10:
 		j.say("STOMP-FRAME-002", "fail")
 	case !j.server && !v.ClientCommand(f.Command):
 		j.say("STOMP-FRAME-003", "fail")
 	}
-	if v == stompmodel.V10 {
+	if v == stompcodec.V10 {
 		for _, h := range f.Headers {
 			if h.Value == "" || !isASCII(h.Name) || !isASCII(h.Value) {
 				j.say("STOMP-HDR-003", "fail")
@@ -103,27 +103,27 @@ func (j *judge) frame(v stompmodel.Version, f stompmodel.Frame) {
 			j.say("STOMP-BODY-015", "fail")
 		}
 	}
-	if value, ok := f.Get("heart-beat"); ok && v != stompmodel.V10 && handshakes(f.Command) && !isBeatPair(value) {
+	if value, ok := f.Get("heart-beat"); ok && v != stompcodec.V10 && handshakes(f.Command) && !isBeatPair(value) {
 		j.say("STOMP-HEARTBEAT-001", "fail")
 	}
 	j.content(v, f)
 }
 
 // content judges the two headers that describe a body.
-func (j *judge) content(v stompmodel.Version, f stompmodel.Frame) {
+func (j *judge) content(v stompcodec.Version, f stompcodec.Frame) {
 	kind, typed := f.Get("content-type")
 	_, counted := f.Get("content-length")
-	if v == stompmodel.V12 && typed && !isMIME(kind) {
+	if v == stompcodec.V12 && typed && !isMIME(kind) {
 		j.say("STOMP-HDR-014", "fail")
 	}
 	bodied := f.Command == "SEND" || f.Command == "MESSAGE" || f.Command == "ERROR"
 	if len(f.Body) == 0 || !bodied {
 		return
 	}
-	if !counted || !typed && v != stompmodel.V10 {
+	if !counted || !typed && v != stompcodec.V10 {
 		j.say("STOMP-BODY-007", "lax")
 	}
-	if v != stompmodel.V10 && strings.HasPrefix(kind, "text/") && !strings.Contains(kind, "charset=") && !utf8.Valid(f.Body) {
+	if v != stompcodec.V10 && strings.HasPrefix(kind, "text/") && !strings.Contains(kind, "charset=") && !utf8.Valid(f.Body) {
 		j.say("STOMP-HDR-016", "lax")
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/assay/assay/impl/stomp/session"
 	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // A sessionDrafter makes session actions out of draws.
@@ -74,7 +75,7 @@ func (d sessionDrafter) versions(profile session.Profile) string {
 	return d.often(good, "1.1,1.2", "1.1", "1.2,1.1", "1.1,1.1", "1.1, 1.2", "1.3", " 1.2", "")
 }
 
-func (d sessionDrafter) version(offered stompmodel.Version) string {
+func (d sessionDrafter) version(offered stompcodec.Version) string {
 	return d.often([]string{string(offered), string(offered), "1.0", "1.1", "1.2"}, "1.2 ", "", "1.3")
 }
 
@@ -92,17 +93,17 @@ func (d sessionDrafter) pad(value string) string {
 }
 
 // headers draws the entries: each of them is mostly there, and now and then twice.
-func (d sessionDrafter) headers(kv ...func() (string, string)) []stompmodel.Header {
-	var out []stompmodel.Header
+func (d sessionDrafter) headers(kv ...func() (string, string)) []stompcodec.Header {
+	var out []stompcodec.Header
 	for _, h := range kv {
 		if d.rarely(24) {
 			continue
 		}
 		name, value := h()
-		out = append(out, stompmodel.Header{Name: name, Value: value})
+		out = append(out, stompcodec.Header{Name: name, Value: value})
 		if d.rarely(30) {
 			name, value = h()
-			out = append(out, stompmodel.Header{Name: name, Value: value})
+			out = append(out, stompcodec.Header{Name: name, Value: value})
 		}
 	}
 	return out
@@ -113,15 +114,15 @@ func entry(name string, value func() string) func() (string, string) {
 }
 
 // maybe is an entry that is there once in n times.
-func (d sessionDrafter) maybe(n int, f *stompmodel.Frame, name string, value func() string) {
+func (d sessionDrafter) maybe(n int, f *stompcodec.Frame, name string, value func() string) {
 	if d.rarely(n) {
-		f.Headers = append(f.Headers, stompmodel.Header{Name: name, Value: value()})
+		f.Headers = append(f.Headers, stompcodec.Header{Name: name, Value: value()})
 	}
 }
 
 // out drafts a frame that a caller sends.
-func (d sessionDrafter) out(fresh bool, profile session.Profile) stompmodel.Frame {
-	var f stompmodel.Frame
+func (d sessionDrafter) out(fresh bool, profile session.Profile) stompcodec.Frame {
+	var f stompcodec.Frame
 	commands := []string{
 		"SEND", "SUBSCRIBE", "SUBSCRIBE", "UNSUBSCRIBE", "ACK", "ACK", "ACK", "NACK", "NACK", "BEGIN", "COMMIT", "ABORT", "DISCONNECT", "SEND", "BEGIN",
 		"CONNECT", "STOMP", "MESSAGE", "BOGUS",
@@ -168,13 +169,13 @@ func (d sessionDrafter) out(fresh bool, profile session.Profile) stompmodel.Fram
 var largeBody = make([]byte, 1<<20+1)
 
 // oversized makes a frame too large, or just not, now and then; else spoils or spares it.
-func (d sessionDrafter) oversized(f stompmodel.Frame) stompmodel.Frame {
+func (d sessionDrafter) oversized(f stompcodec.Frame) stompcodec.Frame {
 	if !d.rarely(25) {
 		return f
 	}
 	pad := func(n int) {
 		for len(f.Headers) < n {
-			f.Headers = append(f.Headers, stompmodel.Header{Name: "x", Value: "y"})
+			f.Headers = append(f.Headers, stompcodec.Header{Name: "x", Value: "y"})
 		}
 	}
 	switch d.draw(8) {
@@ -186,9 +187,9 @@ func (d sessionDrafter) oversized(f stompmodel.Frame) stompmodel.Frame {
 		pad(128)
 		f.Body = []byte("b")
 	case 3:
-		f.Headers = append(f.Headers, stompmodel.Header{Name: "x", Value: strings.Repeat(":", 2047)})
+		f.Headers = append(f.Headers, stompcodec.Header{Name: "x", Value: strings.Repeat(":", 2047)})
 	case 4:
-		f.Headers = append(f.Headers, stompmodel.Header{Name: "x", Value: strings.Repeat(":", 2046)})
+		f.Headers = append(f.Headers, stompcodec.Header{Name: "x", Value: strings.Repeat(":", 2046)})
 	case 5:
 		f.Body = largeBody
 		if d.rarely(50) {
@@ -197,7 +198,7 @@ func (d sessionDrafter) oversized(f stompmodel.Frame) stompmodel.Frame {
 	case 6:
 		f.Body = []byte("on any command")
 	case 7:
-		f.Headers = append(f.Headers, stompmodel.Header{Name: d.one("", "x\x00", "é", "y\n", "z\r"), Value: d.one("v", "\xff", "a:b\\c")})
+		f.Headers = append(f.Headers, stompcodec.Header{Name: d.one("", "x\x00", "é", "y\n", "z\r"), Value: d.one("v", "\xff", "a:b\\c")})
 	}
 	return f
 }
@@ -211,12 +212,12 @@ var junk = []string{
 }
 
 // in drafts the octets of a frame that a server sends.
-func (d sessionDrafter) in(connecting bool, in stompmodel.Version) string {
+func (d sessionDrafter) in(connecting bool, in stompcodec.Version) string {
 	command := d.one("MESSAGE", "MESSAGE", "MESSAGE", "MESSAGE", "MESSAGE", "MESSAGE", "MESSAGE", "MESSAGE", "RECEIPT", "RECEIPT", "RECEIPT", "RECEIPT", "ERROR", "CONNECTED", "SEND", "EOL", "EOL", "junk")
 	if connecting && !d.rarely(8) {
 		command = d.one("CONNECTED", "CONNECTED", "CONNECTED", "EOL", "ERROR")
 	}
-	f := stompmodel.Frame{Command: command}
+	f := stompcodec.Frame{Command: command}
 	switch command {
 	case "EOL":
 		return d.often([]string{"\n", "\n", "\n\n", "\r\n"}, strings.Repeat("\n", 1024), strings.Repeat("\n", 1025))
@@ -234,7 +235,7 @@ func (d sessionDrafter) in(connecting bool, in stompmodel.Version) string {
 		entries := []func() (string, string){
 			entry("destination", d.destination), entry("message-id", id), entry("ack", ack), entry("subscription", sub),
 		}
-		if in == stompmodel.V10 && d.rarely(2) {
+		if in == stompcodec.V10 && d.rarely(2) {
 			entries = entries[:3]
 		}
 		f.Headers = d.headers(entries...)

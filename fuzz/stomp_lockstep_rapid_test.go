@@ -7,6 +7,7 @@ import (
 	"github.com/assay/assay/impl/stomp/session"
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 	"pgregory.net/rapid"
 
 	"github.com/assay/assay/spec/testtier"
@@ -49,10 +50,10 @@ func (d sessionDrafter) pool(cfg session.Config) []stompmodel.SessionAction {
 	add(30, func(a *stompmodel.SessionAction) { a.Op, a.Frame = stompmodel.SessionSend, d.out(true, cfg.Profile) })
 	add(80, func(a *stompmodel.SessionAction) { a.Op, a.Frame = stompmodel.SessionSend, d.out(false, cfg.Profile) })
 	add(15, func(a *stompmodel.SessionAction) {
-		a.Op, a.Chunk = stompmodel.SessionReceive, d.in(true, stompmodel.V12)
+		a.Op, a.Chunk = stompmodel.SessionReceive, d.in(true, stompcodec.V12)
 	})
 	add(60, func(a *stompmodel.SessionAction) {
-		a.Op, a.Chunk = stompmodel.SessionReceive, d.in(false, stompmodel.V12)
+		a.Op, a.Chunk = stompmodel.SessionReceive, d.in(false, stompcodec.V12)
 	})
 	add(5, func(a *stompmodel.SessionAction) {
 		a.Op, a.Chunk = stompmodel.SessionReceive, d.one("", "MESS", "\n", "\r")

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 	"github.com/assay/assay/spec/testtier"
 )
 
@@ -141,7 +142,7 @@ func waysOfSession(a stompmodel.SessionAction, o stompmodel.SessionOutput) []str
 	switch {
 	case o.Reason != "":
 		out = append(out, string(a.Op)+" "+string(o.Reason)+" "+o.Law)
-		if o.Reason == stompmodel.Encoding && a.Frame.Command == "NACK" && o.Rule == stompmodel.RuleUnknownCommand {
+		if o.Reason == stompmodel.Encoding && a.Frame.Command == "NACK" && o.Rule == stompcodec.RuleUnknownCommand {
 			out = append(out, string(o.Version)+" NACK is not encoded")
 		}
 	case a.Op == stompmodel.SessionSend:

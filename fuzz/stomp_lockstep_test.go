@@ -11,6 +11,7 @@ import (
 	"github.com/assay/assay/impl/stomp/session"
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // A sessionRig is a real client session that takes the actions of the session machine.
@@ -24,7 +25,7 @@ type sessionRig struct {
 
 type keptFrame struct {
 	real *frame.Frame
-	said stompmodel.Frame
+	said stompcodec.Frame
 }
 
 // newSessionRig returns a session and the machine of the same configuration, with a scope for those who explore it.
@@ -74,7 +75,7 @@ func (r *sessionRig) Do(a stompmodel.SessionAction) stompmodel.SessionOutput {
 			o.Reason, o.Law = stompmodel.SessionReason(e.Reason.String()), e.Law
 			var cause *frame.Error
 			if errors.As(e.Cause, &cause) {
-				o.Rule = stompmodel.Rule(cause.Rule.String())
+				o.Rule = stompcodec.Rule(cause.Rule.String())
 			}
 		}
 	}
@@ -123,7 +124,7 @@ func (r *sessionRig) receive(a stompmodel.SessionAction) ([]stompmodel.SessionEv
 }
 
 // realFrame is f as the implementation takes it; a command that is none becomes one that is none.
-func realFrame(f stompmodel.Frame) *frame.Frame {
+func realFrame(f stompcodec.Frame) *frame.Frame {
 	out := &frame.Frame{Body: f.Body}
 	out.Command, _ = frame.ParseCommand(f.Command)
 	for _, h := range f.Headers {
@@ -135,7 +136,7 @@ func realFrame(f stompmodel.Frame) *frame.Frame {
 // sameSessionOutput reports whether the session did what the machine says. Of a frame that cannot be encoded any of its faults may be named
 // (STOMP-CLIENT-003 knows only that it cannot), but it must be one.
 func sameSessionOutput(want, got stompmodel.SessionOutput) bool {
-	if want.Reason == stompmodel.Encoding && got.Rule != "" && got.Rule != stompmodel.RuleSpent {
+	if want.Reason == stompmodel.Encoding && got.Rule != "" && got.Rule != stompcodec.RuleSpent {
 		got.Rule = want.Rule
 	}
 	return reflect.DeepEqual(emptied(want), emptied(got))

@@ -9,7 +9,7 @@ import (
 
 	"github.com/assay/assay/corpus"
 	"github.com/assay/assay/impl/stomp/frame"
-	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // largestSeed keeps the targets quick: twice the default line limit fits, and what needs more octets to be seen is a vector, not a seed.
@@ -119,13 +119,13 @@ func shapeOf(l *corpus.Limits) uint32 {
 	return binary.LittleEndian.Uint32([]byte{byte(l.Line - 1), byte(l.Headers), byte(l.Body), byte(l.Events - 1)})
 }
 
-func modelVersion(v frame.Version) stompmodel.Version { return stompmodel.Version(v.String()) }
+func modelVersion(v frame.Version) stompcodec.Version { return stompcodec.Version(v.String()) }
 
 // modelFrame returns f as the model sees it.
-func modelFrame(f *frame.Frame) stompmodel.Frame {
-	m := stompmodel.Frame{Command: f.Command.String(), Body: f.Body}
+func modelFrame(f *frame.Frame) stompcodec.Frame {
+	m := stompcodec.Frame{Command: f.Command.String(), Body: f.Body}
 	for _, h := range f.Headers {
-		m.Headers = append(m.Headers, stompmodel.Header{Name: h.Name, Value: h.Value})
+		m.Headers = append(m.Headers, stompcodec.Header{Name: h.Name, Value: h.Value})
 	}
 	return m
 }

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/impl/stomp/frame"
-	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // A handshake says who chooses the rules that follow CONNECT and CONNECTED.
@@ -48,16 +48,16 @@ func (w twin) decoder(borrow bool) (*frame.Decoder, error) {
 	return frame.NewDecoder(cfg)
 }
 
-func (w twin) machine() (stompmodel.Codec, error) {
-	cfg := stompmodel.DefaultCodecConfig(modelVersion(w.version))
+func (w twin) machine() (stompcodec.Codec, error) {
+	cfg := stompcodec.DefaultCodecConfig(modelVersion(w.version))
 	if l := w.limits; l != (frame.Limits{}) {
 		cfg.Line, cfg.Headers, cfg.Body, cfg.Events = l.Line, l.Headers, l.Body, l.Events
 	}
 	cfg.Pinned = w.handshake == pinned
 	if w.handshake == asServer {
-		cfg.OnConnect = func(f stompmodel.Frame) stompmodel.Version { return stompmodel.Version(offered(f.Get)) }
+		cfg.OnConnect = func(f stompcodec.Frame) stompcodec.Version { return stompcodec.Version(offered(f.Get)) }
 	}
-	return stompmodel.NewCodec(cfg)
+	return stompcodec.NewCodec(cfg)
 }
 
 // offered is the version that a server would choose for a CONNECT, and announced the one that CONNECTED opens.
@@ -84,8 +84,8 @@ func announced(get func(string) (string, bool)) string {
 
 // An outcome is what a whole stream came to.
 type outcome struct {
-	events []stompmodel.Event // of the feeds before the failing one
-	rule   stompmodel.Rule    // "" if all was taken and the end was clean
+	events []stompcodec.Event // of the feeds before the failing one
+	rule   stompcodec.Rule    // "" if all was taken and the end was clean
 	feed   int                // that failed, from 0; the number of feeds for the end
 	place  int64              // that the reference names
 	octet  int                // at which the machine failed
@@ -106,7 +106,7 @@ func (h *half) feed(chunk []byte) ([]frame.Event, error) {
 }
 
 // take compares what a feed returned. A borrowed frame lives until the next feed, an owned one for good: it is looked at when all is over.
-func (h *half) take(want []stompmodel.Event, got []frame.Event) error {
+func (h *half) take(want []stompcodec.Event, got []frame.Event) error {
 	if len(got) != len(want) {
 		return fmt.Errorf("%d events, machine has %d", len(got), len(want))
 	}
@@ -174,7 +174,7 @@ func (w twin) run(chunks [][]byte) (outcome, error) {
 }
 
 // fail records a failure, on which both must agree.
-func (o *outcome) fail(err error, fault *stompmodel.CodecError, got []frame.Event) error {
+func (o *outcome) fail(err error, fault *stompcodec.CodecError, got []frame.Event) error {
 	if err == nil && fault == nil {
 		return nil
 	}
@@ -204,9 +204,9 @@ func (o *outcome) fail(err error, fault *stompmodel.CodecError, got []frame.Even
 }
 
 // spent checks that nothing is held and nothing more is taken: STOMP-FRAME-018, STOMP-FRAME-019.
-func (w twin) spent(halves []half, m stompmodel.Codec, s stompmodel.CodecState) error {
+func (w twin) spent(halves []half, m stompcodec.Codec, s stompcodec.CodecState) error {
 	for _, chunk := range []string{"", "\n", "SEND\ndestination:/q\n\nx\x00"} {
-		if _, _, fault := m.Feed(s, []byte(chunk)); fault == nil || fault.Rule != stompmodel.RuleSpent {
+		if _, _, fault := m.Feed(s, []byte(chunk)); fault == nil || fault.Rule != stompcodec.RuleSpent {
 			return fmt.Errorf("spent machine took %q: %v", chunk, fault)
 		}
 		for i := range halves {
@@ -215,7 +215,7 @@ func (w twin) spent(halves []half, m stompmodel.Codec, s stompmodel.CodecState) 
 			}
 		}
 	}
-	if _, fault := m.End(s); fault == nil || fault.Rule != stompmodel.RuleSpent {
+	if _, fault := m.End(s); fault == nil || fault.Rule != stompcodec.RuleSpent {
 		return fmt.Errorf("spent machine ended: %v", fault)
 	}
 	for i := range halves {
@@ -235,7 +235,7 @@ func isSpent(err error) bool {
 }
 
 // sameState compares what is held and the rules that come next.
-func sameState(d *frame.Decoder, s stompmodel.CodecState) error {
+func sameState(d *frame.Decoder, s stompcodec.CodecState) error {
 	line, headers, body := d.Pending()
 	if l, h, b := s.Retained(); l != line || h != headers || b != body {
 		return fmt.Errorf("decoder holds %d, %d and %d, machine %d, %d and %d", line, headers, body, l, h, b)
@@ -246,7 +246,7 @@ func sameState(d *frame.Decoder, s stompmodel.CodecState) error {
 	return nil
 }
 
-func sameEvent(want stompmodel.Event, got *frame.Frame) error {
+func sameEvent(want stompcodec.Event, got *frame.Frame) error {
 	if want.Heartbeat != (got == nil) {
 		return fmt.Errorf("frame %v where the machine has %+v", got, want)
 	}
@@ -256,7 +256,7 @@ func sameEvent(want stompmodel.Event, got *frame.Frame) error {
 	return sameModelFrame(want.Frame, got)
 }
 
-func sameModelFrame(want stompmodel.Frame, got *frame.Frame) error {
+func sameModelFrame(want stompcodec.Frame, got *frame.Frame) error {
 	if got.Command.String() != want.Command {
 		return fmt.Errorf("command %s, want %s", got.Command, want.Command)
 	}
@@ -279,7 +279,7 @@ func sameModelFrame(want stompmodel.Frame, got *frame.Frame) error {
 	return nil
 }
 
-func identical(a, b []stompmodel.Event) error {
+func identical(a, b []stompcodec.Event) error {
 	if len(a) != len(b) {
 		return fmt.Errorf("%d events and %d", len(a), len(b))
 	}

@@ -6,31 +6,31 @@ import (
 	"fmt"
 
 	"github.com/assay/assay/corpus"
-	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
-func machineConfig(v *corpus.StompVector, version stompmodel.Version) stompmodel.CodecConfig {
-	cfg := stompmodel.DefaultCodecConfig(version)
+func machineConfig(v *corpus.StompVector, version stompcodec.Version) stompcodec.CodecConfig {
+	cfg := stompcodec.DefaultCodecConfig(version)
 	if l := v.Limits; l != nil {
 		cfg.Line, cfg.Headers, cfg.Body, cfg.Events = l.Line, l.Headers, l.Body, l.Events
 	}
 	return cfg
 }
 
-func machineDecode(v *corpus.StompVector, version stompmodel.Version) error {
-	m, err := stompmodel.NewCodec(machineConfig(v, version))
+func machineDecode(v *corpus.StompVector, version stompcodec.Version) error {
+	m, err := stompcodec.NewCodec(machineConfig(v, version))
 	if err != nil {
 		return err
 	}
 	var (
 		s      = m.Init()
-		events []stompmodel.Event
-		fault  *stompmodel.CodecError
+		events []stompcodec.Event
+		fault  *stompcodec.CodecError
 		feed   int
 	)
 	for _, chunk := range v.Feeds {
 		feed++
-		var got []stompmodel.Event
+		var got []stompcodec.Event
 		s, got, fault = m.Feed(s, chunk)
 		if fault != nil {
 			break
@@ -50,13 +50,13 @@ func machineDecode(v *corpus.StompVector, version stompmodel.Version) error {
 		}
 	}
 	for _, call := range v.After {
-		var fault *stompmodel.CodecError
+		var fault *stompcodec.CodecError
 		if call.End {
 			_, fault = m.End(s)
 		} else {
 			_, _, fault = m.Feed(s, *call.Feed)
 		}
-		if fault == nil || fault.Rule != stompmodel.RuleSpent {
+		if fault == nil || fault.Rule != stompcodec.RuleSpent {
 			return fmt.Errorf("a call afterwards gives %v", fault)
 		}
 	}
@@ -64,7 +64,7 @@ func machineDecode(v *corpus.StompVector, version stompmodel.Version) error {
 }
 
 // wanted compares a failure in feed, 0 for the end, with the one wanted.
-func wanted(want *corpus.Error, fault *stompmodel.CodecError, feed int) error {
+func wanted(want *corpus.Error, fault *stompcodec.CodecError, feed int) error {
 	switch {
 	case fault == nil && (want == nil || want.Optional):
 		return nil
@@ -82,7 +82,7 @@ func wanted(want *corpus.Error, fault *stompmodel.CodecError, feed int) error {
 	return nil
 }
 
-func wantedEvents(want corpus.Events, got []stompmodel.Event) error {
+func wantedEvents(want corpus.Events, got []stompcodec.Event) error {
 	if len(want) != len(got) {
 		return fmt.Errorf("%d events, want %d", len(got), len(want))
 	}
@@ -116,21 +116,21 @@ func wantedEvents(want corpus.Events, got []stompmodel.Event) error {
 	return nil
 }
 
-func machineFrame(f *corpus.Frame) stompmodel.Frame {
-	out := stompmodel.Frame{Command: string(f.Command), Body: f.Body}
+func machineFrame(f *corpus.Frame) stompcodec.Frame {
+	out := stompcodec.Frame{Command: string(f.Command), Body: f.Body}
 	for _, h := range f.Headers {
-		out.Headers = append(out.Headers, stompmodel.Header{Name: string(h.Name), Value: string(h.Value)})
+		out.Headers = append(out.Headers, stompcodec.Header{Name: string(h.Name), Value: string(h.Value)})
 	}
 	return out
 }
 
 // machineEncode runs an encode vector. The model has neither heart-beats to write nor capacity limits (STOMP-LIMIT-012), so vectors with
 // those are the reference's alone.
-func machineEncode(v *corpus.StompVector, version stompmodel.Version) error {
+func machineEncode(v *corpus.StompVector, version stompcodec.Version) error {
 	if v.Beat || v.Bounds != nil {
 		return nil
 	}
-	out, refusal := stompmodel.Encode(version, machineFrame(v.Frame))
+	out, refusal := stompcodec.Encode(version, machineFrame(v.Frame))
 	want := v.Want.Error
 	switch {
 	case refusal != nil && want == nil:
@@ -149,8 +149,8 @@ func machineEncode(v *corpus.StompVector, version stompmodel.Version) error {
 	return nil
 }
 
-func machineLimits(v *corpus.StompVector, version stompmodel.Version) error {
-	if _, err := stompmodel.NewCodec(machineConfig(v, version)); (err != nil) != v.Want.Reject {
+func machineLimits(v *corpus.StompVector, version stompcodec.Version) error {
+	if _, err := stompcodec.NewCodec(machineConfig(v, version)); (err != nil) != v.Want.Reject {
 		return fmt.Errorf("error %w, want a refusal: %v", err, v.Want.Reject)
 	}
 	return nil

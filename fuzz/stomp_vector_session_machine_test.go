@@ -6,9 +6,10 @@ import (
 
 	"github.com/assay/assay/corpus"
 	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
-func machineSession(v *corpus.StompVector, version stompmodel.Version) error {
+func machineSession(v *corpus.StompVector, version stompcodec.Version) error {
 	cfg := stompmodel.SessionConfig{MultiVersion: v.Session.Profile == "multi", Limits: stompmodel.DefaultSessionLimits()}
 	if c := v.Session.Capacities; c != nil {
 		cfg.Limits = stompmodel.SessionLimits{
@@ -123,7 +124,7 @@ func machineSessionEvents(want corpus.SessionEvents, got []stompmodel.SessionEve
 			}
 		}
 		if w.Frame != nil {
-			if err := wantedEvents(corpus.Events{{Frame: w.Frame}}, []stompmodel.Event{{Frame: g.Frame}}); err != nil {
+			if err := wantedEvents(corpus.Events{{Frame: w.Frame}}, []stompcodec.Event{{Frame: g.Frame}}); err != nil {
 				return fmt.Errorf("event %d: %w", i+1, err)
 			}
 		}

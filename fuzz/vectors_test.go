@@ -7,7 +7,7 @@ import (
 
 	"github.com/assay/assay/corpus"
 	"github.com/assay/assay/model/eventbusmodel"
-	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 	"github.com/assay/assay/spec/testtier"
 )
 
@@ -26,12 +26,12 @@ func TestVectors(t *testing.T) {
 // compared where the vector gives the octets; that they decode is the reference's to show.
 func TestVectorsOnMachines(t *testing.T) {
 	testtier.Slow(t)
-	for op, run := range map[corpus.StompOp]func(*corpus.StompVector, stompmodel.Version) error{
+	for op, run := range map[corpus.StompOp]func(*corpus.StompVector, stompcodec.Version) error{
 		corpus.Decode: machineDecode, corpus.Encode: machineEncode, corpus.DecoderLimits: machineLimits, corpus.RunSession: machineSession,
 	} {
 		for _, v := range stompVectors(t, op) {
 			decided(t, Vector{v.Citation, func() error {
-				return inEach(v.Versions, func(version string) error { return run(&v, stompmodel.Version(version)) })
+				return inEach(v.Versions, func(version string) error { return run(&v, stompcodec.Version(version)) })
 			}})
 		}
 	}

@@ -28,12 +28,6 @@ type diffCommand struct {
 	targetsFlags
 	commonFlags
 	Access access `embed:"" group:"Access"`
-
-	// Released spellings of a repeated --profile and --start.
-	ProfileA string `hidden:""`
-	ProfileB string `hidden:""`
-	StartA   string `hidden:""`
-	StartB   string `hidden:""`
 }
 
 // Help is shown below the flags.
@@ -52,9 +46,8 @@ func (c *diffCommand) sides() ([]targetFlags, error) {
 	if err != nil {
 		return nil, err
 	}
-	for i, named := range []struct{ profile, start string }{{c.ProfileA, c.StartA}, {c.ProfileB, c.StartB}} {
-		both[i].Profile, both[i].Launch.Start = cmp.Or(named.profile, both[i].Profile), named.start
-		if named.start == "" && len(unassigned) > 0 && hasAddress(targets[i]) {
+	for i, target := range targets {
+		if len(unassigned) > 0 && hasAddress(target) {
 			both[i].Launch.Start, unassigned = unassigned[0], unassigned[1:]
 		}
 		if both[i].Launch.Start != "" {

@@ -37,7 +37,7 @@ func TestDiffOfWhatOnlyOneBrokerCanDo(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			status, text := command(t, "diff", "stomp", "ref", "tcp://"+row.address, "--profile-b", writeFile(t, row.profile+"deadlines: {quiet: 100ms}\n"),
+			status, text := command(t, "diff", "stomp", "ref", "tcp://"+row.address, "--profile", "", "--profile", writeFile(t, row.profile+"deadlines: {quiet: 100ms}\n"),
 				"--only", "**/connect/connected@1.2", "--only", "**/"+row.only+"@1.2", "-o", t.TempDir())
 			if status != row.exit || !strings.Contains(text, row.says) {
 				t.Errorf("exit %d, want %d: %s", status, row.exit, text)

@@ -48,7 +48,6 @@ var featureFormats = []string{"terminal", "md", "html", "json"}
 
 // Run executes the command.
 func (c *featuresCommand) Run(ctx context.Context, s streams) error {
-	c.Features, c.Scenarios = cmp.Or(c.Features, c.Scenarios), nil
 	if err := c.takeClients(); err != nil {
 		return exit.Usage(err)
 	}

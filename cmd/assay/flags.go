@@ -16,7 +16,7 @@ type commonFlags struct {
 	Only      []string `in:"test fuzz diff features lab" help:"Only the cases, or in fuzz the generators, that match a glob over their ids (** crosses slashes) or over law ids; may be repeated. Two or more words of a headline select the cases of that defect." placeholder:"GLOB|LAW" sep:"none"`
 	Skip      []string `in:"test fuzz diff features lab" help:"Leave out those that match, as for --only." placeholder:"GLOB|LAW" sep:"none"`
 	List      bool     `in:"test fuzz features" help:"List what is selected, and exit."`
-	Scenarios *string  `in:"test diff features replay" hidden-in:"features" suites:"brokers" strict:"" again:"" file:"" help:"Play your own *.stomp files: a folder, or one file (docs/scenarios.md). Assay's own cases then run only if --only selects them." placeholder:"DIR"`
+	Scenarios *string  `in:"test diff replay" suites:"brokers" strict:"" again:"" file:"" help:"Play your own *.stomp files: a folder, or one file (docs/scenarios.md). Assay's own cases then run only if --only selects them." placeholder:"DIR"`
 	Features  *string  `in:"test fuzz features replay" suites:"brokers" strict:"" again:"" file:"" help:"Further features, and the settings of their neutral lines: the *.stomp files of a folder, or one file (docs/scenarios-reference.md)." placeholder:"DIR"`
 	Parallel  *int     `in:"test fuzz lab" help:"Cases or generators at a time, 1 to 64 (default 8; of STOMP brokers and clients 32; of SSE clients up to 24; of delivery 32, with four schedules each)." placeholder:"N"`
 	Seed      uint64   `in:"test fuzz stress diff lab" help:"Seed of generated sessions (default 1)." placeholder:"N"`

@@ -71,7 +71,7 @@ func TestTheHelpOfASuiteListsTheFlagsThatItTakes(t *testing.T) {
 				if err != nil || kctx.Error != nil {
 					t.Fatal(command, flag.Name, err, kctx.Error)
 				}
-				if warnings, err := misplacedFlags(kctx, suite); warnings == nil && err == nil && !flag.Hidden {
+				if warnings, err := misplacedFlags(kctx, suite); warnings == nil && err == nil {
 					taken = append(taken, "--"+flag.Name)
 				}
 			}
@@ -117,7 +117,7 @@ func TestEveryReleasedFlagIsStillTaken(t *testing.T) {
 	for line := range strings.Lines(string(released)) {
 		command, names, _ := strings.Cut(line, ":")
 		for name := range strings.FieldsSeq(names) {
-			i := slices.IndexFunc(all[command].Flags, func(f *kong.Flag) bool { return slices.Contains(append(f.Aliases, f.Name), name[2:]) })
+			i := slices.IndexFunc(all[command].Flags, func(f *kong.Flag) bool { return f.Name == name[2:] })
 			if i < 0 {
 				t.Errorf("%s has lost %s", command, name)
 				continue
@@ -129,37 +129,14 @@ func TestEveryReleasedFlagIsStillTaken(t *testing.T) {
 	}
 }
 
-func TestAnOlderSpellingMeansTheSame(t *testing.T) {
+func TestFeaturesTakesTheUsersFiles(t *testing.T) {
 	t.Parallel()
-	ofDiff := func(c *cli) any { sides, _ := c.Diff.sides(); return sides }
-	ofReplay := func(c *cli) any {
-		r := &c.Replay
-		r.takeSides(true)
-		return []any{r.first, r.TargetB, r.ProfileB, r.StartB}
-	}
-	for _, pair := range []struct {
-		older, now string
-		meaning    func(*cli) any
-	}{
-		{"serve eventbus --dialect later", "serve eventbus --version later", func(c *cli) any { return c.Serve.Eventbus }},
-		{"serve databus --dir d --rules v010 --heartbeat 1s", "serve databus --dir d --version v010 --heart-beat 1s", func(c *cli) any { return c.Serve.Databus }},
-		{"diff stomp :1 :2 --profile-a p --profile-b q --start-b s", "diff stomp :1 :2 --profile p --profile q --start '' --start s", ofDiff},
-		{"replay f :1 --target-b :2 --profile p --profile-b q --start s --start-b t", "replay f :1 :2 --profile p --profile q --start s --start t", ofReplay},
-	} {
-		older, err := parsed(t, "assay "+pair.older)
-		now, errNow := parsed(t, "assay "+pair.now)
-		if err != nil || errNow != nil || !reflect.DeepEqual(pair.meaning(older), pair.meaning(now)) {
-			t.Errorf("%s: %+v, %v; now %+v, %v", pair.older, pair.meaning(older), err, pair.meaning(now), errNow)
-		}
-	}
 	file := filepath.Join(t.TempDir(), "shop.stomp")
 	if err := os.WriteFile(file, []byte("spelling \"x\" SEND x:1\na > SEND destination:{place} {spelling}\na < accepted"), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	for _, flag := range []string{"--scenarios", "--features"} {
-		if _, text := said(t, "features", "stomp", "ref", "--list", flag, file); !strings.Contains(text, "/shop/") {
-			t.Errorf("features %s: %.300s", flag, text)
-		}
+	if _, text := said(t, "features", "stomp", "ref", "--list", "--features", file); !strings.Contains(text, "/shop/") {
+		t.Errorf("%.300s", text)
 	}
 }
 
@@ -199,7 +176,7 @@ func TestTheManualQuotesFlagsAndKeysThatExist(t *testing.T) {
 	flags := map[string]bool{"--help": true}
 	for _, node := range commands(t) {
 		for _, flag := range node.Flags {
-			flags["--"+flag.Name] = flags["--"+flag.Name] || !flag.Hidden
+			flags["--"+flag.Name] = true
 		}
 	}
 	known := keys(reflect.TypeFor[conformance.Profile]())

@@ -33,12 +33,9 @@ type replayCommand struct {
 	Leak     leakFlags     `embed:"" group:"Leaks"`
 	Delivery deliveryFlags `embed:"" group:"Delivery"`
 
-	// Released spellings of a second target, and of a repeated --profile and --start.
-	TargetB  string `hidden:""`
-	ProfileB string `hidden:""`
-	StartB   string `hidden:""`
-
-	first targetFlags // of the first or only target
+	first        targetFlags // of the first or only target
+	second       targetFlags // for a replay of diff
+	secondTarget string
 }
 
 // Help is shown below the flags.
@@ -140,7 +137,7 @@ func (c *replayCommand) Run(ctx context.Context, s streams, kctx *kong.Context) 
 // takeSides gives each target its flags. Of a flag that is repeated for a single target, the last counts.
 func (c *replayCommand) takeSides(twoSided bool) {
 	split := func(values []string, second *string) (first string) {
-		if twoSided && len(values) > 1 && *second == "" {
+		if twoSided && len(values) > 1 {
 			values, *second = values[:len(values)-1], values[len(values)-1]
 		}
 		if len(values) > 0 {
@@ -148,9 +145,9 @@ func (c *replayCommand) takeSides(twoSided bool) {
 		}
 		return first
 	}
-	c.first = targetFlags{Profile: split(c.Profile, &c.ProfileB), Launch: startFlags{split(c.Start, &c.StartB), c.StartTimeout}}
-	if twoSided && len(c.Command) == 1 && c.TargetB == "" {
-		c.TargetB, c.Command = c.Command[0], nil
+	c.first = targetFlags{Profile: split(c.Profile, &c.second.Profile), Launch: startFlags{split(c.Start, &c.second.Launch.Start), c.StartTimeout}}
+	if twoSided && len(c.Command) == 1 {
+		c.secondTarget, c.Command = c.Command[0], nil
 	}
 }
 
@@ -212,16 +209,14 @@ func (c *replayCommand) sides(r *conformance.Replay) (sides [2]side, back func()
 	twoSided := r.Engine == diffEngine
 	typed := [2]side{
 		{target: c.Target, profile: c.first.Profile, setup: setup{Access: c.Access, Launch: c.first.Launch, Listen: c.Listen}},
-		{target: c.TargetB, profile: c.ProfileB, setup: setup{Access: c.Access}},
+		{target: c.secondTarget, profile: c.second.Profile, setup: setup{Access: c.Access}},
 	}
-	if c.StartB != "" {
-		typed[1].Launch = startFlags{c.StartB, c.StartTimeout}
+	if c.second.Launch.Start != "" {
+		typed[1].Launch = startFlags{c.second.Launch.Start, c.StartTimeout}
 	}
 	target, own := r.OwnTarget()
 	switch {
-	case !twoSided && c.TargetB+c.ProfileB+c.StartB != "":
-		return sides, nil, errors.New("a second target is for a replay that assay diff wrote")
-	case twoSided && (c.Target == "") != (c.TargetB == ""):
+	case twoSided && (c.Target == "") != (c.secondTarget == ""):
 		return sides, nil, errors.New("a replay of assay diff takes two targets or none: name the second behind the first")
 	case c.Target != "":
 		return typed, func() {}, nil
@@ -239,7 +234,7 @@ func (c *replayCommand) sides(r *conformance.Replay) (sides [2]side, back func()
 	was.Listen = cmp.Or(c.Listen, was.Listen)
 	sides[0] = side{target: target, profile: cmp.Or(c.first.Profile, r.Profile), setup: was}
 	if twoSided {
-		sides[1] = side{target: was.B.Target, profile: cmp.Or(c.ProfileB, was.B.Profile), setup: setup{Access: was.Access, Lab: was.B.Lab, Launch: was.B.Launch}}
+		sides[1] = side{target: was.B.Target, profile: cmp.Or(c.second.Profile, was.B.Profile), setup: setup{Access: was.Access, Lab: was.B.Lab, Launch: was.B.Launch}}
 	}
 	for i := range sides {
 		sides[i].Launch, sides[i].mayRunAlready = flagset.Over(typed[i].Launch, sides[i].Launch), typed[i].Launch.Start == ""
@@ -254,7 +249,7 @@ func (c *replayCommand) sides(r *conformance.Replay) (sides [2]side, back func()
 // typedFiles returns the flags that name a file from where the user stands.
 func (c *replayCommand) typedFiles() []*string {
 	files := append(flagset.Files(c), &c.File)
-	for _, profile := range []*string{&c.first.Profile, &c.ProfileB} {
+	for _, profile := range []*string{&c.first.Profile, &c.second.Profile} {
 		if namesFile(*profile) {
 			files = append(files, profile)
 		}

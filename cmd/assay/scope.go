@@ -67,7 +67,6 @@ func pruneFlags(k *kong.Kong) error {
 			if scopes[f.Tag.Get("suites")] == nil {
 				return fmt.Errorf("--%s is for the unknown suites %q", f.Name, f.Tag.Get("suites"))
 			}
-			f.Hidden = f.Hidden || f.Tag.Get("hidden-in") == top.Name
 		}
 	}
 	return nil

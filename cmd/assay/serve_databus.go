@@ -14,8 +14,8 @@ type serveDatabusCommand struct {
 	Topic     []string      `help:"Topic to subscribe. Any number." sep:"none" placeholder:"T"`
 	Cluster   string        `help:"Processes with another key do not see each other; default: the address of the server." placeholder:"KEY"`
 	ID        string        `name:"id" help:"Name of this process, which no other one may have; default: a random one." placeholder:"NAME"`
-	Rules     string        `name:"version" aliases:"rules" help:"What to serve: v010, as the bus was first released, races included, or fenced, the least that ends them." enum:"v010,fenced" default:"fenced" placeholder:"V"`
-	Heartbeat time.Duration `name:"heart-beat" aliases:"heartbeat" help:"Time between two heart-beats." default:"3s" placeholder:"D"`
+	Rules     string        `name:"version" help:"What to serve: v010, as the bus was first released, races included, or fenced, the least that ends them." enum:"v010,fenced" default:"fenced" placeholder:"V"`
+	Heartbeat time.Duration `name:"heart-beat" help:"Time between two heart-beats." default:"3s" placeholder:"D"`
 	TTL       time.Duration `name:"ttl" help:"A process that was silent for longer is dead, at least two heartbeats." default:"10s" placeholder:"D"`
 }
 

@@ -33,7 +33,7 @@ func TestServeDatabus(t *testing.T) {
 	dir := t.TempDir()
 	upstream := driveDatabus(t, "--dir", filepath.Join(dir, "other"), "--listen", "127.0.0.1:0", "--id", "p0")
 	url := upstream.expect(`server on (ws://\S+)`)
-	common := []string{"--dir", filepath.Join(dir, "bus"), "--upstream", url, "--cluster", "k", "--heartbeat", "200ms", "--ttl", "1h"}
+	common := []string{"--dir", filepath.Join(dir, "bus"), "--upstream", url, "--cluster", "k", "--heart-beat", "200ms", "--ttl", "1h"}
 	p1 := driveDatabus(t, append(common, "--id", "p1", "--topic", "price.feed", "--topic", "a,b")...)
 	p1.expect(`databus p1 in \S+ for ` + url + ` \(fenced\)`)
 	p1.expect(`this process serves price\.feed`)
@@ -100,7 +100,7 @@ func TestServeDatabusInterrupted(t *testing.T) {
 	ctx, interrupt := context.WithCancel(t.Context())
 	d := &driven{t: t, exit: make(chan int, 1), grown: make(chan struct{})}
 	go func() {
-		args := []string{"serve", "databus", "--dir", t.TempDir(), "--listen", "127.0.0.1:0", "--topic", "x", "--rules", "v010"}
+		args := []string{"serve", "databus", "--dir", t.TempDir(), "--listen", "127.0.0.1:0", "--topic", "x", "--version", "v010"}
 		d.exit <- execute(ctx, args, streams{out: d, err: d})
 	}()
 	d.expect(`databus [0-9a-f]{16} in \S+ for ws://\S+ \(v010\)`)

@@ -14,7 +14,7 @@ import (
 
 type serveEventbusCommand struct {
 	Listen     string        `help:"TCP address." default:"127.0.0.1:4170" placeholder:"A"`
-	Dialect    string        `name:"version" aliases:"dialect" help:"What to serve: seed, as the bus was first described; later, as in qwen-code 0.24; or bounded, as in 0.35." enum:"seed,later,bounded" default:"seed" placeholder:"V"`
+	Dialect    string        `name:"version" help:"What to serve: seed, as the bus was first described; later, as in qwen-code 0.24; or bounded, as in 0.35." enum:"seed,later,bounded" default:"seed" placeholder:"V"`
 	RingSize   string        `name:"event-ring-size" help:"Events kept in each session for resumed streams, 1 to 1000000." default:"8000" placeholder:"N"`
 	RingMiB    uint16        `name:"event-ring-mib" help:"MiB of those events that a session keeps, 1 to 256; default: 8, or more for a ring of over 32768 events." placeholder:"N"`
 	WriterIdle time.Duration `name:"writer-idle-timeout" help:"Give up a stream on which no write has ended for this long; 0: never." default:"0s" placeholder:"D"`
@@ -27,7 +27,7 @@ func (serveEventbusCommand) Help() string {
 
 Examples:
   assay serve eventbus
-  assay serve eventbus --listen 127.0.0.1:0 --dialect later --event-ring-size 100 -v
+  assay serve eventbus --listen 127.0.0.1:0 --version later --event-ring-size 100 -v
   curl -X POST http://127.0.0.1:4170/session
   curl -N http://127.0.0.1:4170/session/ID/events -H 'Last-Event-ID: 0'
 

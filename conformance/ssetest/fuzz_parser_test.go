@@ -7,14 +7,14 @@ import (
 
 	"github.com/tmaxmax/go-sse"
 
-	"github.com/assay/assay/conformance/ssetest"
+	"github.com/assay/assay/conformance/ssetest/parsertest"
 	reference "github.com/assay/assay/impl/eventbus/sse"
-	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
 	"github.com/assay/assay/spec/testtier"
 )
 
 func FuzzGoSSE(f *testing.F) {
-	ssetest.FuzzParserWithin(f, ssetest.ParserLimits{Event: 64 << 10}, func(t *testing.T, body []byte) (events []eventbusmodel.StreamEvent) {
+	parsertest.Fuzz(f, parsertest.Options{Event: 64 << 10}, func(t *testing.T, body []byte) (events []ssestream.StreamEvent) {
 		if bytes.LastIndex(body, []byte("\ufeff")) > 0 {
 			t.Skip("known: it drops a byte order mark after blank lines")
 		}
@@ -25,30 +25,30 @@ func FuzzGoSSE(f *testing.F) {
 			if e.Data == "" || !bytes.HasSuffix(body, []byte("\n\n")) {
 				t.Skip("known: it dispatches blocks without data, and an unfinished last one")
 			}
-			events = append(events, eventbusmodel.StreamEvent{Type: e.Type, Data: e.Data, LastEventID: e.LastEventID})
+			events = append(events, ssestream.StreamEvent{Type: e.Type, Data: e.Data, LastEventID: e.LastEventID})
 		}
 		return events
 	})
 }
 
 func FuzzReferenceParser(f *testing.F) {
-	ssetest.FuzzParser(f, func(_ *testing.T, body []byte) (events []eventbusmodel.StreamEvent) {
+	parsertest.Fuzz(f, parsertest.Options{}, func(_ *testing.T, body []byte) (events []ssestream.StreamEvent) {
 		var p reference.Parser
 		p.Feed(body)
 		for m, ok := p.Next(); ok; m, ok = p.Next() {
-			events = append(events, eventbusmodel.StreamEvent{Type: m.Type, Data: string(m.Data), LastEventID: m.ID})
+			events = append(events, ssestream.StreamEvent{Type: m.Type, Data: string(m.Data), LastEventID: m.ID})
 		}
 		return events
 	})
 }
 
-func readWithReference(_ *testing.T, r io.Reader) (events []eventbusmodel.StreamEvent) {
+func readWithReference(_ *testing.T, r io.Reader) (events []ssestream.StreamEvent) {
 	var p reference.Parser
 	for buffer := make([]byte, 4096); ; {
 		n, err := r.Read(buffer)
 		p.Feed(buffer[:n])
 		for m, ok := p.Next(); ok; m, ok = p.Next() {
-			events = append(events, eventbusmodel.StreamEvent{Type: m.Type, Data: string(m.Data), LastEventID: m.ID})
+			events = append(events, ssestream.StreamEvent{Type: m.Type, Data: string(m.Data), LastEventID: m.ID})
 		}
 		if err != nil {
 			return events
@@ -58,5 +58,5 @@ func readWithReference(_ *testing.T, r io.Reader) (events []eventbusmodel.Stream
 
 func FuzzReferenceStream(f *testing.F) {
 	testtier.Slow(f)
-	ssetest.FuzzStreamParser(f, ssetest.StreamLimits{}, readWithReference)
+	parsertest.FuzzStream(f, parsertest.StreamOptions{}, readWithReference)
 }

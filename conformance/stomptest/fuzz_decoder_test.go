@@ -10,13 +10,13 @@ import (
 
 	gostomp "github.com/go-stomp/stomp/v3/frame"
 
-	"github.com/assay/assay/conformance/stomptest"
+	"github.com/assay/assay/conformance/stomptest/decodertest"
 	"github.com/assay/assay/impl/stomp/frame"
-	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 	"github.com/assay/assay/spec/testtier"
 )
 
-func readWithGoStomp(_ *testing.T, r io.Reader) (frames []stompmodel.Frame) {
+func readWithGoStomp(_ *testing.T, r io.Reader) (frames []stompcodec.Frame) {
 	for reader := gostomp.NewReader(r); ; {
 		f, err := reader.Read()
 		if err != nil {
@@ -25,16 +25,16 @@ func readWithGoStomp(_ *testing.T, r io.Reader) (frames []stompmodel.Frame) {
 		if f == nil {
 			continue
 		}
-		one := stompmodel.Frame{Command: f.Command, Body: f.Body}
+		one := stompcodec.Frame{Command: f.Command, Body: f.Body}
 		for i := range f.Header.Len() {
 			name, value := f.Header.GetAt(i)
-			one.Headers = append(one.Headers, stompmodel.Header{Name: name, Value: value})
+			one.Headers = append(one.Headers, stompcodec.Header{Name: name, Value: value})
 		}
 		frames = append(frames, one)
 	}
 }
 
-func readWithReference(t *testing.T, r io.Reader) (frames []stompmodel.Frame) {
+func readWithReference(t *testing.T, r io.Reader) (frames []stompcodec.Frame) {
 	d, err := frame.NewDecoder(frame.DecoderConfig{Version: frame.V12})
 	if err != nil {
 		t.Fatal(err)
@@ -47,9 +47,9 @@ func readWithReference(t *testing.T, r io.Reader) (frames []stompmodel.Frame) {
 			if e.Frame == nil {
 				continue
 			}
-			one := stompmodel.Frame{Command: e.Frame.Command.String(), Body: e.Frame.Body}
+			one := stompcodec.Frame{Command: e.Frame.Command.String(), Body: e.Frame.Body}
 			for _, h := range e.Frame.Headers {
-				one.Headers = append(one.Headers, stompmodel.Header(h))
+				one.Headers = append(one.Headers, stompcodec.Header(h))
 			}
 			frames = append(frames, one)
 		}
@@ -60,21 +60,21 @@ func readWithReference(t *testing.T, r io.Reader) (frames []stompmodel.Frame) {
 
 func FuzzGoStompReader(f *testing.F) {
 	testtier.Slow(f)
-	stomptest.FuzzDecoder(f, func(t *testing.T, stream []byte) []stompmodel.Frame {
+	decodertest.Fuzz(f, decodertest.Options{}, func(t *testing.T, stream []byte) []stompcodec.Frame {
 		return readWithGoStomp(t, bytes.NewReader(stream))
 	})
 }
 
 func FuzzGoStompStream(f *testing.F) {
 	testtier.Slow(f)
-	stomptest.FuzzStreamDecoder(f, stomptest.Limits{}, readWithGoStomp)
+	decodertest.FuzzStream(f, decodertest.StreamOptions{}, readWithGoStomp)
 }
 
 func FuzzReferenceDecoder(f *testing.F) {
 	testtier.Slow(f)
 	limits := frame.DefaultLimits()
-	within := stomptest.DecoderLimits{Line: limits.Line, Headers: limits.Headers, Body: limits.Body}
-	stomptest.FuzzDecoderWithin(f, within, func(t *testing.T, stream []byte) []stompmodel.Frame {
+	within := decodertest.Options{Line: limits.Line, Headers: limits.Headers, Body: limits.Body}
+	decodertest.Fuzz(f, within, func(t *testing.T, stream []byte) []stompcodec.Frame {
 		// Smaller reads complete no more events than one feed may.
 		var reads []io.Reader
 		for chunk := range slices.Chunk(stream, limits.Events) {
@@ -84,17 +84,22 @@ func FuzzReferenceDecoder(f *testing.F) {
 	})
 }
 
+func referenceLimits() decodertest.StreamOptions {
+	l := frame.DefaultLimits()
+	return decodertest.StreamOptions{Line: l.Line, Headers: l.Headers, Body: l.Body, Events: l.Events, MoonSTOMP: true}
+}
+
 func FuzzReferenceStream(f *testing.F) {
 	testtier.Slow(f)
-	stomptest.FuzzStreamDecoder(f, stomptest.MoonSTOMPLimits(), readWithReference)
+	decodertest.FuzzStream(f, referenceLimits(), readWithReference)
 }
 
 // The two differ on invalid input, which ASSAY_ALL_DIFFERENCES=1 shows.
 func FuzzGoStompAgainstReference(f *testing.F) {
 	testtier.Slow(f)
-	stomptest.FuzzDecoderDiff(f, stomptest.DecoderDiff{
-		A:           stomptest.Decoder{Name: "go-stomp", Decode: readWithGoStomp},
-		B:           stomptest.Decoder{Name: "Assay", Decode: readWithReference, Limits: stomptest.MoonSTOMPLimits()},
+	decodertest.FuzzDiff(f, decodertest.Diff{
+		A:           decodertest.Decoder{Name: "go-stomp", Decode: readWithGoStomp},
+		B:           decodertest.Decoder{Name: "Assay", Decode: readWithReference, Options: referenceLimits()},
 		OnlyDecided: os.Getenv("ASSAY_ALL_DIFFERENCES") == "",
 	})
 }

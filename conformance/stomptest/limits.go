@@ -2,7 +2,7 @@ package stomptest
 
 import "github.com/assay/assay/conformance/stomptest/internal/clientlimits"
 
-// Limits are what a decoder or a client must enforce: see [FuzzStreamDecoder] and [ClientSection]. A field that is 0 states nothing.
+// Limits are what a client must enforce: see [ClientSection]. A field that is 0 states nothing.
 //
 // Its definition:
 //

@@ -23,16 +23,12 @@ func ReferenceConfig() broker.Config { return reference.Config() }
 // ReferenceProfile returns the profile that matches [ReferenceConfig].
 func ReferenceProfile() conformance.Profile { return reference.Profile() }
 
-// ScenarioCases is the glob that selects the cases which [ServerWithScenarios] adds.
+// ScenarioCases is the glob that selects the cases which [ServerOptions.Scenarios] adds.
 const ScenarioCases = server.UserPrefix + "**"
-
-// ServerWithScenarios returns [Server] with a further case for each scenario (docs/scenarios.md) in a file, or in the *.stomp files in and
-// below a folder. An error names the file and the line.
-func ServerWithScenarios(path string) (*conformance.Suite, error) { return server.WithScenarios(path) }
 
 // ServerOptions configures [ServerWith]. Each field names a file or a folder; empty: none.
 type ServerOptions struct {
-	// Scenarios become further cases, as with [ServerWithScenarios].
+	// Scenarios (docs/scenarios.md) become further cases. Of a folder, the *.stomp files in it and below it are read.
 	Scenarios string
 	// Features are further features (docs/scenarios-reference.md). Sessions get their neutral forms as settings that should change nothing.
 	Features string

@@ -6,7 +6,7 @@
 //
 // The bus machine ([Bus]) is a model.Machine in every dialect: publishers, subscribers that ask and wait, cursors, aborts and closes. It serves
 // exhaustive exploration of small scopes ([NewBus] with [BusConfig]'s zero value or with one of [BusScopes]) and, without bounds, going in step with an
-// implementation. The reducer machine ([Reducer]) is the session view over frames. [ParseStream] reads a whole SSE body, [DecodeEnvelope] one envelope,
+// implementation. The reducer machine ([Reducer]) is the session view over frames. [ssestream.ParseStream] reads a whole SSE body, [DecodeEnvelope] one envelope,
 // [ParseLastEventID] and [ParseMaxQueued] what a request carries.
 //
 // Start with [NewBus]. [Laws] lists the laws that the transitions and invariants really check, and [Bus.Reached] says which of them a step put to the

@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"encoding/json"
 	"math"
+
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
 )
 
 // An Envelope is one event or synthetic frame as a client reads it.
@@ -66,7 +68,7 @@ func numeric(v any) (float64, bool) {
 // EVENTBUS-SSE-011
 func ReadEnvelopes(body []byte) []Envelope {
 	var out []Envelope
-	for _, e := range ParseStream(body).Events {
+	for _, e := range ssestream.ParseStream(body).Events {
 		if envelope, ok := DecodeEnvelope(e.Data); ok {
 			out = append(out, envelope)
 		}

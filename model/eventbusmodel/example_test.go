@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/eventbusmodel"
 )
@@ -62,8 +63,8 @@ func ExampleBusScopes() {
 	// Output: exits true 1836 <nil>
 }
 
-func ExampleParseStream() {
-	s := eventbusmodel.ParseStream([]byte("retry: 3000\n\nid: 7\nevent: tick\ndata: {\"id\":7,\"v\":1,\"type\":\"tick\"}\n\n: heartbeat\n\n"))
+func ExampleDecodeEnvelope() {
+	s := ssestream.ParseStream([]byte("retry: 3000\n\nid: 7\nevent: tick\ndata: {\"id\":7,\"v\":1,\"type\":\"tick\"}\n\n: heartbeat\n\n"))
 	for _, e := range s.Events {
 		envelope, ok := eventbusmodel.DecodeEnvelope(e.Data)
 		fmt.Println(e.Type, e.LastEventID, envelope.ID, ok)

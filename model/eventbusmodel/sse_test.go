@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
 )
 
 // TestParseStream holds what the check lines of the laws say of one body.
@@ -42,16 +44,16 @@ func TestParseStream(t *testing.T) {
 		{"EVENTBUS-WHATWG-023", "retry: 2500\n\nretry: 1\n", "retry 1"},
 		{"EVENTBUS-WHATWG-024", "retry: 2000\nretry: 1x\nretry: +1\nretry: -1\nretry: 1.5\nretry: 1e0\nretry: 1 \nretry:  1\nretry: １\n", "retry 2000"},
 	} {
-		if got := telling(ParseStream([]byte(tc.body))); !strings.HasPrefix(got, tc.want) {
+		if got := telling(ssestream.ParseStream([]byte(tc.body))); !strings.HasPrefix(got, tc.want) {
 			t.Errorf("%s: %q\n got %s\nwant %s", tc.law, tc.body, got, tc.want)
 		}
 	}
-	if got := ParseStreamAfter("5", []byte("data: a\n\n")); telling(got) != "message a #5; last 5" {
+	if got := ssestream.ParseStreamAfter("5", []byte("data: a\n\n")); telling(got) != "message a #5; last 5" {
 		t.Errorf("EVENTBUS-WHATWG-027: %s", telling(got))
 	}
 }
 
-func telling(s Stream) string {
+func telling(s ssestream.Stream) string {
 	var out []string
 	for _, e := range s.Events {
 		text := e.Type + " " + strings.ReplaceAll(e.Data, "\n", `\n`)
@@ -83,7 +85,7 @@ func TestParseStreamLineEndings(t *testing.T) {
 			mixed.WriteString(line + endings[i])
 			plain.WriteString(line + "\n")
 		}
-		a, b := ParseStream([]byte(mixed.String())), ParseStream([]byte(plain.String()))
+		a, b := ssestream.ParseStream([]byte(mixed.String())), ssestream.ParseStream([]byte(plain.String()))
 		if !slices.Equal(a.Events, b.Events) || a.LastEventID != b.LastEventID || a.Retry != b.Retry {
 			t.Fatalf("%q: %s\n%q: %s", mixed.String(), telling(a), plain.String(), telling(b))
 		}

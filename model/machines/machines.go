@@ -12,6 +12,7 @@ import (
 	"github.com/assay/assay/model/databusmodel"
 	"github.com/assay/assay/model/eventbusmodel"
 	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 	"github.com/assay/assay/model/substratemodel"
 )
 
@@ -31,12 +32,12 @@ func All() []Machine {
 	return []Machine{
 		{
 			Name: "stomp-broker", Protocol: "stomp", Version: "1.2", Help: "two sessions, one queue, two messages, one transaction, and less with other settings",
-			scopes: of(stompmodel.ParseVersion, stompmodel.BrokerScopes, stompmodel.NewBroker),
+			scopes: of(stompcodec.ParseVersion, stompmodel.BrokerScopes, stompmodel.NewBroker),
 		},
 		{
 			Name: "stomp-session", Protocol: "stomp", Version: "1.2",
 			Help:   "one client with room for two subscriptions, two transactions, two receipts and three deliveries",
-			scopes: of(stompmodel.ParseVersion, stompmodel.SessionScopes, stompmodel.NewSession),
+			scopes: of(stompcodec.ParseVersion, stompmodel.SessionScopes, stompmodel.NewSession),
 		},
 		{
 			Name: "eventbus-bus", Protocol: "eventbus", Version: "seed", Help: "small buses, one for each family of laws",

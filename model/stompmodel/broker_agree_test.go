@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/assay/assay/model"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 
 	"github.com/assay/assay/spec/testtier"
 )
@@ -72,7 +73,7 @@ func drawConfig(t *rapid.T) BrokerConfig {
 		Scope:          drawScope(t, conns),
 	}
 	for range conns {
-		cfg.Versions = append(cfg.Versions, rapid.SampledFrom(Versions()).Draw(t, "version"))
+		cfg.Versions = append(cfg.Versions, rapid.SampledFrom(stompcodec.Versions()).Draw(t, "version"))
 	}
 	return cfg
 }
@@ -203,7 +204,7 @@ func TestTheJudgeKeepsItsInvariants(t *testing.T) {
 func illegalNext(s BrokerState, cfg BrokerConfig) []TraceStep {
 	// With two subscriptions of one name, which one a MESSAGE is for stays open.
 	// In 1.0 a MESSAGE need not even say.
-	ambiguous := slices.Contains(cfg.Versions, V10)
+	ambiguous := slices.Contains(cfg.Versions, stompcodec.V10)
 	ids := make(map[Action]bool)
 	for _, a := range cfg.Scope {
 		if a.Frame.Command == "SUBSCRIBE" {

@@ -6,6 +6,7 @@ import (
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/internal/mutanttest"
 	"github.com/assay/assay/model/machinetest"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 	"github.com/assay/assay/spec/testtier"
 )
 
@@ -22,25 +23,25 @@ func mustBroker(t testing.TB, cfg BrokerConfig) *Broker {
 func TestBrokerScopesHold(t *testing.T) {
 	testtier.Slow(t)
 	for _, tc := range []struct {
-		version       Version
+		version       stompcodec.Version
 		scope         string
 		states, edges int64
 	}{
-		{V12, "the same, healthy", 196900, 515487},
-		{V12, "the same, healthy, judging", 168444, 395147},
-		{V10, "staged acknowledgement", 9423, 28350},
-		{V12, "cumulative", 88031, 144690},
-		{V12, "transaction", 643, 1313},
-		{V12, "transaction, judging, anything may fail", 2798, 5139},
-		{V12, "staged acknowledgement", 9419, 25652},
-		{V12, "NACK of unknown effect", 898, 1765},
-		{V12, "NACK requeues", 760, 1499},
-		{V12, "NACK discards", 417, 850},
-		{V12, "NACK makes dead letters", 509, 1030},
-		{V12, "topic", 8648, 15978},
-		{V12, "topic, judging", 2382, 4594},
-		{V12, "connect, disconnect, errors", 42756, 117599},
-		{V11, "errors, judging", 4676, 19110},
+		{stompcodec.V12, "the same, healthy", 196900, 515487},
+		{stompcodec.V12, "the same, healthy, judging", 168444, 395147},
+		{stompcodec.V10, "staged acknowledgement", 9423, 28350},
+		{stompcodec.V12, "cumulative", 88031, 144690},
+		{stompcodec.V12, "transaction", 643, 1313},
+		{stompcodec.V12, "transaction, judging, anything may fail", 2798, 5139},
+		{stompcodec.V12, "staged acknowledgement", 9419, 25652},
+		{stompcodec.V12, "NACK of unknown effect", 898, 1765},
+		{stompcodec.V12, "NACK requeues", 760, 1499},
+		{stompcodec.V12, "NACK discards", 417, 850},
+		{stompcodec.V12, "NACK makes dead letters", 509, 1030},
+		{stompcodec.V12, "topic", 8648, 15978},
+		{stompcodec.V12, "topic, judging", 2382, 4594},
+		{stompcodec.V12, "connect, disconnect, errors", 42756, 117599},
+		{stompcodec.V11, "errors, judging", 4676, 19110},
 	} {
 		t.Run(string(tc.version)+" "+tc.scope, func(t *testing.T) {
 			if tc.states > 25_000 {
@@ -56,7 +57,7 @@ func brokerFaults() []mutanttest.Row[BrokerConfig] {
 	healthy := func(scope ...Action) BrokerConfig {
 		return BrokerConfig{Healthy: true, Explicit: true, Scope: scope}
 	}
-	in11 := func(cfg BrokerConfig) BrokerConfig { cfg.Version = V11; return cfg }
+	in11 := func(cfg BrokerConfig) BrokerConfig { cfg.Version = stompcodec.V11; return cfg }
 	noDestination := act(0, ClientFrame{Command: "SEND", Body: "a", Receipt: "send"})
 	noID := act(0, ClientFrame{Command: "SUBSCRIBE", Destination: "/q"})
 	noTx := act(0, ClientFrame{Command: "BEGIN"})

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/model"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // The words of the traces below.
@@ -58,8 +59,8 @@ func topics(c *BrokerConfig) { c.Topic = func(string) bool { return true } }
 
 // TestLegalTraces: habits of different brokers, all of them within the laws.
 func TestLegalTraces(t *testing.T) {
-	v10 := with(func(c *BrokerConfig) { c.Version = V10 })
-	v11 := with(func(c *BrokerConfig) { c.Version = V11 })
+	v10 := with(func(c *BrokerConfig) { c.Version = stompcodec.V10 })
+	v11 := with(func(c *BrokerConfig) { c.Version = stompcodec.V11 })
 	for name, tc := range map[string]struct {
 		cfg   BrokerConfig
 		trace trace
@@ -248,7 +249,7 @@ func TestLegalTraces(t *testing.T) {
 
 // TestIllegalTraces: each trace is legal up to its last step, which breaks the law named.
 func TestIllegalTraces(t *testing.T) {
-	v11 := with(func(c *BrokerConfig) { c.Version = V11 })
+	v11 := with(func(c *BrokerConfig) { c.Version = stompcodec.V11 })
 	known := with(func(c *BrokerConfig) { c.Redelivers = true })
 	held := trace{sub(0, "s", "client", ""), put(1, "a", "", ""), put(1, "b", "", ""), got(0, "s", "a"), got(0, "s", "b")}
 	after := func(start trace, steps ...TraceStep) trace { return append(start[:len(start):len(start)], steps...) }
@@ -355,7 +356,7 @@ func TestIllegalTraces(t *testing.T) {
 			put(0, "a", "", ""), put(0, "b", "", "rb"), done(0, "rb"), Dropped(0), sub(1, "u", "", ""), got(1, "u", "b"), Quiet(-1, true),
 		}},
 		"an unsettled message is kept back": {"STOMP-SUBSCRIBE-008", known, after(held, Dropped(0), sub(1, "u", "", ""), got(1, "u", "a"), Quiet(-1, true))},
-		"1.0: a MESSAGE after UNSUBSCRIBE by destination": {"STOMP-UNSUBSCRIBE-002", with(func(c *BrokerConfig) { c.Version = V10 }), trace{
+		"1.0: a MESSAGE after UNSUBSCRIBE by destination": {"STOMP-UNSUBSCRIBE-002", with(func(c *BrokerConfig) { c.Version = stompcodec.V10 }), trace{
 			Sent(0, ClientFrame{Command: "SUBSCRIBE", ID: "s", Destination: "/q"}), put(1, "a", "", ""),
 			Sent(0, ClientFrame{Command: "UNSUBSCRIBE", Destination: "/q", Receipt: "ru"}), done(0, "ru"), got(0, "s", "a"),
 		}},

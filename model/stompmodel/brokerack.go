@@ -1,6 +1,10 @@
 package stompmodel
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/assay/assay/model/stompmodel/stompcodec"
+)
 
 // takeAck settles what an ACK or NACK covers, or stages it in its transaction, and returns the bodies that it settled.
 func (b *Broker) takeAck(s *BrokerState, si int, f inFrame) []string {
@@ -49,7 +53,7 @@ func (b *Broker) covered(s *BrokerState, si int, f inFrame) []cover {
 	named := s.messages[mi].hands[hi]
 	out := []cover{{mi, hi}}
 	// STOMP-SUBSCRIBE-007: only client mode is cumulative. No text of 1.0 says that an ACK covers more than its message.
-	cumulative := named.mode == "client" && b.version(s.sessions[si].conn) != V10
+	cumulative := named.mode == "client" && b.version(s.sessions[si].conn) != stompcodec.V10
 	if !cumulative {
 		return out
 	}
@@ -108,7 +112,7 @@ func (b *Broker) settle(s *BrokerState, si int, f inFrame) []string {
 			m.sure = m.sure && b.cfg.Nack == NackDeadLetter
 		}
 	}
-	if b.version(s.sessions[si].conn) == V10 && len(covers) > 0 {
+	if b.version(s.sessions[si].conn) == stompcodec.V10 && len(covers) > 0 {
 		b.doubtEarlier(s, si, covers[0])
 	}
 	return about

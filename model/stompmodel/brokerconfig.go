@@ -1,6 +1,10 @@
 package stompmodel
 
-import "fmt"
+import (
+	"fmt"
+
+	"github.com/assay/assay/model/stompmodel/stompcodec"
+)
 
 // A NackPolicy says what a broker does with a message that was NACKed; the laws leave it to the server (STOMP-NACK-003).
 type NackPolicy uint8
@@ -22,9 +26,9 @@ type BrokerConfig struct {
 	// Conns is the number of connections of the observer, 1 to 8; 0 means 2.
 	Conns int
 	// Version is the version of every session; "" means 1.2.
-	Version Version
+	Version stompcodec.Version
 	// Versions, if not empty, holds the version of each connection and overrides Version.
-	Versions []Version
+	Versions []stompcodec.Version
 	// Fresh means that the connections begin unconnected, so that CONNECT and CONNECTED belong to the trace. Otherwise all of them
 	// begin connected. Either way a CONNECT on a closed connection opens a new session on it.
 	Fresh bool
@@ -116,7 +120,7 @@ func NewBroker(cfg BrokerConfig) (*Broker, error) {
 		cfg.Conns = 2
 	}
 	if cfg.Version == "" {
-		cfg.Version = V12
+		cfg.Version = stompcodec.V12
 	}
 	if cfg.Topic == nil {
 		cfg.Topic = func(string) bool { return false }
@@ -138,7 +142,7 @@ func (b *Broker) Init() BrokerState {
 	return s
 }
 
-func (b *Broker) version(conn int) Version {
+func (b *Broker) version(conn int) stompcodec.Version {
 	if len(b.cfg.Versions) > 0 {
 		return b.cfg.Versions[conn]
 	}

@@ -1,6 +1,10 @@
 package stompmodel
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/assay/assay/model/stompmodel/stompcodec"
+)
 
 // deliveries yields each MESSAGE that may come next on the connection of session si.
 func (b *Broker) deliveries(s BrokerState, si int, seen Output, yield func(BrokerState, Output) bool) bool {
@@ -222,7 +226,7 @@ func (b *Broker) emit(s BrokerState, si int, sub subscription, mi int, yield fun
 		return false
 	}
 	// STOMP-SUBSCRIBE-002: before 1.1 the subscription header is a SHOULD.
-	if b.version(ses.conn) == V10 && sub.id != "" {
+	if b.version(ses.conn) == stompcodec.V10 && sub.id != "" {
 		out.Subscription = ""
 		return yield(t, out)
 	}

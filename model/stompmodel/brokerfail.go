@@ -1,6 +1,10 @@
 package stompmodel
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/assay/assay/model/stompmodel/stompcodec"
+)
 
 // faulty reports that the first frame in the inbox of session si is one that a broker may answer with ERROR whatever its means: wrong in itself or
 // in this state.
@@ -16,7 +20,7 @@ func (b *Broker) faulty(s *BrokerState, si int) bool {
 	case "SEND":
 		return f.Transaction != "" && !open
 	case "SUBSCRIBE":
-		known := f.Ack == "" || f.Ack == "auto" || f.Ack == "client" || f.Ack == "client-individual" && v != V10
+		known := f.Ack == "" || f.Ack == "auto" || f.Ack == "client" || f.Ack == "client-individual" && v != stompcodec.V10
 		return !known || f.ID != "" && ses.sub(f.ClientFrame) >= 0
 	case "UNSUBSCRIBE":
 		return b.closes(ses, f.ClientFrame) < 0
@@ -147,7 +151,7 @@ func (b *Broker) blame(s BrokerState, si int, f ClientFrame, yield func(BrokerSt
 func (b *Broker) fail(s BrokerState, si int, f ClientFrame, receipt string, yield func(BrokerState, Output) bool) bool {
 	v := b.version(s.sessions[si].conn)
 	// STOMP-ERROR-001: 1.2 must close. STOMP-ERROR-002: 1.1 must after a failed SEND or SUBSCRIBE. A failed CONNECT leaves nothing to go on with.
-	must := v == V12 || v == V11 && (f.Command == "SEND" || f.Command == "SUBSCRIBE") || f.Command == "CONNECT"
+	must := v == stompcodec.V12 || v == stompcodec.V11 && (f.Command == "SEND" || f.Command == "SUBSCRIBE") || f.Command == "CONNECT"
 	t := s.clone()
 	ses := &t.sessions[si]
 	ses.phase, ses.fault, ses.erred, ses.must = doomed, true, true, ses.must || must

@@ -3,6 +3,8 @@ package stompmodel
 import (
 	"fmt"
 	"slices"
+
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // An Obligation is something that the broker must still do.
@@ -78,8 +80,8 @@ func (b *Broker) Unmet(s BrokerState, conn int) []Obligation {
 	return out
 }
 
-func mustCloseLaw(v Version) string {
-	if v == V11 {
+func mustCloseLaw(v stompcodec.Version) string {
+	if v == stompcodec.V11 {
 		return "STOMP-ERROR-002"
 	}
 	return "STOMP-ERROR-001"

@@ -5,10 +5,11 @@ import (
 	"slices"
 
 	"github.com/assay/assay/model"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // BrokerScopes returns the scopes of sessions of one version, the one of BrokerConfig's zero value first.
-func BrokerScopes(v Version) []model.Scope[BrokerConfig] {
+func BrokerScopes(v stompcodec.Version) []model.Scope[BrokerConfig] {
 	cumulative := []Action{subscribe(0, "s", "client"), subscribe(0, "v", "client"), sends(1, "a", ""), sends(1, "b", ""), sends(1, "c", ""), acks(0, "ACK", "b", ""), acks(0, "NACK", "c", "")}
 	transaction := []Action{
 		subscribe(1, "u", ""), transact(0, "BEGIN", ""), sends(0, "a", "t"), sends(0, "b", "t"),

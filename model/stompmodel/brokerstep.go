@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"iter"
 	"slices"
+
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // Step yields every outcome of a in s: see model.Machine. It yields none if a is impossible: a frame on a closed connection, a second SEND with the
@@ -149,7 +151,7 @@ func (b *Broker) leave(s *BrokerState, si int) {
 	}
 	for i, m := range s.messages {
 		// STOMP-RECEIPT-002: only in 1.2 does a later RECEIPT vouch for a frame that had none of its own.
-		if m.from == si && !m.vouched && (b.version(ses.conn) != V12 || m.state != visible) {
+		if m.from == si && !m.vouched && (b.version(ses.conn) != stompcodec.V12 || m.state != visible) {
 			s.edit(i).sure = false
 		}
 	}

@@ -1,6 +1,10 @@
 package stompmodel
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/assay/assay/model/stompmodel/stompcodec"
+)
 
 // work lets the broker take the next frame of session si. It changes s in place, and returns false if the frame cannot be taken, because the laws
 // demand an ERROR for it.
@@ -56,14 +60,14 @@ func (b *Broker) work(s *BrokerState, si int) bool {
 }
 
 // mustFail reports that the laws demand an ERROR for f, whatever the state.
-func mustFail(v Version, f ClientFrame) bool {
+func mustFail(v stompcodec.Version, f ClientFrame) bool {
 	switch f.Command {
 	// STOMP-SEND-001
 	case "SEND":
 		return f.Destination == ""
 	// STOMP-SUBSCRIBE-001
 	case "SUBSCRIBE":
-		return f.Destination == "" || (f.ID == "" && v != V10)
+		return f.Destination == "" || (f.ID == "" && v != stompcodec.V10)
 	// STOMP-TX-001
 	case "BEGIN", "COMMIT", "ABORT":
 		return f.Transaction == ""
@@ -140,7 +144,7 @@ func (b *Broker) takeSubscribe(s *BrokerState, si int, f inFrame) {
 // closes returns the index of the subscription that UNSUBSCRIBE f ends, or -1.
 func (b *Broker) closes(ses *session, f ClientFrame) int {
 	// STOMP-UNSUBSCRIBE-002: only a 1.0 frame may name the destination alone.
-	if f.ID == "" && b.version(ses.conn) != V10 {
+	if f.ID == "" && b.version(ses.conn) != stompcodec.V10 {
 		return -1
 	}
 	return ses.sub(f)

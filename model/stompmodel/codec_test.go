@@ -7,10 +7,12 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // show renders events on one line: ~ for a heart-beat, and COMMAND[name=value,...]"body" for a frame.
-func show(events []Event) string {
+func show(events []stompcodec.Event) string {
 	var parts []string
 	for _, e := range events {
 		if e.Heartbeat {
@@ -26,20 +28,20 @@ func show(events []Event) string {
 	return strings.Join(parts, " ")
 }
 
-func fault(err *CodecError) string {
+func fault(err *stompcodec.CodecError) string {
 	if err == nil {
 		return ""
 	}
 	return fmt.Sprintf("%s@%d", err.Rule, err.Offset)
 }
 
-func decode(t testing.TB, cfg CodecConfig, end bool, chunks ...string) Decoded {
+func decode(t testing.TB, cfg stompcodec.CodecConfig, end bool, chunks ...string) stompcodec.Decoded {
 	t.Helper()
 	var feeds [][]byte
 	for _, c := range chunks {
 		feeds = append(feeds, []byte(c))
 	}
-	d, err := Decode(cfg, feeds, end)
+	d, err := stompcodec.Decode(cfg, feeds, end)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -150,7 +152,7 @@ func TestDecodeTable(t *testing.T) {
 		{"STOMP-BODY-014", all, "SEND\n\n\\c\r\n\xFF\\\x00", `SEND[]"\\c\r\n\xff\\"`, ""},
 	} {
 		for _, v := range strings.Fields(tc.versions) {
-			d := decode(t, DefaultCodecConfig(Version(v)), true, tc.in)
+			d := decode(t, stompcodec.DefaultCodecConfig(stompcodec.Version(v)), true, tc.in)
 			if got := show(d.Events); got != tc.want || fault(d.Err) != tc.fault {
 				t.Errorf("%s in %s: %q gives\n%s and fault %q, want\n%s and %q", tc.law, v, tc.in, got, fault(d.Err), tc.want, tc.fault)
 			}
@@ -161,26 +163,26 @@ func TestDecodeTable(t *testing.T) {
 // TestContentLengthSyntax checks STOMP-BODY-010 and STOMP-LIMIT-005.
 func TestContentLengthSyntax(t *testing.T) {
 	in := func(value string) string { return "SEND\ncontent-length:" + value + "\n\n" }
-	for _, v := range Versions() {
+	for _, v := range stompcodec.Versions() {
 		for _, bad := range []string{"", "+1", "-1", "0x1", "1.0", "1,1", "1 1", "\t1", "\uFF11", "abc", "1e3"} {
 			want := fmt.Sprintf("content-length@%d", len(in(bad))-1)
-			if got := fault(decode(t, DefaultCodecConfig(v), false, in(bad)).Err); got != want {
+			if got := fault(decode(t, stompcodec.DefaultCodecConfig(v), false, in(bad)).Err); got != want {
 				t.Errorf("%s: %q gives %q, want %q", v, bad, got, want)
 			}
 		}
 		for _, good := range []string{"0", "17", "0005", strings.Repeat("0", 29) + "3"} {
-			if d := decode(t, DefaultCodecConfig(v), false, in(good)); d.Err != nil {
+			if d := decode(t, stompcodec.DefaultCodecConfig(v), false, in(good)); d.Err != nil {
 				t.Errorf("%s: %q gives %v", v, good, d.Err)
 			}
 		}
 		for _, large := range []string{"1048577", "2147483648", "18446744073709551617", "9223372036854775808", strings.Repeat("9", 1000)} {
 			want := fmt.Sprintf("body-limit@%d", len(in(large))-1)
-			if got := fault(decode(t, DefaultCodecConfig(v), false, in(large)).Err); got != want {
+			if got := fault(decode(t, stompcodec.DefaultCodecConfig(v), false, in(large)).Err); got != want {
 				t.Errorf("%s: %q gives %q, want %q", v, large, got, want)
 			}
 		}
 		// Syntax comes before the limit, however long the digits before the fault.
-		if got := decode(t, DefaultCodecConfig(v), false, in(strings.Repeat("9", 1000)+"x")).Err; got == nil || got.Rule != RuleContentLength {
+		if got := decode(t, stompcodec.DefaultCodecConfig(v), false, in(strings.Repeat("9", 1000)+"x")).Err; got == nil || got.Rule != stompcodec.RuleContentLength {
 			t.Errorf("%s: %v", v, got)
 		}
 	}
@@ -188,13 +190,13 @@ func TestContentLengthSyntax(t *testing.T) {
 
 // TestLimits checks both sides of each limit.
 func TestLimits(t *testing.T) {
-	def := DefaultCodecConfig(V12)
-	tiny := CodecConfig{Version: V12, Line: 5, Headers: 0, Body: 0, Events: 1}
+	def := stompcodec.DefaultCodecConfig(stompcodec.V12)
+	tiny := stompcodec.CodecConfig{Version: stompcodec.V12, Line: 5, Headers: 0, Body: 0, Events: 1}
 	line := func(n int) string { return "x:" + strings.Repeat("a", n-2) }
 	header := "x:1\n"
 	for _, tc := range []struct {
 		law   string
-		cfg   CodecConfig
+		cfg   stompcodec.CodecConfig
 		in    string
 		fault string
 	}{
@@ -204,9 +206,9 @@ func TestLimits(t *testing.T) {
 		{"STOMP-LIMIT-001", def, "SEND\n" + line(8192) + "\r\n\n\x00", "line-limit@8197"},
 		{"STOMP-LIMIT-002", def, strings.Repeat("S", 8193), "line-limit@8192"},
 		{"STOMP-LIMIT-002", def, "SEND\nx:" + strings.Repeat(`\c`, 4096) + "\n", "line-limit@8197"},
-		{"STOMP-LIMIT-002", CodecConfig{Version: V12, Line: 4, Events: 1}, "SEND\n\n\x00", ""},
-		{"STOMP-LIMIT-002", CodecConfig{Version: V12, Line: 4, Events: 1}, "SENDS", "line-limit@4"},
-		{"STOMP-FRAME-009", CodecConfig{Version: V12, Line: 4, Events: 1}, "SEND\x00", "nul-in-line@4"},
+		{"STOMP-LIMIT-002", stompcodec.CodecConfig{Version: stompcodec.V12, Line: 4, Events: 1}, "SEND\n\n\x00", ""},
+		{"STOMP-LIMIT-002", stompcodec.CodecConfig{Version: stompcodec.V12, Line: 4, Events: 1}, "SENDS", "line-limit@4"},
+		{"STOMP-FRAME-009", stompcodec.CodecConfig{Version: stompcodec.V12, Line: 4, Events: 1}, "SEND\x00", "nul-in-line@4"},
 		{"STOMP-LIMIT-003", def, "SEND\n" + strings.Repeat(header, 128) + "\n\x00", ""},
 		{"STOMP-LIMIT-003", def, "SEND\n" + strings.Repeat(header, 129) + "\n\x00", "header-limit@520"},
 		{"STOMP-FRAME-016", def, "SEND\n" + strings.Repeat(header, 128) + "abc\n", "header-limit@520"},
@@ -214,7 +216,7 @@ func TestLimits(t *testing.T) {
 		{"STOMP-LIMIT-004", def, "SEND\n\n" + strings.Repeat("b", 1<<20) + "\x00", ""},
 		{"STOMP-LIMIT-004", def, "SEND\n\n" + strings.Repeat("b", 1<<20+1), "body-limit@1048582"},
 		{"STOMP-LIMIT-004", def, "SEND\ncontent-length:1048576\n\n" + strings.Repeat("\x00", 1<<20) + "\x00", ""},
-		{"STOMP-BODY-001", CodecConfig{Version: V12, Line: 9, Headers: 1, Body: 1, Events: 1}, "ACK\n\nab\x00", "body-limit@6"},
+		{"STOMP-BODY-001", stompcodec.CodecConfig{Version: stompcodec.V12, Line: 9, Headers: 1, Body: 1, Events: 1}, "ACK\n\nab\x00", "body-limit@6"},
 		{"STOMP-LIMIT-006", def, strings.Repeat("\n", 1024), ""},
 		{"STOMP-LIMIT-006", def, strings.Repeat("\n", 1025), "event-limit@1024"},
 		{"STOMP-LIMIT-006", def, strings.Repeat("\n", 1023) + "SEND\n\n\x00", ""},
@@ -236,20 +238,20 @@ func TestLimits(t *testing.T) {
 
 // TestCodecConfigValidate checks STOMP-LIMIT-007.
 func TestCodecConfigValidate(t *testing.T) {
-	ok := CodecConfig{Version: V10, Line: 1, Events: 1}
+	ok := stompcodec.CodecConfig{Version: stompcodec.V10, Line: 1, Events: 1}
 	if err := ok.Validate(); err != nil {
 		t.Error(err)
 	}
-	for field, change := range map[string]func(*CodecConfig){
-		"Version": func(c *CodecConfig) { c.Version = "1.3" },
-		"Line":    func(c *CodecConfig) { c.Line = 0 },
-		"Headers": func(c *CodecConfig) { c.Headers = -1 },
-		"Body":    func(c *CodecConfig) { c.Body = -1 },
-		"Events":  func(c *CodecConfig) { c.Events = 0 },
+	for field, change := range map[string]func(*stompcodec.CodecConfig){
+		"Version": func(c *stompcodec.CodecConfig) { c.Version = "1.3" },
+		"Line":    func(c *stompcodec.CodecConfig) { c.Line = 0 },
+		"Headers": func(c *stompcodec.CodecConfig) { c.Headers = -1 },
+		"Body":    func(c *stompcodec.CodecConfig) { c.Body = -1 },
+		"Events":  func(c *stompcodec.CodecConfig) { c.Events = 0 },
 	} {
 		c := ok
 		change(&c)
-		if _, err := Decode(c, nil, true); err == nil || !strings.Contains(err.Error(), " "+field+" ") {
+		if _, err := stompcodec.Decode(c, nil, true); err == nil || !strings.Contains(err.Error(), " "+field+" ") {
 			t.Errorf("%s: %v", field, err)
 		}
 	}
@@ -257,18 +259,18 @@ func TestCodecConfigValidate(t *testing.T) {
 
 // TestFailedAndEndedDecodersAreSpent checks STOMP-FRAME-017, STOMP-FRAME-018 and STOMP-FRAME-019.
 func TestFailedAndEndedDecodersAreSpent(t *testing.T) {
-	c, err := NewCodec(DefaultCodecConfig(V12))
+	c, err := stompcodec.NewCodec(stompcodec.DefaultCodecConfig(stompcodec.V12))
 	if err != nil {
 		t.Fatal(err)
 	}
-	spent := func(s CodecState, what string) {
+	spent := func(s stompcodec.CodecState, what string) {
 		t.Helper()
 		for _, chunk := range []string{"", "\n", "ACK\n\n\x00"} {
-			if _, events, fault := c.Feed(s, []byte(chunk)); fault == nil || fault.Rule != RuleSpent || events != nil {
+			if _, events, fault := c.Feed(s, []byte(chunk)); fault == nil || fault.Rule != stompcodec.RuleSpent || events != nil {
 				t.Errorf("%s: feed(%q) gives %v, %v", what, chunk, events, fault)
 			}
 		}
-		if _, fault := c.End(s); fault == nil || fault.Rule != RuleSpent {
+		if _, fault := c.End(s); fault == nil || fault.Rule != stompcodec.RuleSpent {
 			t.Errorf("%s: end gives %v", what, fault)
 		}
 		if l, h, b := s.Retained(); l+h+b != 0 || !s.Spent() {
@@ -310,7 +312,7 @@ func TestVersionSwitch(t *testing.T) {
 		{"CONNECTED\nversion:1.1\nversion:1.2\n\n\x00", "", "escape@54"},
 		{"CONNECTED\nversion:9\n\n\x00", "a\rb", ""},
 	} {
-		d := decode(t, DefaultCodecConfig(V12), true, tc.connected+behind)
+		d := decode(t, stompcodec.DefaultCodecConfig(stompcodec.V12), true, tc.connected+behind)
 		if fault(d.Err) != tc.fault {
 			t.Errorf("%q: fault %q, want %q", tc.connected, fault(d.Err), tc.fault)
 			continue
@@ -321,10 +323,10 @@ func TestVersionSwitch(t *testing.T) {
 			}
 		}
 	}
-	server := DefaultCodecConfig(V12)
-	server.OnConnect = func(f Frame) Version {
+	server := stompcodec.DefaultCodecConfig(stompcodec.V12)
+	server.OnConnect = func(f stompcodec.Frame) stompcodec.Version {
 		v, _ := f.Get("accept-version")
-		return Version(v)
+		return stompcodec.Version(v)
 	}
 	in := "CONNECT\r\naccept-version:1.1\r\n\r\n\x00SEND\nx:a\r\n\n\x00"
 	if got := show(decode(t, server, true, in).Events); got != "CONNECT[accept-version=1.1]\"\" SEND[x=a\r]\"\"" {
@@ -340,7 +342,7 @@ func TestVersionSwitch(t *testing.T) {
 // TestErrorsSayWhereTheLineBegins checks CodecError.Start.
 func TestErrorsSayWhereTheLineBegins(t *testing.T) {
 	for in, want := range map[string]int{"SEND\nx:1\nabc\n": 9, "SEND\n\nab\x00BAD\n": 9, "SEND\ncontent-length:0\n\nx": 23, "SEND\nab": 5} {
-		if err := decode(t, DefaultCodecConfig(V12), true, in).Err; err == nil || err.Start != want {
+		if err := decode(t, stompcodec.DefaultCodecConfig(stompcodec.V12), true, in).Err; err == nil || err.Start != want {
 			t.Errorf("%q: %+v, want start %d", in, err, want)
 		}
 	}
@@ -349,13 +351,13 @@ func TestErrorsSayWhereTheLineBegins(t *testing.T) {
 // TestEventsSayWhere checks Feed and Offset over two chunks, and that a state survives a step from it (STOMP-FRAME-025).
 func TestEventsSayWhere(t *testing.T) {
 	chunks := [][]byte{[]byte("\nSEND\nx:"), []byte("1\n\nb\x00")}
-	d, err := Decode(DefaultCodecConfig(V12), chunks, true)
+	d, err := stompcodec.Decode(stompcodec.DefaultCodecConfig(stompcodec.V12), chunks, true)
 	if err != nil || d.Err != nil {
 		t.Fatal(err, d.Err)
 	}
-	want := []Event{
+	want := []stompcodec.Event{
 		{Heartbeat: true},
-		{Frame: Frame{Command: "SEND", Headers: []Header{{Name: "x", Value: "1"}}, Body: []byte("b")}, Feed: 1, Offset: 12},
+		{Frame: stompcodec.Frame{Command: "SEND", Headers: []stompcodec.Header{{Name: "x", Value: "1"}}, Body: []byte("b")}, Feed: 1, Offset: 12},
 	}
 	if diff := cmp.Diff(want, d.Events); diff != "" {
 		t.Error(diff)
@@ -364,7 +366,7 @@ func TestEventsSayWhere(t *testing.T) {
 	if !bytes.Equal(d.Events[1].Frame.Body, []byte("b")) {
 		t.Error("the event changed with the chunk")
 	}
-	c, _ := NewCodec(DefaultCodecConfig(V12))
+	c, _ := stompcodec.NewCodec(stompcodec.DefaultCodecConfig(stompcodec.V12))
 	s, _, _ := c.Feed(c.Init(), []byte("SEND\na:1\n\nxy"))
 	for _, tail := range []string{"1\x00", "2\x00", "\x00"} {
 		_, events, fault := c.Feed(s, []byte(tail))

@@ -3,7 +3,7 @@
 //
 // This package serves Assay's suites, and those who want to study the model. To check your code against the model, use stomptest.
 //
-// There are five. The codec machine ([Codec], [Decode], [Encode]) reads and writes frames one octet at a time, straight from the grammar: slow and
+// There are five. The codec machine ([stompcodec.Codec], [Decode], [Encode]) reads and writes frames one octet at a time, straight from the grammar: slow and
 // obvious, meant to be the twin of a fast codec under fuzzing. The broker machine ([Broker]) says which frames a broker may send to
 // up to a handful of connections of one observer; it serves exhaustive exploration of small scopes and the judging of recorded traces of real brokers.
 // The session machine ([Session]) says what a client session does with each call: what it writes, reports, refuses and closes for; it is meant to be
@@ -13,6 +13,6 @@
 //
 // The codec machine is defined in package stompcodec, which imports nothing else of Assay.
 //
-// Start with [Decode], with [NewBroker] or with [NewSession]. [Laws] lists the laws that the transitions and invariants really check. This package must never
+// Start with [stompcodec.Decode], with [NewBroker] or with [NewSession]. [Laws] lists the laws that the transitions and invariants really check. This package must never
 // import a reference implementation: its worth is that it was read independently from the same laws.
 package stompmodel

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/assay/assay/model"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // An EdgeInvariant is a law about one step of the broker machine.
@@ -21,8 +22,8 @@ func (b *Broker) EdgeInvariants() []EdgeInvariant {
 		{Law: "STOMP-RECEIPT-001", Title: "a RECEIPT carries an id that was requested", Check: requested},
 		{Law: "STOMP-DISCONNECT-003", Title: "the RECEIPT of DISCONNECT follows all earlier frames", Check: lastReceipt},
 		{Law: "STOMP-CONNECT-007", Title: "nothing precedes CONNECTED", Check: greetedFirst},
-		{Law: "STOMP-ERROR-001", Title: "in 1.2 nothing but the close follows ERROR", Check: b.onlyClose(V12)},
-		{Law: "STOMP-ERROR-002", Title: "in 1.1 nothing but the close follows the ERROR of a SEND or SUBSCRIBE", Check: b.onlyClose(V11)},
+		{Law: "STOMP-ERROR-001", Title: "in 1.2 nothing but the close follows ERROR", Check: b.onlyClose(stompcodec.V12)},
+		{Law: "STOMP-ERROR-002", Title: "in 1.1 nothing but the close follows the ERROR of a SEND or SUBSCRIBE", Check: b.onlyClose(stompcodec.V11)},
 		{Law: "STOMP-ERROR-004", Title: "an ERROR names no receipt but that of an unanswered frame", Check: errorID},
 	}, b.frameInvariants()...)
 }
@@ -109,7 +110,7 @@ func greetedFirst(before BrokerState, _ Action, after BrokerState, o Output) err
 	return nil
 }
 
-func (b *Broker) onlyClose(v Version) func(BrokerState, Action, BrokerState, Output) error {
+func (b *Broker) onlyClose(v stompcodec.Version) func(BrokerState, Action, BrokerState, Output) error {
 	return func(before BrokerState, _ Action, after BrokerState, o Output) error {
 		if o.Command == "" || o.Closed || b.version(o.Conn) != v || b.cfg.ErrorStaysOpen {
 			return nil

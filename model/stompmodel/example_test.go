@@ -7,35 +7,6 @@ import (
 	"github.com/assay/assay/model/stompmodel"
 )
 
-// A decoder reports what a stream holds, and where and why it fails.
-func ExampleDecode() {
-	stream := []byte("SEND\ndestination:/q\n\nhi\x00\nSEND\na:b\\t\n")
-	d, err := stompmodel.Decode(stompmodel.DefaultCodecConfig(stompmodel.V12), [][]byte{stream[:10], stream[10:25], stream[25:]}, true)
-	if err != nil {
-		fmt.Println(err)
-		return
-	}
-	for _, e := range d.Events {
-		fmt.Printf("%s %q, octet %d\n", e.Frame.Command, e.Frame.Body, e.Offset)
-	}
-	fmt.Println(d.Err)
-	// Output:
-	// SEND "hi", octet 23
-	//  "", octet 24
-	// stompmodel: octet 35 breaks escape (STOMP-ESC-003)
-}
-
-func ExampleEncode() {
-	f := stompmodel.Frame{Command: "SEND", Headers: []stompmodel.Header{{Name: "a:b", Value: "c"}}, Body: []byte("x")}
-	wire, _ := stompmodel.Encode(stompmodel.V12, f)
-	fmt.Printf("%q\n", wire)
-	_, err := stompmodel.Encode(stompmodel.V10, f)
-	fmt.Println(err)
-	// Output:
-	// "SEND\na\\cb:c\ncontent-length:1\n\nx\x00"
-	// stompmodel: header 0 cannot be encoded: unrepresentable (STOMP-ESC-008)
-}
-
 // A recorded trace is judged step by step. This broker delivered a transactional message before its COMMIT.
 func ExampleBroker() {
 	b, err := stompmodel.NewBroker(stompmodel.BrokerConfig{Healthy: true})

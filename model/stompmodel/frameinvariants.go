@@ -1,6 +1,10 @@
 package stompmodel
 
-import "fmt"
+import (
+	"fmt"
+
+	"github.com/assay/assay/model/stompmodel/stompcodec"
+)
 
 // frameInvariants returns the laws about the effect of one frame. They compute from the state before what the frame may touch, apart from how
 // the machine does it.
@@ -82,7 +86,7 @@ func (b *Broker) scope(command, mode string) func(BrokerState, int, inFrame, Bro
 		if n == nil || n.mode != mode {
 			return nil
 		}
-		cumulative := mode == "client" && b.version(before.sessions[si].conn) != V10
+		cumulative := mode == "client" && b.version(before.sessions[si].conn) != stompcodec.V10
 		return eachHand(before, after, func(m *message, was, is hand) error {
 			sameSub := was.session == si && was.n == n.n
 			covers := sameSub && (was.at == n.at || cumulative && was.at < n.at) && !was.settled && !was.dead

@@ -8,6 +8,7 @@ import (
 
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/machinetest"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 	"github.com/assay/assay/spec"
 )
 
@@ -27,15 +28,15 @@ func TestRulesNameLaws(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, r := range []Rule{
-		RuleLineLimit, RuleHeaderLimit, RuleBodyLimit, RuleEventLimit, RuleNulInLine, RuleBareCR, RuleUTF8, RuleUnknownCommand, RuleHeaderShape, RuleRawColon,
-		RuleEscape, RuleContentLength, RuleBodyForbidden, RuleTerminator, RuleTruncated, RuleSpent, RuleUnrepresentable, RuleHeader10,
+	for _, r := range []stompcodec.Rule{
+		stompcodec.RuleLineLimit, stompcodec.RuleHeaderLimit, stompcodec.RuleBodyLimit, stompcodec.RuleEventLimit, stompcodec.RuleNulInLine, stompcodec.RuleBareCR, stompcodec.RuleUTF8, stompcodec.RuleUnknownCommand, stompcodec.RuleHeaderShape, stompcodec.RuleRawColon,
+		stompcodec.RuleEscape, stompcodec.RuleContentLength, stompcodec.RuleBodyForbidden, stompcodec.RuleTerminator, stompcodec.RuleTruncated, stompcodec.RuleSpent, stompcodec.RuleUnrepresentable, stompcodec.RuleHeader10,
 	} {
 		if _, ok := catalogue.Law(r.Law()); !ok {
 			t.Errorf("rule %s names %q", r, r.Law())
 		}
 	}
-	if law := Rule("none").Law(); law != "" {
+	if law := stompcodec.Rule("none").Law(); law != "" {
 		t.Errorf("an unknown rule names %s", law)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/model"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 	"github.com/assay/assay/spec/testtier"
 )
 
@@ -15,7 +16,7 @@ func recordScopes(t *testing.T, depth int, check func(m *Session, s SessionState
 	t.Helper()
 	seen := map[string]int{}
 	var scopes []model.Scope[SessionConfig]
-	for _, v := range Versions() {
+	for _, v := range stompcodec.Versions() {
 		scopes = append(scopes, SessionScopes(v)...)
 	}
 	for _, sc := range scopes {
@@ -85,7 +86,7 @@ func TestSessionEntrancesAgree(t *testing.T) {
 				chunk += "\n"
 				continue
 			}
-			octets, err := Encode(V12, f)
+			octets, err := stompcodec.Encode(stompcodec.V12, f)
 			if err != nil {
 				return err
 			}

@@ -6,6 +6,7 @@ import (
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/internal/mutanttest"
 	"github.com/assay/assay/model/machinetest"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 	"github.com/assay/assay/spec/testtier"
 )
 
@@ -22,18 +23,18 @@ func mustSession(t testing.TB, cfg SessionConfig) *Session {
 func TestSessionScopesHold(t *testing.T) {
 	testtier.Long(t)
 	for _, tc := range []struct {
-		version       Version
+		version       stompcodec.Version
 		scope         string
 		states, edges int64
 	}{
-		{V12, "small", 4332, 129960},
-		{V12, "handshake, 1.2 only", 24, 880},
-		{V12, "handshake, any version", 60, 2200},
-		{V12, "records", 819, 32760},
-		{V12, "settlement", 6041, 199353},
-		{V11, "settlement", 6073, 200409},
-		{V10, "settlement", 4437, 146421},
-		{V12, "time", 127, 3063},
+		{stompcodec.V12, "small", 4332, 129960},
+		{stompcodec.V12, "handshake, 1.2 only", 24, 880},
+		{stompcodec.V12, "handshake, any version", 60, 2200},
+		{stompcodec.V12, "records", 819, 32760},
+		{stompcodec.V12, "settlement", 6041, 199353},
+		{stompcodec.V11, "settlement", 6073, 200409},
+		{stompcodec.V10, "settlement", 4437, 146421},
+		{stompcodec.V12, "time", 127, 3063},
 	} {
 		t.Run(string(tc.version)+" "+tc.scope, func(t *testing.T) {
 			machinetest.Holds(t, mustSession(t, machinetest.Named(t, SessionScopes(tc.version), tc.scope)), tc.states, tc.edges)
@@ -56,7 +57,7 @@ func (m begunSession) Init() SessionState {
 // TestSessionWalks takes random walks through every scope, with limits that no walk reaches.
 func TestSessionWalks(t *testing.T) {
 	var machines []begunSession
-	for _, v := range Versions() {
+	for _, v := range stompcodec.Versions() {
 		for _, sc := range SessionScopes(v) {
 			sc.Config.Limits = DefaultSessionLimits()
 			machines = append(machines, begunSession{mustSession(t, sc.Config), string(v)})
@@ -68,7 +69,7 @@ func TestSessionWalks(t *testing.T) {
 func sessionFaults() []mutanttest.Row[SessionConfig] {
 	breaks := mutanttest.Breaks[SessionConfig]
 	scope := func(more ...SessionAction) SessionConfig { return SessionConfig{Scope: begin(more...)} }
-	in := func(version Version, more ...SessionAction) SessionConfig {
+	in := func(version stompcodec.Version, more ...SessionAction) SessionConfig {
 		v := string(version)
 		return SessionConfig{MultiVersion: true, Scope: append([]SessionAction{
 			Sends(0, "CONNECT", "accept-version", v, "host", "h", "heart-beat", "2,2"), Delivers(0, NewFrame("CONNECTED", "version", v, "heart-beat", "2,2")),
@@ -99,8 +100,8 @@ func sessionFaults() []mutanttest.Row[SessionConfig] {
 		breaks("begin-twice", scope(tx("BEGIN", "t")), "STOMP-TX-006", "no id twice", 4),
 		breaks("receipt-twice", scope(sent("receipt", "r")), "STOMP-RECEIPT-003", "no id twice", 4),
 		breaks("delivery-twice", scope(open, one), "STOMP-ACK-010", "one key", 5),
-		breaks("delivery-twice", in(V11, open, one), "STOMP-ACK-010", "one key", 5),
-		breaks("delivery-twice", in(V10, open, one), "STOMP-ACK-010", "one key", 5),
+		breaks("delivery-twice", in(stompcodec.V11, open, one), "STOMP-ACK-010", "one key", 5),
+		breaks("delivery-twice", in(stompcodec.V10, open, one), "STOMP-ACK-010", "one key", 5),
 		breaks("auto-recorded", scope(opens("a", "auto"), one), "STOMP-SUBSCRIBE-015", "never recorded", 4),
 		breaks("finish-forgets", staged, "STOMP-TX-008", "in an open transaction", 7),
 		breaks("finish-forgets", individual, "STOMP-TX-008", "COMMIT removes", 7),
@@ -142,15 +143,15 @@ func sessionFaults() []mutanttest.Row[SessionConfig] {
 		breaks("regression-tolerated", scope(Ticks(1), Ticks(-1)), "STOMP-CLOCK-003", "closes", 1),
 		breaks("tick-keeps-time", scope(Ticks(1)), "STOMP-CLOCK-004", "advances", 1),
 		breaks("any-version", scope(Delivers(0, NewFrame("CONNECTED", "version", "1.1"))), "STOMP-NEGOTIATE-007", "offered", 2),
-		breaks("any-version", in(V12, Delivers(0, NewFrame("CONNECTED", "version", "1.1"))), "STOMP-NEGOTIATE-007", "offered", 2),
-		breaks("beats-in-10", in(V10), "STOMP-HEARTBEAT-016", "1.0", 2),
-		breaks("beat-disconnecting", in(V12, bye, Ticks(2)), "STOMP-HEARTBEAT-016", "only in Active", 4),
-		breaks("late-beat", in(V12, Ticks(2)), "STOMP-HEARTBEAT-010", "due", 3),
-		breaks("two-beats", in(V12, Ticks(4)), "STOMP-HEARTBEAT-013", "at most one", 3),
-		breaks("timeout-beats", in(V12, Ticks(103)), "STOMP-HEARTBEAT-013", "at most one", 3),
-		breaks("dead-at-bound", in(V12, Ticks(102)), "STOMP-HEARTBEAT-011", "dead", 3),
-		breaks("send-keeps-timer", in(V12, Sends(1, "SEND", "destination", "/q")), "STOMP-HEARTBEAT-014", "restarts", 3),
-		breaks("empty-refreshes", in(V12, Delivers(1)), "STOMP-HEARTBEAT-014", "restarts", 3),
+		breaks("any-version", in(stompcodec.V12, Delivers(0, NewFrame("CONNECTED", "version", "1.1"))), "STOMP-NEGOTIATE-007", "offered", 2),
+		breaks("beats-in-10", in(stompcodec.V10), "STOMP-HEARTBEAT-016", "1.0", 2),
+		breaks("beat-disconnecting", in(stompcodec.V12, bye, Ticks(2)), "STOMP-HEARTBEAT-016", "only in Active", 4),
+		breaks("late-beat", in(stompcodec.V12, Ticks(2)), "STOMP-HEARTBEAT-010", "due", 3),
+		breaks("two-beats", in(stompcodec.V12, Ticks(4)), "STOMP-HEARTBEAT-013", "at most one", 3),
+		breaks("timeout-beats", in(stompcodec.V12, Ticks(103)), "STOMP-HEARTBEAT-013", "at most one", 3),
+		breaks("dead-at-bound", in(stompcodec.V12, Ticks(102)), "STOMP-HEARTBEAT-011", "dead", 3),
+		breaks("send-keeps-timer", in(stompcodec.V12, Sends(1, "SEND", "destination", "/q")), "STOMP-HEARTBEAT-014", "restarts", 3),
+		breaks("empty-refreshes", in(stompcodec.V12, Delivers(1)), "STOMP-HEARTBEAT-014", "restarts", 3),
 	}
 }
 

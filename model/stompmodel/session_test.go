@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // A call is one step of a script, and what comes of it: the state, the reason in brackets, the events, and what is written, if one looks.
@@ -52,7 +54,7 @@ func says(now int64, chunk string) SessionAction {
 }
 
 // active is a session of the version with the intervals 10 and 10.
-func active(version Version) []call {
+func active(version stompcodec.Version) []call {
 	v := string(version)
 	return []call{
 		{Sends(0, "CONNECT", "accept-version", v, "host", "h", "heart-beat", "10,10"), "connecting"},
@@ -85,7 +87,7 @@ func TestSessionScripts(t *testing.T) {
 			{Ticks(-1), "closed"},
 			{Ticks(0), "closed"},
 		}},
-		{"STOMP-CLOCK-005", strict, append(active(V12), []call{
+		{"STOMP-CLOCK-005", strict, append(active(stompcodec.V12), []call{
 			{Sends(50, "SEND"), "active (destination STOMP-SEND-005)"},
 			{send(49), "active (time-regression STOMP-CLOCK-002)"},
 			{send(50), "active"},
@@ -94,19 +96,19 @@ func TestSessionScripts(t *testing.T) {
 			{Sends(0, "CONNECT", "accept-version", "1.2", "host", "h"), "connecting"},
 			{Ticks(1_000_000_000_000), "connecting"},
 		}},
-		{"STOMP-HEARTBEAT-010 STOMP-HEARTBEAT-015", strict, append(active(V12), []call{{Ticks(9), "active"}, {Ticks(10), "active LF"}, {Ticks(10), "active"}}...)},
-		{"STOMP-HEARTBEAT-011 STOMP-HEARTBEAT-014", strict, append(active(V12), []call{
+		{"STOMP-HEARTBEAT-010 STOMP-HEARTBEAT-015", strict, append(active(stompcodec.V12), []call{{Ticks(9), "active"}, {Ticks(10), "active LF"}, {Ticks(10), "active"}}...)},
+		{"STOMP-HEARTBEAT-011 STOMP-HEARTBEAT-014", strict, append(active(stompcodec.V12), []call{
 			{says(100, "M"), "active"}, {says(150, ""), "active"}, {Ticks(210), "active LF"}, {Ticks(211), "closed (timeout STOMP-HEARTBEAT-011)"},
 		}...)},
-		{"STOMP-HEARTBEAT-013", strict, append(active(V11)[:0:0], []call{
+		{"STOMP-HEARTBEAT-013", strict, append(active(stompcodec.V11)[:0:0], []call{
 			{Sends(0, "CONNECT", "accept-version", "1.2", "host", "h", "heart-beat", "10,10"), "connecting"},
 			{says(0, "CONNECTED\nversion:1.2\nheart-beat:10,10\n\n\x00"), "active connected"},
 			{says(1000, "\n"), "active heart-beat"},
 			{Ticks(1000), "active LF"},
 			{Ticks(2000), "closed (timeout STOMP-HEARTBEAT-011)"},
 		}...)},
-		{"STOMP-HEARTBEAT-014", strict, append(active(V12), []call{{send(9), "active"}, {Ticks(18), "active"}, {Ticks(19), "active LF"}}...)},
-		{"STOMP-HEARTBEAT-016", multi, append(active(V10), []call{{Ticks(1_000_000), "active"}}...)},
+		{"STOMP-HEARTBEAT-014", strict, append(active(stompcodec.V12), []call{{send(9), "active"}, {Ticks(18), "active"}, {Ticks(19), "active LF"}}...)},
+		{"STOMP-HEARTBEAT-016", multi, append(active(stompcodec.V10), []call{{Ticks(1_000_000), "active"}}...)},
 		{"STOMP-NEGOTIATE-006", multi, []call{
 			{Sends(0, "CONNECT", "accept-version", "1.0,1.1,1.2", "host", "h"), "connecting"},
 			{says(0, "CONNECTED\nversion:1.1\n\n\x00ERROR\nmessage:a\\rb\n\n\x00"), "closed (syntax STOMP-CLIENT-006)"},
@@ -131,35 +133,35 @@ func TestSessionScripts(t *testing.T) {
 			{says(0, "\nCONNECTED\nversion:1.2\n\n\x00"), "active heart-beat connected"},
 			{says(0, "CONNECTED\nversion:1.2\n\n\x00"), "closed (unexpected-connecting STOMP-CONNECT-017)"},
 		}},
-		{"STOMP-CLIENT-003", strict, append(active(V12), []call{
+		{"STOMP-CLIENT-003", strict, append(active(stompcodec.V12), []call{
 			{SessionAction{Op: SessionFail}, "closed"},
-			{SessionAction{Op: SessionSend, Frame: Frame{Command: "SEND", Body: make([]byte, maxSentBody+1)}}, "closed (body-size STOMP-LIMIT-011)"},
+			{SessionAction{Op: SessionSend, Frame: stompcodec.Frame{Command: "SEND", Body: make([]byte, maxSentBody+1)}}, "closed (body-size STOMP-LIMIT-011)"},
 			{Sends(0, "BOGUS"), "closed (encoding STOMP-CLIENT-003)"},
 			{Sends(0, "DISCONNECT"), "closed (closed STOMP-CLIENT-010)"},
 		}...)},
-		{"STOMP-CLIENT-008", strict, append(active(V12), []call{
+		{"STOMP-CLIENT-008", strict, append(active(stompcodec.V12), []call{
 			{Sends(0, "MESSAGE"), "active (command STOMP-CLIENT-008)"},
 			{says(0, "SEND\n\n\x00"), "closed (unexpected STOMP-CLIENT-008)"},
 		}...)},
-		{"STOMP-NACK-001 STOMP-CLIENT-003", multi, append(active(V10), call{Sends(0, "NACK", "message-id", "m"), "active (encoding STOMP-CLIENT-003)"})},
-		{"STOMP-UNSUBSCRIBE-009 STOMP-SUBSCRIBE-012", multi, append(active(V10), []call{
+		{"STOMP-NACK-001 STOMP-CLIENT-003", multi, append(active(stompcodec.V10), call{Sends(0, "NACK", "message-id", "m"), "active (encoding STOMP-CLIENT-003)"})},
+		{"STOMP-UNSUBSCRIBE-009 STOMP-SUBSCRIBE-012", multi, append(active(stompcodec.V10), []call{
 			{Sends(0, "UNSUBSCRIBE", "id", "s"), "active (unsubscribe-id STOMP-UNSUBSCRIBE-009)"},
 			{Sends(0, "SUBSCRIBE", "destination", "/q"), "active (subscription-id STOMP-SUBSCRIBE-012)"},
 			{opens("s", "client-individual"), "active (ack-mode STOMP-SUBSCRIBE-012)"},
 		}...)},
-		{"STOMP-SUBSCRIBE-014", multi, append(active(V10), []call{
+		{"STOMP-SUBSCRIBE-014", multi, append(active(stompcodec.V10), []call{
 			{opens("s", "auto"), "active"},
 			{says(0, "MESSAGE\ndestination:/q\nmessage-id:1\n\n\x00"), "active message"},
 			{opens("t", "auto"), "active"},
 			{says(0, "MESSAGE\ndestination:/q\nmessage-id:1\n\n\x00"), "closed (message STOMP-SUBSCRIBE-014)"},
 		}...)},
-		{"STOMP-UNSUBSCRIBE-004", strict, append(active(V12), []call{
+		{"STOMP-UNSUBSCRIBE-004", strict, append(active(stompcodec.V12), []call{
 			{opens("s", "client"), "active"},
 			{Sends(0, "UNSUBSCRIBE", "id", "s", "receipt", "r"), "active"},
 			{says(0, "MESSAGE\nsubscription:s\ndestination:/q\nmessage-id:1\nack:1\n\n\x00RECEIPT\nreceipt-id:r\n\n\x00"), "active message receipt"},
 			{Sends(0, "ACK", "id", "1"), "active"},
 		}...)},
-		{"STOMP-NACK-005 STOMP-SUBSCRIBE-013", strict, append(active(V12), []call{
+		{"STOMP-NACK-005 STOMP-SUBSCRIBE-013", strict, append(active(stompcodec.V12), []call{
 			{opens("s", "client"), "active"},
 			{Delivers(0, arrival("s", "1"), arrival("s", "2")), "active message message"},
 			{Sends(0, "UNSUBSCRIBE", "id", "s"), "active"},
@@ -167,19 +169,19 @@ func TestSessionScripts(t *testing.T) {
 			{Sends(0, "NACK", "id", "2"), "active"},
 			{opens("s", "client"), "active"},
 		}...)},
-		{"STOMP-HDR-008", multi, append(active(V10), []call{
+		{"STOMP-HDR-008", multi, append(active(stompcodec.V10), []call{
 			{Sends(0, "SUBSCRIBE", "id", " s", "destination", "/q ", "ack", " client"), "active"},
 			{says(0, "MESSAGE\nsubscription:s \ndestination: /q\nmessage-id: 1\n\n\x00"), "active message"},
 			{Sends(0, "ACK", "message-id", "1  "), "active"},
 			{Sends(0, "SEND", "destination", " "), "active (destination STOMP-SEND-005)"},
 		}...)},
-		{"STOMP-HDR-008", multi, append(active(V11), []call{
+		{"STOMP-HDR-008", multi, append(active(stompcodec.V11), []call{
 			{Sends(0, "SUBSCRIBE", "id", " s", "destination", "/q"), "active"},
 			{says(0, "MESSAGE\nsubscription:s\ndestination:/q\nmessage-id:1\n\n\x00"), "closed (message STOMP-SUBSCRIBE-014)"},
 		}...)},
-		{"STOMP-ERROR-007", strict, append(active(V12), call{says(0, "ERROR\n\n\x00\nMESS"), "closed server-error heart-beat"})},
-		{"STOMP-ERROR-007", strict, append(active(V12), call{says(0, "ERROR\n\n\x00\x00"), "closed (syntax STOMP-CLIENT-006)"})},
-		{"STOMP-DISCONNECT-005", strict, append(active(V12), []call{
+		{"STOMP-ERROR-007", strict, append(active(stompcodec.V12), call{says(0, "ERROR\n\n\x00\nMESS"), "closed server-error heart-beat"})},
+		{"STOMP-ERROR-007", strict, append(active(stompcodec.V12), call{says(0, "ERROR\n\n\x00\x00"), "closed (syntax STOMP-CLIENT-006)"})},
+		{"STOMP-DISCONNECT-005", strict, append(active(stompcodec.V12), []call{
 			{Sends(0, "SEND", "destination", "/q", "receipt", "r"), "active"},
 			{Sends(0, "DISCONNECT", "receipt", "bye"), "disconnecting"},
 			{send(0), "disconnecting (disconnecting STOMP-DISCONNECT-005)"},
@@ -187,13 +189,13 @@ func TestSessionScripts(t *testing.T) {
 			{says(1_000_000, "RECEIPT\nreceipt-id:r\n\n\x00"), "disconnecting receipt"},
 			{says(1_000_000, "RECEIPT\nreceipt-id:bye\n\n\x00ERROR\n\n\x00"), "closed (after-disconnect STOMP-DISCONNECT-005)"},
 		}...)},
-		{"STOMP-CLIENT-009", strict, append(active(V12), []call{
+		{"STOMP-CLIENT-009", strict, append(active(stompcodec.V12), []call{
 			{says(0, "MESS"), "active"},
 			{SessionAction{Op: SessionEnd}, "closed (truncated STOMP-CLIENT-009)"},
 			{SessionAction{Op: SessionEnd}, "closed (spent STOMP-CLIENT-009)"},
 		}...)},
 		{"STOMP-CLIENT-007", strict, []call{{says(-1, ""), "closed (not-receiving STOMP-CLIENT-007)"}, {connect12(), "closed (closed STOMP-CLIENT-010)"}}},
-		{"STOMP-LIMIT-008", SessionConfig{Limits: SessionLimits{1, 1, 1, 1}}, append(active(V12), []call{
+		{"STOMP-LIMIT-008", SessionConfig{Limits: SessionLimits{1, 1, 1, 1}}, append(active(stompcodec.V12), []call{
 			{says(0, strings.Repeat("\n", 1024)), "active" + strings.Repeat(" heart-beat", 1024)},
 			{says(0, strings.Repeat("\n", 1025)), "closed (syntax STOMP-CLIENT-006)"},
 		}...)},
@@ -204,32 +206,32 @@ func TestSessionScripts(t *testing.T) {
 
 // STOMP-LIMIT-009, STOMP-LIMIT-010, STOMP-LIMIT-011, STOMP-LIMIT-013: what is just small enough is written, and the default decoder reads it.
 func TestSessionOutboundLimits(t *testing.T) {
-	pairs := func(n int) []Header {
-		out := []Header{{Name: "destination", Value: "/q"}}
+	pairs := func(n int) []stompcodec.Header {
+		out := []stompcodec.Header{{Name: "destination", Value: "/q"}}
 		for len(out) < n {
-			out = append(out, Header{Name: "n", Value: "v"})
+			out = append(out, stompcodec.Header{Name: "n", Value: "v"})
 		}
 		return out
 	}
 	for _, tc := range []struct {
-		f    Frame
+		f    stompcodec.Frame
 		want SessionReason
 	}{
-		{Frame{Headers: pairs(128)}, ""},
-		{Frame{Headers: pairs(127), Body: []byte("b")}, ""},
-		{Frame{Headers: pairs(128), Body: []byte("b")}, HeaderCount},
-		{Frame{Headers: append(pairs(127), Header{Name: "content-length", Value: "1"}), Body: []byte("b")}, ""},
-		{Frame{Headers: pairs(129)}, HeaderCount},
-		{Frame{Headers: append(pairs(1), Header{Name: "n", Value: strings.Repeat(":", 2046)})}, ""},
-		{Frame{Headers: append(pairs(1), Header{Name: "n", Value: strings.Repeat(":", 2047)})}, HeaderPair},
-		{Frame{Headers: append(pairs(1), Header{Name: "n", Value: strings.Repeat("€", 682)})}, ""},
-		{Frame{Headers: append(pairs(1), Header{Name: "n", Value: strings.Repeat("€", 682) + "x"})}, HeaderPair},
-		{Frame{Headers: pairs(1), Body: make([]byte, maxSentBody)}, ""},
-		{Frame{Headers: pairs(1), Body: make([]byte, maxSentBody+1)}, BodySize},
+		{stompcodec.Frame{Headers: pairs(128)}, ""},
+		{stompcodec.Frame{Headers: pairs(127), Body: []byte("b")}, ""},
+		{stompcodec.Frame{Headers: pairs(128), Body: []byte("b")}, HeaderCount},
+		{stompcodec.Frame{Headers: append(pairs(127), stompcodec.Header{Name: "content-length", Value: "1"}), Body: []byte("b")}, ""},
+		{stompcodec.Frame{Headers: pairs(129)}, HeaderCount},
+		{stompcodec.Frame{Headers: append(pairs(1), stompcodec.Header{Name: "n", Value: strings.Repeat(":", 2046)})}, ""},
+		{stompcodec.Frame{Headers: append(pairs(1), stompcodec.Header{Name: "n", Value: strings.Repeat(":", 2047)})}, HeaderPair},
+		{stompcodec.Frame{Headers: append(pairs(1), stompcodec.Header{Name: "n", Value: strings.Repeat("€", 682)})}, ""},
+		{stompcodec.Frame{Headers: append(pairs(1), stompcodec.Header{Name: "n", Value: strings.Repeat("€", 682) + "x"})}, HeaderPair},
+		{stompcodec.Frame{Headers: pairs(1), Body: make([]byte, maxSentBody)}, ""},
+		{stompcodec.Frame{Headers: pairs(1), Body: make([]byte, maxSentBody+1)}, BodySize},
 	} {
 		tc.f.Command = "SEND"
 		m := mustSession(t, SessionConfig{})
-		s, _ := play(t, SessionConfig{}, active(V12))
+		s, _ := play(t, SessionConfig{}, active(stompcodec.V12))
 		_, o, _ := m.Do(s, SessionAction{Op: SessionSend, Frame: tc.f})
 		if o.Reason != tc.want {
 			t.Errorf("%d headers, %d octets: %q, want %q", len(tc.f.Headers), len(tc.f.Body), o.Reason, tc.want)
@@ -237,7 +239,7 @@ func TestSessionOutboundLimits(t *testing.T) {
 		if o.Reason != "" {
 			continue
 		}
-		if d, err := Decode(DefaultCodecConfig(V12), [][]byte{[]byte(o.Octets)}, true); err != nil || d.Err != nil || len(d.Events) != 1 {
+		if d, err := stompcodec.Decode(stompcodec.DefaultCodecConfig(stompcodec.V12), [][]byte{[]byte(o.Octets)}, true); err != nil || d.Err != nil || len(d.Events) != 1 {
 			t.Errorf("%d headers, %d octets: decoded to %d events, %v", len(tc.f.Headers), len(tc.f.Body), len(d.Events), d.Err)
 		}
 	}
@@ -270,7 +272,7 @@ func TestSessionConfigs(t *testing.T) {
 // STOMP-LIMIT-014, STOMP-LIMIT-015, STOMP-LIMIT-016, STOMP-LIMIT-017: the defaults.
 func TestSessionDefaultLimits(t *testing.T) {
 	m := mustSession(t, SessionConfig{Limits: DefaultSessionLimits()})
-	s, _ := play(t, SessionConfig{}, active(V12))
+	s, _ := play(t, SessionConfig{}, active(stompcodec.V12))
 	take := func(n int, a func(i string) SessionAction) SessionReason {
 		for i := range n {
 			next, o, _ := m.Do(s, a(fmt.Sprint(i)))

@@ -1,9 +1,13 @@
 package stompmodel
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/assay/assay/model/stompmodel/stompcodec"
+)
 
 // settle enters ACK and NACK, which have the same rules (STOMP-NACK-005).
-func (m *Session) settle(s SessionState, f Frame) (SessionState, *breach) {
+func (m *Session) settle(s SessionState, f stompcodec.Frame) (SessionState, *breach) {
 	// STOMP-ACK-006: an unknown transaction is checked first.
 	tx, err := m.inTransaction(s, f)
 	if err != nil {
@@ -41,16 +45,16 @@ func (m *Session) settle(s SessionState, f Frame) (SessionState, *breach) {
 }
 
 // named returns the index of the pending delivery that an ACK or NACK names, or -1.
-func (s SessionState) named(f Frame) int {
+func (s SessionState) named(f stompcodec.Frame) int {
 	id, _ := s.value(f, "id")
 	messageID, _ := s.value(f, "message-id")
 	sub, _ := s.value(f, "subscription")
 	return slices.IndexFunc(s.deliveries, func(d clientDelivery) bool {
 		switch s.version {
 		// STOMP-ACK-001, STOMP-ACK-002, STOMP-ACK-003, STOMP-ACK-010. What is recorded is never empty, but for ack outside 1.2.
-		case V12:
+		case stompcodec.V12:
 			return d.ack == id
-		case V11:
+		case stompcodec.V11:
 			return d.sub == sub && d.messageID == messageID
 		}
 		return d.messageID == messageID
@@ -71,7 +75,7 @@ func (m *Session) covers(s SessionState, at int) []int {
 }
 
 // finish enters COMMIT and ABORT.
-func (m *Session) finish(s SessionState, f Frame) (SessionState, *breach) {
+func (m *Session) finish(s SessionState, f stompcodec.Frame) (SessionState, *breach) {
 	tx, _ := s.value(f, "transaction")
 	at := slices.Index(s.txs, tx)
 	// No transaction has an empty id.

@@ -3,6 +3,8 @@ package stompmodel
 import (
 	"fmt"
 	"slices"
+
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // settlementEdges are the laws about acknowledgements and transactions. They say by set what the machine does by list.
@@ -18,12 +20,12 @@ func settlementEdges() []SessionEdgeInvariant {
 }
 
 // namedBy returns the delivery that an ACK or NACK names.
-func namedBy(s SessionState, f Frame) (clientDelivery, bool) {
+func namedBy(s SessionState, f stompcodec.Frame) (clientDelivery, bool) {
 	for _, d := range s.deliveries {
 		id, _ := f.Get("id")
 		message, _ := f.Get("message-id")
 		sub, _ := f.Get("subscription")
-		if s.version == V12 && d.ack == id || s.version == V11 && d.messageID == message && d.sub == sub || s.version == V10 && d.messageID == message {
+		if s.version == stompcodec.V12 && d.ack == id || s.version == stompcodec.V11 && d.messageID == message && d.sub == sub || s.version == stompcodec.V10 && d.messageID == message {
 			return d, true
 		}
 	}
@@ -132,7 +134,7 @@ func deliveriesStay(before SessionState, a SessionAction, after SessionState, o 
 		}
 	}
 	n := len(before.deliveries)
-	if len(after.deliveries) < n || !slices.Equal(after.deliveries[:n], before.deliveries) || len(after.deliveries) > n+recorded && before.version != V10 {
+	if len(after.deliveries) < n || !slices.Equal(after.deliveries[:n], before.deliveries) || len(after.deliveries) > n+recorded && before.version != stompcodec.V10 {
 		return fmt.Errorf("%v changes the deliveries from %+v to %+v", a, before.deliveries, after.deliveries)
 	}
 	return nil

@@ -3,6 +3,8 @@ package stompmodel
 import (
 	"fmt"
 	"strings"
+
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // A SessionOp is one of the calls of a client session.
@@ -44,11 +46,11 @@ type SessionAction struct {
 	// Now is the time in milliseconds; SessionEnd and SessionFail have none.
 	Now int64
 	// Frame is what SessionSend sends.
-	Frame Frame
+	Frame stompcodec.Frame
 	// Chunk holds the octets of SessionReceive.
 	Chunk string
 	// Frames are those of SessionDeliver, whole and in order; the zero frame is a heart-beat. Rest follows them.
-	Frames []Frame
+	Frames []stompcodec.Frame
 	Rest   SessionRest
 }
 
@@ -77,7 +79,7 @@ func (a SessionAction) String() string {
 }
 
 // inShort writes a frame with no more of its body than a line has room for.
-func inShort(f Frame) string {
+func inShort(f stompcodec.Frame) string {
 	out := fmt.Sprintf("%s %.400q", f.Command, f.Headers)
 	if len(f.Body) > 0 {
 		out += fmt.Sprintf(" %d octets %.40q", len(f.Body), f.Body)
@@ -100,7 +102,7 @@ const (
 // A SessionEvent is what a receive reports.
 type SessionEvent struct {
 	Kind  SessionEventKind
-	Frame Frame
+	Frame stompcodec.Frame
 }
 
 // SessionCounts are the sizes of the records. Subscriptions that await their UNSUBSCRIBE receipt count in both of the first two.
@@ -113,14 +115,14 @@ type SessionOutput struct {
 	// Law is the law that says so.
 	Law string
 	// Rule is the codec's rule when it is the codec that refuses.
-	Rule Rule
+	Rule stompcodec.Rule
 	// Octets are to be written to the peer.
 	Octets string
 	// Events are what a receive reports.
 	Events []SessionEvent
 
 	State         SessionPhase
-	Version       Version
+	Version       stompcodec.Version
 	Counts        SessionCounts
 	Send, Receive int64 // negotiated intervals, in ms
 	// Next is the first time at which a tick has something to do, NeverTick if none has.

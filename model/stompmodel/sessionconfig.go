@@ -1,6 +1,10 @@
 package stompmodel
 
-import "fmt"
+import (
+	"fmt"
+
+	"github.com/assay/assay/model/stompmodel/stompcodec"
+)
 
 // SessionLimits are the capacities of a client session; each is at least 1.
 type SessionLimits struct {
@@ -42,7 +46,7 @@ type SessionConfig struct {
 	// Send bounds what is sent; the zero value means DefaultSendLimits.
 	Send SendLimits
 	// Decoder bounds what is received; nil means DefaultCodecConfig.
-	Decoder *CodecConfig
+	Decoder *stompcodec.CodecConfig
 	// Tolerance is how many milliseconds beyond its interval the peer has, 0 to 2147483647; 0 means 100.
 	Tolerance int64
 	// Scope holds the actions that Actions offers in every state. In it, Now is how much later than the last accepted time the action happens, and
@@ -98,7 +102,7 @@ func (c SessionConfig) Validate() error {
 // octets, which the codec machine reads. Both may be mixed as long as the octets stop between two frames.
 type Session struct {
 	cfg   SessionConfig
-	codec Codec
+	codec stompcodec.Codec
 }
 
 // NewSession returns the machine for cfg, or the error of cfg.Validate.
@@ -119,11 +123,11 @@ func NewSession(cfg SessionConfig) (*Session, error) {
 		cfg.Send = DefaultSendLimits()
 	}
 	// STOMP-LIMIT-008: the capacities do not change the decoder's limits.
-	decoder := DefaultCodecConfig(V12)
+	decoder := stompcodec.DefaultCodecConfig(stompcodec.V12)
 	if cfg.Decoder != nil {
 		decoder = *cfg.Decoder
 	}
-	codec, err := NewCodec(decoder)
+	codec, err := stompcodec.NewCodec(decoder)
 	if err != nil {
 		return nil, err
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/assay/assay/model"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // Invariants returns what holds in every state of the machine, each named by its law.
@@ -49,7 +50,7 @@ func (m *Session) Invariants() []model.Invariant[SessionState] {
 		{Law: "STOMP-TX-008", Title: "a staged delivery is staged in an open transaction", Holds: stagedInOpen},
 		{Law: "STOMP-ACK-009", Title: "of a cumulative subscription the staged deliveries come first, in one transaction", Holds: stagedFirst},
 		{Law: "STOMP-HEARTBEAT-016", Title: "a 1.0 session has no intervals", Holds: func(s SessionState) error {
-			if s.connected && s.version == V10 && s.sendEvery+s.expectEvery != 0 {
+			if s.connected && s.version == stompcodec.V10 && s.sendEvery+s.expectEvery != 0 {
 				return fmt.Errorf("intervals %d and %d in 1.0", s.sendEvery, s.expectEvery)
 			}
 			return nil

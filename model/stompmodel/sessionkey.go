@@ -57,7 +57,7 @@ func (m *Session) AppendKey(dst []byte, s SessionState) []byte {
 }
 
 // decoder writes what a decoder will do next; where in the stream it stands tells no futures apart.
-func (k *keyWriter) decoder(s CodecState) {
+func (k *keyWriter) decoder(s stompcodec.CodecState) {
 	u := stompcodec.UnfinishedOf(s)
 	k.int(u.Phase)
 	k.text(string(s.Version()))

@@ -1,5 +1,7 @@
 package stompmodel
 
+import "github.com/assay/assay/model/stompmodel/stompcodec"
+
 // A SessionReason says in a word why a client session refused a frame or closed.
 type SessionReason string
 
@@ -68,7 +70,7 @@ const (
 type breach struct {
 	reason SessionReason
 	law    string
-	rule   Rule
+	rule   stompcodec.Rule
 }
 
 func because(reason SessionReason, law string) *breach { return &breach{reason: reason, law: law} }

@@ -17,7 +17,7 @@ func (m *Session) receive(s SessionState, now int64, chunk string) (SessionState
 		return m.broken(s, nil, &breach{reason: Syntax, law: "STOMP-CLIENT-006", rule: broken.Rule})
 	}
 	s.decoder = next
-	var frames []Frame
+	var frames []stompcodec.Frame
 	for _, e := range decoded {
 		frames = append(frames, e.Frame)
 	}
@@ -73,7 +73,7 @@ func (m *Session) broken(s SessionState, events []SessionEvent, f *breach) (Sess
 }
 
 // digest takes the frames of one chunk in order; the zero frame is a heart-beat.
-func (m *Session) digest(s SessionState, frames []Frame) (SessionState, []SessionEvent, *breach) {
+func (m *Session) digest(s SessionState, frames []stompcodec.Frame) (SessionState, []SessionEvent, *breach) {
 	var events []SessionEvent
 	// over is why no frame may follow any more.
 	var over *breach
@@ -101,7 +101,7 @@ func (m *Session) digest(s SessionState, frames []Frame) (SessionState, []Sessio
 }
 
 // frame takes one frame of the server.
-func (m *Session) frame(s *SessionState, f Frame) (SessionEventKind, *breach) {
+func (m *Session) frame(s *SessionState, f stompcodec.Frame) (SessionEventKind, *breach) {
 	switch {
 	// STOMP-ERROR-006: in any of the three states.
 	case f.Command == "ERROR":
@@ -120,18 +120,18 @@ func (m *Session) frame(s *SessionState, f Frame) (SessionEventKind, *breach) {
 	return "", because(Unexpected, "STOMP-CLIENT-008")
 }
 
-func (m *Session) connected(s *SessionState, f Frame) *breach {
+func (m *Session) connected(s *SessionState, f stompcodec.Frame) *breach {
 	text, ok := f.Get("version")
-	version := Version(text)
+	version := stompcodec.Version(text)
 	if !m.cfg.MultiVersion {
 		// STOMP-NEGOTIATE-007
-		if version != V12 {
+		if version != stompcodec.V12 {
 			return because(VersionStrict, "STOMP-NEGOTIATE-007")
 		}
 	} else {
 		// STOMP-NEGOTIATE-008: a missing version counts as 1.0.
 		if !ok {
-			version = V10
+			version = stompcodec.V10
 		}
 		if !slices.Contains(s.offered, version) {
 			return because(VersionOffered, "STOMP-NEGOTIATE-008")
@@ -151,10 +151,10 @@ func (m *Session) connected(s *SessionState, f Frame) *breach {
 }
 
 // beats reads the heart-beat header of CONNECTED.
-func (m *Session) beats(version Version, f Frame) (can, want int, err *breach) {
+func (m *Session) beats(version stompcodec.Version, f stompcodec.Frame) (can, want int, err *breach) {
 	text, ok := f.Get("heart-beat")
 	// STOMP-HEARTBEAT-002. STOMP-HEARTBEAT-016: none in 1.0, whatever the header says.
-	if !ok || version == V10 {
+	if !ok || version == stompcodec.V10 {
 		return 0, 0, nil
 	}
 	// STOMP-HEARTBEAT-009
@@ -164,7 +164,7 @@ func (m *Session) beats(version Version, f Frame) (can, want int, err *breach) {
 	return can, want, nil
 }
 
-func (m *Session) message(s *SessionState, f Frame) *breach {
+func (m *Session) message(s *SessionState, f stompcodec.Frame) *breach {
 	bad := because(BadMessage, "STOMP-SUBSCRIBE-014")
 	dest, _ := s.value(f, "destination")
 	id, _ := s.value(f, "message-id")
@@ -173,7 +173,7 @@ func (m *Session) message(s *SessionState, f Frame) *breach {
 		return bad
 	}
 	at := s.sub(name)
-	if !named && s.version == V10 {
+	if !named && s.version == stompcodec.V10 {
 		// STOMP-SUBSCRIBE-014, note: exactly one open subscription with that destination.
 		at = -1
 		for i, sub := range s.subs {
@@ -196,7 +196,7 @@ func (m *Session) message(s *SessionState, f Frame) *breach {
 	}
 	ack, _ := s.value(f, "ack")
 	d := clientDelivery{sub: sub.id, messageID: id, ack: ack, mode: sub.mode}
-	if s.version == V12 && ack == "" {
+	if s.version == stompcodec.V12 && ack == "" {
 		return because(MessageAck, "STOMP-SUBSCRIBE-015")
 	}
 	// STOMP-LIMIT-017: staged ones count. STOMP-SUBSCRIBE-015, note: before the duplicate check.
@@ -207,7 +207,7 @@ func (m *Session) message(s *SessionState, f Frame) *breach {
 		if s.key(other) != s.key(d) {
 			continue
 		}
-		if s.version == V12 {
+		if s.version == stompcodec.V12 {
 			return because(DeliveryDuplicate, "STOMP-SUBSCRIBE-015")
 		}
 		return because(DeliveryDuplicate, "STOMP-ACK-010")
@@ -216,7 +216,7 @@ func (m *Session) message(s *SessionState, f Frame) *breach {
 	return nil
 }
 
-func (m *Session) receipt(s *SessionState, f Frame) *breach {
+func (m *Session) receipt(s *SessionState, f stompcodec.Frame) *breach {
 	id, _ := s.value(f, "receipt-id")
 	at := s.receipt(id)
 	// STOMP-RECEIPT-005: no pending receipt is empty.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/model"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // Actions yields the scope of the configuration, each action at its time after the last accepted one.
@@ -21,10 +22,10 @@ func (m *Session) Actions(s SessionState) iter.Seq[SessionAction] {
 }
 
 // NewFrame returns a frame with the headers given as name, value, name, value.
-func NewFrame(command string, kv ...string) Frame {
-	f := Frame{Command: command}
+func NewFrame(command string, kv ...string) stompcodec.Frame {
+	f := stompcodec.Frame{Command: command}
 	for i := 0; i+1 < len(kv); i += 2 {
-		f.Headers = append(f.Headers, Header{Name: kv[i], Value: kv[i+1]})
+		f.Headers = append(f.Headers, stompcodec.Header{Name: kv[i], Value: kv[i+1]})
 	}
 	return f
 }
@@ -35,7 +36,7 @@ func Sends(now int64, command string, kv ...string) SessionAction {
 }
 
 // Delivers is a call of receive that brings whole frames: see Sends.
-func Delivers(now int64, frames ...Frame) SessionAction {
+func Delivers(now int64, frames ...stompcodec.Frame) SessionAction {
 	return SessionAction{Op: SessionDeliver, Now: now, Frames: frames}
 }
 
@@ -43,13 +44,13 @@ func Delivers(now int64, frames ...Frame) SessionAction {
 func Ticks(now int64) SessionAction { return SessionAction{Op: SessionTick, Now: now} }
 
 // SessionScopes returns the scopes of sessions of one version. In 1.2 the one of SessionConfig's zero value is first.
-func SessionScopes(v Version) []model.Scope[SessionConfig] {
+func SessionScopes(v stompcodec.Version) []model.Scope[SessionConfig] {
 	scopes := []model.Scope[SessionConfig]{
 		{Name: "handshake, any version", Config: handshakeScope(true)},
 		{Name: "settlement", Config: settleScope(v)},
 		{Name: "time", Config: timeScope()},
 	}
-	if v != V12 {
+	if v != stompcodec.V12 {
 		return scopes
 	}
 	return append([]model.Scope[SessionConfig]{{Name: "small", Config: SessionConfig{}}, {Name: "handshake, 1.2 only", Config: handshakeScope(false)}, {Name: "records", Config: recordScope()}}, scopes...)
@@ -95,10 +96,11 @@ func smallSessionScope() []SessionAction {
 // The words of these scopes.
 func finish() []SessionAction { return []SessionAction{{Op: SessionEnd}, {Op: SessionFail}} }
 
-func connect12() SessionAction  { return Sends(0, "CONNECT", "accept-version", "1.2", "host", "h") }
-func accepted12() SessionAction { return Delivers(0, NewFrame("CONNECTED", "version", "1.2")) }
-func failure() Frame            { return NewFrame("ERROR", "message", "m") }
-func answer(id string) Frame    { return NewFrame("RECEIPT", "receipt-id", id) }
+func connect12() SessionAction { return Sends(0, "CONNECT", "accept-version", "1.2", "host", "h") }
+
+func accepted12() SessionAction         { return Delivers(0, NewFrame("CONNECTED", "version", "1.2")) }
+func failure() stompcodec.Frame         { return NewFrame("ERROR", "message", "m") }
+func answer(id string) stompcodec.Frame { return NewFrame("RECEIPT", "receipt-id", id) }
 
 func begin(more ...SessionAction) []SessionAction {
 	return append([]SessionAction{connect12(), accepted12()}, more...)
@@ -108,7 +110,7 @@ func opens(id, mode string, more ...string) SessionAction {
 	return Sends(0, "SUBSCRIBE", append([]string{"id", id, "destination", "/q", "ack", mode}, more...)...)
 }
 
-func arrival(sub, n string) Frame {
+func arrival(sub, n string) stompcodec.Frame {
 	return NewFrame("MESSAGE", "subscription", sub, "destination", "/q", "message-id", n, "ack", n)
 }
 
@@ -128,12 +130,12 @@ func handshakeScope(multi bool) SessionConfig {
 		Delivers(0, NewFrame("CONNECTED")), Delivers(0, NewFrame("CONNECTED", "version", "1.0")), Delivers(0, NewFrame("CONNECTED", "version", "1.1")),
 		Delivers(0, NewFrame("CONNECTED", "version", "1.2", "heart-beat", "1")), Delivers(0, NewFrame("CONNECTED", "version", "1.1", "heart-beat", "5,5")),
 		Delivers(0, NewFrame("CONNECTED", "heart-beat", "5,5")),
-		Delivers(0, Frame{}, NewFrame("CONNECTED", "version", "1.2"), Frame{}), Delivers(0, arrival("a", "1")), Delivers(0, answer("r")),
+		Delivers(0, stompcodec.Frame{}, NewFrame("CONNECTED", "version", "1.2"), stompcodec.Frame{}), Delivers(0, arrival("a", "1")), Delivers(0, answer("r")),
 		Delivers(0, failure()), Delivers(0, NewFrame("SEND")), Delivers(0), Ticks(0), Ticks(5), Ticks(-1), Ticks(106),
 		{Op: SessionDeliver, Rest: RestBegun},
 		{Op: SessionDeliver, Rest: RestBroken},
-		{Op: SessionSend, Frame: Frame{Command: "SEND", Headers: slices.Repeat([]Header{{Name: "n", Value: "v"}}, 128), Body: []byte("b")}},
-		{Op: SessionSend, Frame: Frame{Command: "SEND", Body: make([]byte, maxSentBody+1)}},
+		{Op: SessionSend, Frame: stompcodec.Frame{Command: "SEND", Headers: slices.Repeat([]stompcodec.Header{{Name: "n", Value: "v"}}, 128), Body: []byte("b")}},
+		{Op: SessionSend, Frame: stompcodec.Frame{Command: "SEND", Body: make([]byte, maxSentBody+1)}},
 		Sends(0, "SEND", "x", strings.Repeat("x", maxSentPair)),
 	}
 	return SessionConfig{MultiVersion: multi, Scope: append(scope, finish()...)}
@@ -152,16 +154,16 @@ func recordScope() SessionConfig {
 		Sends(0, "SEND", "destination", "/q", "receipt", "t"),
 		Delivers(0, answer("r")), Delivers(0, answer("s")), Delivers(0, answer("t")), Delivers(0, answer("s"), answer("r")), Delivers(0, NewFrame("RECEIPT")),
 		Delivers(0, answer("r"), arrival("a", "1")), Delivers(0, arrival("a", "1"), answer("r")),
-		Sends(0, "DISCONNECT", "receipt", "s"), Sends(0, "DISCONNECT"), Delivers(0, failure()), Delivers(0, failure(), answer("r")), Delivers(0, failure(), Frame{}),
-		SessionAction{Op: SessionDeliver, Frames: []Frame{failure()}, Rest: RestBegun}, SessionAction{Op: SessionDeliver, Frames: []Frame{failure()}, Rest: RestBroken},
+		Sends(0, "DISCONNECT", "receipt", "s"), Sends(0, "DISCONNECT"), Delivers(0, failure()), Delivers(0, failure(), answer("r")), Delivers(0, failure(), stompcodec.Frame{}),
+		SessionAction{Op: SessionDeliver, Frames: []stompcodec.Frame{failure()}, Rest: RestBegun}, SessionAction{Op: SessionDeliver, Frames: []stompcodec.Frame{failure()}, Rest: RestBroken},
 	)
 	return SessionConfig{Scope: append(scope, finish()...)}
 }
 
 // settleScope holds three deliveries of two subscriptions and two transactions.
-func settleScope(version Version) SessionConfig {
+func settleScope(version stompcodec.Version) SessionConfig {
 	mode := "client-individual"
-	if version == V10 {
+	if version == stompcodec.V10 {
 		mode = "client"
 	}
 	scope := []SessionAction{
@@ -188,7 +190,7 @@ func timeScope() SessionConfig {
 		Delivers(1, NewFrame("CONNECTED", "heart-beat", "2,2")),
 		Sends(0, "SEND", "destination", "/q"), Sends(1, "SEND", "destination", "/q"), Sends(1, "SEND"), Sends(-1, "SEND", "destination", "/q"), Sends(-5, "SEND"),
 		Ticks(0), Ticks(1), Ticks(2), Ticks(3), Ticks(4), Ticks(9), Ticks(-1),
-		Delivers(1), Delivers(1, Frame{}), Delivers(-1, Frame{}),
+		Delivers(1), Delivers(1, stompcodec.Frame{}), Delivers(-1, stompcodec.Frame{}),
 		{Op: SessionDeliver, Now: 1, Rest: RestBegun},
 		Delivers(0, answer("r")),
 		Sends(0, "DISCONNECT", "receipt", "r"),

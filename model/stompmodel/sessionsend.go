@@ -8,7 +8,7 @@ import (
 )
 
 // command checks the frame against the records and enters it. On a fault the state returned is worthless.
-func (m *Session) command(s SessionState, f Frame) (SessionState, *breach) {
+func (m *Session) command(s SessionState, f stompcodec.Frame) (SessionState, *breach) {
 	if f.Command == "CONNECT" || f.Command == "STOMP" {
 		return m.connect(s, f)
 	}
@@ -43,7 +43,7 @@ func (m *Session) command(s SessionState, f Frame) (SessionState, *breach) {
 }
 
 // enter applies the rules of one command.
-func (m *Session) enter(s SessionState, f Frame, receipt string) (SessionState, *breach) {
+func (m *Session) enter(s SessionState, f stompcodec.Frame, receipt string) (SessionState, *breach) {
 	switch f.Command {
 	case "SEND":
 		return m.publish(s, f)
@@ -62,7 +62,7 @@ func (m *Session) enter(s SessionState, f Frame, receipt string) (SessionState, 
 }
 
 // connect enters CONNECT and STOMP.
-func (m *Session) connect(s SessionState, f Frame) (SessionState, *breach) {
+func (m *Session) connect(s SessionState, f stompcodec.Frame) (SessionState, *breach) {
 	// STOMP-CONNECT-015: in this order.
 	if host, _ := f.Get("host"); host == "" {
 		return s, because(NoHost, "STOMP-CONNECT-015")
@@ -96,11 +96,11 @@ func (m *Session) connect(s SessionState, f Frame) (SessionState, *breach) {
 }
 
 // offeredVersions reads an accept-version list that the client may send.
-func offeredVersions(list string) ([]Version, bool) {
+func offeredVersions(list string) ([]stompcodec.Version, bool) {
 	// STOMP-NEGOTIATE-008: increasing, no duplicates, no spaces, nothing unknown.
-	var out []Version
+	var out []stompcodec.Version
 	for _, text := range strings.Split(list, ",") {
-		v := Version(text)
+		v := stompcodec.Version(text)
 		if !v.Known() || len(out) > 0 && v <= out[len(out)-1] {
 			return nil, false
 		}
@@ -110,7 +110,7 @@ func offeredVersions(list string) ([]Version, bool) {
 }
 
 // inTransaction checks the optional transaction header of f.
-func (m *Session) inTransaction(s SessionState, f Frame) (string, *breach) {
+func (m *Session) inTransaction(s SessionState, f stompcodec.Frame) (string, *breach) {
 	// STOMP-SEND-005, STOMP-TX-007: an empty one is never open.
 	tx, ok := s.value(f, "transaction")
 	if ok && !slices.Contains(s.txs, tx) {
@@ -119,7 +119,7 @@ func (m *Session) inTransaction(s SessionState, f Frame) (string, *breach) {
 	return tx, nil
 }
 
-func (m *Session) publish(s SessionState, f Frame) (SessionState, *breach) {
+func (m *Session) publish(s SessionState, f stompcodec.Frame) (SessionState, *breach) {
 	if dest, _ := s.value(f, "destination"); dest == "" {
 		return s, because(NoDestination, "STOMP-SEND-005")
 	}
@@ -127,7 +127,7 @@ func (m *Session) publish(s SessionState, f Frame) (SessionState, *breach) {
 	return s, err
 }
 
-func (m *Session) subscribe(s SessionState, f Frame) (SessionState, *breach) {
+func (m *Session) subscribe(s SessionState, f stompcodec.Frame) (SessionState, *breach) {
 	id, _ := s.value(f, "id")
 	dest, _ := s.value(f, "destination")
 	mode, given := s.value(f, "ack")
@@ -135,7 +135,7 @@ func (m *Session) subscribe(s SessionState, f Frame) (SessionState, *breach) {
 		mode = modeAuto
 	}
 	at := s.sub(id)
-	known := mode == modeAuto || mode == modeClient || mode == modeIndividual && s.version != V10
+	known := mode == modeAuto || mode == modeClient || mode == modeIndividual && s.version != stompcodec.V10
 	switch {
 	case id == "":
 		return s, because(SubscriptionID, "STOMP-SUBSCRIBE-012")
@@ -156,7 +156,7 @@ func (m *Session) subscribe(s SessionState, f Frame) (SessionState, *breach) {
 	return s, nil
 }
 
-func (m *Session) unsubscribe(s SessionState, f Frame, receipt string) (SessionState, *breach) {
+func (m *Session) unsubscribe(s SessionState, f stompcodec.Frame, receipt string) (SessionState, *breach) {
 	id, _ := s.value(f, "id")
 	at := s.sub(id)
 	// No subscription has an empty id.
@@ -175,7 +175,7 @@ func (m *Session) unsubscribe(s SessionState, f Frame, receipt string) (SessionS
 	return s, nil
 }
 
-func (m *Session) open(s SessionState, f Frame) (SessionState, *breach) {
+func (m *Session) open(s SessionState, f stompcodec.Frame) (SessionState, *breach) {
 	tx, _ := s.value(f, "transaction")
 	if tx == "" || slices.Contains(s.txs, tx) {
 		return s, because(TransactionID, "STOMP-TX-006")

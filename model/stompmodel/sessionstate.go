@@ -5,6 +5,8 @@ import (
 	"math"
 	"slices"
 	"strings"
+
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // A SessionPhase is one of the five states of STOMP-CLIENT-001.
@@ -57,11 +59,11 @@ type SessionState struct {
 	phase SessionPhase
 	now   int64 // last accepted time
 
-	offered     []Version
+	offered     []stompcodec.Version
 	can, want   int // of the heart-beat of CONNECT
 	connected   bool
-	version     Version // negotiated, once connected
-	decoder     CodecState
+	version     stompcodec.Version // negotiated, once connected
+	decoder     stompcodec.CodecState
 	begun       bool // a delivered chunk ended within a frame
 	sendEvery   int64
 	expectEvery int64
@@ -126,29 +128,29 @@ func (s SessionState) closed() SessionState {
 }
 
 // speaks returns the version in force: the negotiated one, or before CONNECTED the highest offered, or that may be.
-func (s SessionState) speaks() Version {
+func (s SessionState) speaks() stompcodec.Version {
 	switch {
 	case s.connected:
 		return s.version
 	case len(s.offered) > 0:
 		return s.offered[len(s.offered)-1]
 	}
-	return V12
+	return stompcodec.V12
 }
 
 // encodes returns the version whose rules write what is sent.
-func (s SessionState) encodes() Version {
+func (s SessionState) encodes() stompcodec.Version {
 	if s.connected {
 		return s.version
 	}
-	return V12
+	return stompcodec.V12
 }
 
 // value returns the first value of a header that the protocol defines, and whether there is one.
-func (s SessionState) value(f Frame, name string) (string, bool) {
+func (s SessionState) value(f stompcodec.Frame, name string) (string, bool) {
 	v, ok := f.Get(name)
 	// STOMP-HDR-008: 1.0 pads values.
-	if s.connected && s.version == V10 {
+	if s.connected && s.version == stompcodec.V10 {
 		v = strings.Trim(v, " ")
 	}
 	return v, ok
@@ -166,9 +168,9 @@ func (s SessionState) receipt(id string) int {
 func (s SessionState) key(d clientDelivery) string {
 	switch s.version {
 	// STOMP-ACK-010
-	case V12:
+	case stompcodec.V12:
 		return d.ack
-	case V11:
+	case stompcodec.V11:
 		return fmt.Sprintf("%q %q", d.sub, d.messageID)
 	}
 	return d.messageID

@@ -1,6 +1,10 @@
 package stompmodel
 
-import "iter"
+import (
+	"iter"
+
+	"github.com/assay/assay/model/stompmodel/stompcodec"
+)
 
 // Step yields the one outcome of a in s: see model.Machine. It yields none if a is impossible: a delivery that does not go on where the last one
 // stopped, or a call that is none.
@@ -62,7 +66,7 @@ func (s *SessionState) accept(now int64, regression string) *breach {
 }
 
 // send answers SessionSend: the state after it, and the octets or why there are none.
-func (m *Session) send(s SessionState, now int64, f Frame) (SessionState, string, *breach) {
+func (m *Session) send(s SessionState, now int64, f stompcodec.Frame) (SessionState, string, *breach) {
 	before := s
 	// STOMP-CLIENT-003: this order. STOMP-CLOCK-002: nothing changes, not even the time.
 	if err := s.accept(now, "STOMP-CLOCK-002"); err != nil {
@@ -86,7 +90,7 @@ func (m *Session) send(s SessionState, now int64, f Frame) (SessionState, string
 }
 
 // sendable checks what does not depend on the records: size, form and state.
-func (m *Session) sendable(s SessionState, f Frame) (string, *breach) {
+func (m *Session) sendable(s SessionState, f stompcodec.Frame) (string, *breach) {
 	// STOMP-LIMIT-010: as it will be on the wire, the automatic content-length counted (STOMP-BODY-012).
 	wire := len(f.Headers)
 	if _, declared := f.Get("content-length"); !declared && len(f.Body) > 0 {
@@ -104,7 +108,7 @@ func (m *Session) sendable(s SessionState, f Frame) (string, *breach) {
 		}
 	}
 	// STOMP-FRAME-022, STOMP-NACK-001: what the version does not have is refused here, a NACK in 1.0 for one.
-	octets, err := Encode(s.encodes(), f)
+	octets, err := stompcodec.Encode(s.encodes(), f)
 	if err != nil {
 		return "", &breach{reason: Encoding, law: "STOMP-CLIENT-003", rule: err.Rule}
 	}
@@ -115,7 +119,7 @@ func (m *Session) sendable(s SessionState, f Frame) (string, *breach) {
 	case s.phase == SessionConnecting:
 		return "", because(NotConnected, "STOMP-CONNECT-016")
 	// STOMP-CLIENT-008: V12 has the nine and the two that open.
-	case s.phase == SessionActive && (opens || !V12.ClientCommand(f.Command)):
+	case s.phase == SessionActive && (opens || !stompcodec.V12.ClientCommand(f.Command)):
 		return "", because(WrongCommand, "STOMP-CLIENT-008")
 	// STOMP-DISCONNECT-002
 	case s.phase == SessionDisconnecting:
@@ -164,7 +168,7 @@ func (m *Session) end(s SessionState) (SessionState, *breach) {
 		return after, nil
 	}
 	if _, err := m.codec.End(s.decoder); err != nil || s.begun {
-		return after, &breach{reason: SessionTruncated, law: "STOMP-CLIENT-009", rule: RuleTruncated}
+		return after, &breach{reason: SessionTruncated, law: "STOMP-CLIENT-009", rule: stompcodec.RuleTruncated}
 	}
 	return after, nil
 }

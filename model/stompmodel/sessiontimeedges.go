@@ -1,6 +1,10 @@
 package stompmodel
 
-import "fmt"
+import (
+	"fmt"
+
+	"github.com/assay/assay/model/stompmodel/stompcodec"
+)
 
 // timeEdges are the laws about time and heart-beats.
 func (m *Session) timeEdges() []SessionEdgeInvariant {
@@ -58,7 +62,7 @@ func refusalAdvances(before SessionState, a SessionAction, after SessionState, o
 }
 
 func beatsOnlyActive(before SessionState, a SessionAction, _ SessionState, o SessionOutput) error {
-	if a.Op != SessionTick || before.phase == SessionActive && before.version != V10 {
+	if a.Op != SessionTick || before.phase == SessionActive && before.version != stompcodec.V10 {
 		return nil
 	}
 	if o.Octets != "" || o.Reason == TimedOut {

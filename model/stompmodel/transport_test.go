@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/model"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // STOMP-WAIT-001, STOMP-WAIT-004, STOMP-WAIT-005, STOMP-WAIT-006, STOMP-WAIT-007, STOMP-WAIT-008
@@ -52,7 +53,7 @@ func TestEventSizesOfTheLaws(t *testing.T) {
 	}
 	empty := EventSize(SessionEvent{Kind: EventMessage})
 	for octet, want := range map[string]int{"\xff": 4194305, "A": 3145729} {
-		if n := EventSize(SessionEvent{EventMessage, Frame{Body: []byte(strings.Repeat(octet, 1<<20))}}) - empty + len("[]"); n != want {
+		if n := EventSize(SessionEvent{EventMessage, stompcodec.Frame{Body: []byte(strings.Repeat(octet, 1<<20))}}) - empty + len("[]"); n != want {
 			t.Errorf("1 MiB of %q costs %d, want %d", octet, n, want)
 		}
 	}
@@ -63,13 +64,13 @@ func TestALimitOnWholeFramesIsExactInAnyPieces(t *testing.T) {
 	for _, frame := range []string{"SEND\r\na:b\n\nbody\x00", "SEND\ncontent-length:4\n\nbo\x00y\x00"} {
 		stream := []byte("\r\n" + frame + "\n" + frame)
 		for size := 1; size <= len(stream); size++ {
-			cfg, pieces := DefaultCodecConfig(V12), slices.Collect(slices.Chunk(stream, size))
+			cfg, pieces := stompcodec.DefaultCodecConfig(stompcodec.V12), slices.Collect(slices.Chunk(stream, size))
 			cfg.Frame = len(frame)
-			if d, err := Decode(cfg, pieces, true); err != nil || d.Err != nil || len(d.Events) != 4 {
+			if d, err := stompcodec.Decode(cfg, pieces, true); err != nil || d.Err != nil || len(d.Events) != 4 {
 				t.Errorf("%q at the limit, in pieces of %d: %v, %v", frame, size, err, d.Err)
 			}
 			cfg.Frame--
-			if d, _ := Decode(cfg, pieces, true); d.Err == nil || d.Err.Rule != RuleFrameLimit || d.Err.Offset != len(frame)+1 {
+			if d, _ := stompcodec.Decode(cfg, pieces, true); d.Err == nil || d.Err.Rule != stompcodec.RuleFrameLimit || d.Err.Offset != len(frame)+1 {
 				t.Errorf("%q over the limit, in pieces of %d: %v", frame, size, d.Err)
 			}
 		}

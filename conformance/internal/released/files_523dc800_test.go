@@ -67,7 +67,7 @@ func TestFeatureFileAndBaselineHoldOnTheSameBroker(t *testing.T) {
 // playScenarios runs those of a file or a folder. start, if not empty, is the command of the target.
 func playScenarios(t *testing.T, path string, cfg conformance.Config, start string) *conformance.Result {
 	t.Helper()
-	suite, err := stomptest.ServerWithScenarios(seventh + path)
+	suite, err := stomptest.ServerWith(stomptest.ServerOptions{Scenarios: seventh + path})
 	check(t, err)
 	cfg.Selection.Only = []string{"stomp/scenario/*"}
 	if start != "" {

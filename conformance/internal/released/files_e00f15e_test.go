@@ -9,8 +9,8 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/deliverytest"
-	"github.com/assay/assay/conformance/eventbustest"
 	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/conformance/ssetest"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec"
 )
@@ -70,7 +70,7 @@ func TestDeliveryDriverReplayAndBaseline(t *testing.T) {
 func TestProxyReplayRuns(t *testing.T) {
 	r := readReplay(t, third+"sse-proxy-replay.json")
 	cfg := conformance.Config{Target: suitetest.Target(t, "ref"), Seed: r.Seed, Steps: r.Steps}
-	got := suitetest.One(t, eventbustest.SSEProxy().ForReplay(r.Case), cfg, r.Case)
+	got := suitetest.One(t, ssetest.Proxy().ForReplay(r.Case), cfg, r.Case)
 	if r.Verdict != conformance.Lax || got.Verdict != conformance.Pass || !slices.Contains(got.Laws, r.Laws[0]) {
 		t.Errorf("was %s by %s, and is %s", r.Verdict, r.Laws, suitetest.Told(got))
 	}

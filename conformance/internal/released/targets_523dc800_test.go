@@ -9,13 +9,13 @@ import (
 	"os"
 	"testing"
 
-	"github.com/assay/assay/conformance/ssetest"
-	"github.com/assay/assay/conformance/stomptest"
+	"github.com/assay/assay/conformance/ssetest/parsertest"
+	"github.com/assay/assay/conformance/stomptest/decodertest"
 	"github.com/assay/assay/impl/eventbus/sse"
 	"github.com/assay/assay/impl/stomp/broker"
 	"github.com/assay/assay/impl/stomp/frame"
-	"github.com/assay/assay/model/eventbusmodel"
-	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // These are the faulty targets on which 523dc800 wrote its files.
@@ -70,7 +70,7 @@ func stumbling[T any](read func(*testing.T, io.Reader) []T) func(*testing.T, io.
 	return func(t *testing.T, r io.Reader) []T { return read(t, &stumblingReader{Reader: r}) }
 }
 
-func decodeFrames(t *testing.T, r io.Reader) (frames []stompmodel.Frame) {
+func decodeFrames(t *testing.T, r io.Reader) (frames []stompcodec.Frame) {
 	d, err := frame.NewDecoder(frame.DecoderConfig{Version: frame.V12})
 	check(t, err)
 	for buffer := make([]byte, 4096); err == nil; {
@@ -81,9 +81,9 @@ func decodeFrames(t *testing.T, r io.Reader) (frames []stompmodel.Frame) {
 			if e.Frame == nil {
 				continue
 			}
-			one := stompmodel.Frame{Command: e.Frame.Command.String(), Body: e.Frame.Body}
+			one := stompcodec.Frame{Command: e.Frame.Command.String(), Body: e.Frame.Body}
 			for _, h := range e.Frame.Headers {
-				one.Headers = append(one.Headers, stompmodel.Header(h))
+				one.Headers = append(one.Headers, stompcodec.Header(h))
 			}
 			frames = append(frames, one)
 		}
@@ -92,13 +92,13 @@ func decodeFrames(t *testing.T, r io.Reader) (frames []stompmodel.Frame) {
 	return frames
 }
 
-func parseEvents(_ *testing.T, r io.Reader) (events []eventbusmodel.StreamEvent) {
+func parseEvents(_ *testing.T, r io.Reader) (events []ssestream.StreamEvent) {
 	var p sse.Parser
 	for buffer := make([]byte, 4096); ; {
 		n, err := r.Read(buffer)
 		p.Feed(buffer[:n])
 		for m, ok := p.Next(); ok; m, ok = p.Next() {
-			events = append(events, eventbusmodel.StreamEvent{Type: m.Type, Data: string(m.Data), LastEventID: m.ID})
+			events = append(events, ssestream.StreamEvent{Type: m.Type, Data: string(m.Data), LastEventID: m.ID})
 		}
 		if err != nil {
 			return events
@@ -108,22 +108,22 @@ func parseEvents(_ *testing.T, r io.Reader) (events []eventbusmodel.StreamEvent)
 
 func FuzzStumblingDecoder(f *testing.F) {
 	skipWithoutSavedInput(f)
-	stomptest.FuzzStreamDecoder(f, stomptest.Limits{}, stumbling(decodeFrames))
+	decodertest.FuzzStream(f, decodertest.StreamOptions{}, stumbling(decodeFrames))
 }
 
 func FuzzStumblingDecoderDiff(f *testing.F) {
 	skipWithoutSavedInput(f)
-	stomptest.FuzzDecoderDiff(f, stomptest.DecoderDiff{
-		A: stomptest.Decoder{Decode: decodeFrames}, B: stomptest.Decoder{Decode: stumbling(decodeFrames)}, OnlyDecided: true,
+	decodertest.FuzzDiff(f, decodertest.Diff{
+		A: decodertest.Decoder{Decode: decodeFrames}, B: decodertest.Decoder{Decode: stumbling(decodeFrames)}, OnlyDecided: true,
 	})
 }
 
 func FuzzStumblingParser(f *testing.F) {
 	skipWithoutSavedInput(f)
-	ssetest.FuzzStreamParser(f, ssetest.StreamLimits{}, stumbling(parseEvents))
+	parsertest.FuzzStream(f, parsertest.StreamOptions{}, stumbling(parseEvents))
 }
 
 func FuzzStumblingParserDiff(f *testing.F) {
 	skipWithoutSavedInput(f)
-	ssetest.FuzzParserDiff(f, ssetest.ParserDiff{A: ssetest.Parser{Parse: parseEvents}, B: ssetest.Parser{Parse: stumbling(parseEvents)}, OnlyDecided: true})
+	parsertest.FuzzDiff(f, parsertest.Diff{A: parsertest.Parser{Parse: parseEvents}, B: parsertest.Parser{Parse: stumbling(parseEvents)}, OnlyDecided: true})
 }

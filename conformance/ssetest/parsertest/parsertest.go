@@ -13,7 +13,7 @@ import (
 )
 
 // An Event is what a parser returns: a Type, its Data, and the LastEventID, which stays from earlier events until an id field changes
-// it. An empty Type counts as "message". It is the same type as eventbusmodel.StreamEvent.
+// it. An empty Type counts as "message".
 type Event = ssestream.StreamEvent
 
 // Options state the sizes up to which a parser must accept every event, and the fields that it does not report. A size of 0 means no

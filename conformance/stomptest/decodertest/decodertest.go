@@ -12,8 +12,7 @@ import (
 	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
-// A Frame is what a decoder returns: a Command, its Headers in the order of the wire, and a Body. It is the same type as
-// stompmodel.Frame.
+// A Frame is what a decoder returns: a Command, its Headers in the order of the wire, and a Body.
 type Frame = stompcodec.Frame
 
 // A Header is the Name and the Value of a header, both unescaped.

@@ -40,7 +40,7 @@ func (c *Config) Run(ctx context.Context, s console.Streams) (err error) {
 	}
 	if c.Heartbeat < time.Millisecond || c.TTL < 2*c.Heartbeat {
 		// DATABUS-TTL-003
-		return exit.Usage(fmt.Errorf("--heartbeat %v, --ttl %v: the one is at least 1ms and the other at least twice that", c.Heartbeat, c.TTL))
+		return exit.Usage(fmt.Errorf("--heart-beat %v, --ttl %v: the one is at least 1ms and the other at least twice that", c.Heartbeat, c.TTL))
 	}
 	screen := console.NewScreen(s)
 	defer screen.Clear()

@@ -2,7 +2,6 @@
 // with these:
 //
 //	in:"test fuzz"      the commands that have it, of those that embed its struct; default: all
-//	hidden-in:"features" the command that takes it only as an older spelling
 //	suites:"brokers"    the suites on which it has an effect; see scopes in the command
 //	strict:""           any other suite refuses it, and does not merely warn
 //	key:"tls.ca"        the key of the profile that it overrides

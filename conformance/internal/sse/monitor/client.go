@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
 	"github.com/assay/assay/conformance/internal/sse/traffic"
 	"github.com/assay/assay/conformance/internal/triage"
-	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
 )
 
 // ReasonEvents is the reason of a finding about the events that a client hands out.
@@ -29,7 +29,7 @@ type Client struct {
 
 	m       *Monitor
 	streams []*Stream
-	handed  []eventbusmodel.StreamEvent
+	handed  []ssestream.StreamEvent
 }
 
 // Follow adds a client.
@@ -46,7 +46,7 @@ func (c *Client) Open(r traffic.Request) *Stream {
 }
 
 // Dispatched takes an event that the client has handed to its application.
-func (c *Client) Dispatched(e eventbusmodel.StreamEvent) { c.handed = append(c.handed, e) }
+func (c *Client) Dispatched(e ssestream.StreamEvent) { c.handed = append(c.handed, e) }
 
 func (c *Client) findings() (all []Finding) {
 	if f, found := c.misreading(); found {
@@ -67,7 +67,7 @@ func (s *Stream) mustRead() bool {
 // A reading is what a client has handed out of one stream.
 type reading struct {
 	*Stream
-	handed []eventbusmodel.StreamEvent
+	handed []ssestream.StreamEvent
 	// whole says that the client has read all of the stream: it has ended in order, or all its events were handed out before it broke.
 	whole bool
 }
@@ -130,7 +130,7 @@ func (c *Client) misreading() (f Finding, found bool) {
 				got[j].LastEventID = ""
 			}
 		}
-		if b, wrong := c.compare(dueBy(want, got, func(e eventbusmodel.StreamEvent) string { return e.Data }), got); wrong {
+		if b, wrong := c.compare(dueBy(want, got, func(e ssestream.StreamEvent) string { return e.Data }), got); wrong {
 			return r.clientFinding(b), true
 		}
 	}
@@ -139,9 +139,9 @@ func (c *Client) misreading() (f Finding, found bool) {
 
 // compare returns how the events that a client has handed out differ from those that it was sent: in their data, or else in their
 // types, or else in their ids.
-func (c *Client) compare(want, got []eventbusmodel.StreamEvent) (b conformance.Break, wrong bool) {
+func (c *Client) compare(want, got []ssestream.StreamEvent) (b conformance.Break, wrong bool) {
 	for _, look := range []struct{ types, ids bool }{{}, {types: c.Types}, {ids: c.IDs}} {
-		seen := func(events []eventbusmodel.StreamEvent) (all []eventdiff.Event) {
+		seen := func(events []ssestream.StreamEvent) (all []eventdiff.Event) {
 			for _, e := range events {
 				view := eventdiff.Event{Data: e.Data}
 				if look.types {

@@ -11,10 +11,10 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/traffic"
-	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
 )
 
-func (s *Stream) judgeLine(l eventbusmodel.StreamLine) {
+func (s *Stream) judgeLine(l ssestream.StreamLine) {
 	s.lines++
 	if !ascii(l.Text) {
 		s.nonASCIILines++
@@ -22,7 +22,7 @@ func (s *Stream) judgeLine(l eventbusmodel.StreamLine) {
 			s.notUTF8(l.Text)
 		}
 	}
-	if l.Kind == eventbusmodel.LineIgnored {
+	if l.Kind == ssestream.LineIgnored {
 		shown := s.m.show(l.Text)
 		s.serverBroke(conformance.Break{
 			Law: LawLines, Reason: "a browser drops a line that is no known field", Expected: "data, event, id, retry or a comment", Seen: strconv.Quote(shown),
@@ -111,6 +111,6 @@ func NoBlankLine() conformance.Symptom {
 
 // Usable reports whether a reader makes anything of a line.
 func Usable(line string) (usable bool) {
-	eventbusmodel.NewStreamParser("").Feed([]byte("\n"+line+"\n"), func(l eventbusmodel.StreamLine) { usable = l.Kind != eventbusmodel.LineIgnored })
+	ssestream.NewStreamParser("").Feed([]byte("\n"+line+"\n"), func(l ssestream.StreamLine) { usable = l.Kind != ssestream.LineIgnored })
 	return usable
 }

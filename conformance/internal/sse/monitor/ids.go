@@ -12,7 +12,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
 	"github.com/assay/assay/conformance/internal/sse/traffic"
-	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
 )
 
 // Bounds of what a monitor of endless traffic remembers.
@@ -56,12 +56,12 @@ func (h *idHistory) find(id uint64) int {
 	return -1
 }
 
-func (h *idHistory) finish(p *eventbusmodel.StreamParser) {
+func (h *idHistory) finish(p *ssestream.StreamParser) {
 	if last := p.LastEventID(); len(last) <= maxIDLength {
-		h.last = inHeader(eventbusmodel.DecodeText(last))
+		h.last = inHeader(ssestream.DecodeText(last))
 	}
 	if _, id, _ := p.Block(); h.inBlock && len(id) <= maxIDLength {
-		h.cut = inHeader(eventbusmodel.DecodeText(id))
+		h.cut = inHeader(ssestream.DecodeText(id))
 	}
 	if ms, ok := p.Retry(); ok {
 		h.retry = time.Duration(min(ms, math.MaxInt32)) * time.Millisecond

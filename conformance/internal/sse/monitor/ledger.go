@@ -12,7 +12,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
 	"github.com/assay/assay/conformance/internal/sse/traffic"
-	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
 )
 
 // Reasons that the server suite gives too.
@@ -52,13 +52,13 @@ func (l *Ledger) Published(n int, p traffic.Publication) {
 // A view is what one stream has delivered of each publication.
 type view struct {
 	*Stream
-	of    map[int][]eventbusmodel.StreamEvent // only of those that it has delivered whole; an unmarked one may have no event
-	order []int                               // with a repeat for each event that equals an earlier one
+	of    map[int][]ssestream.StreamEvent // only of those that it has delivered whole; an unmarked one may have no event
+	order []int                           // with a repeat for each event that equals an earlier one
 }
 
 func (l *Ledger) view(s *Stream) view {
-	v := view{Stream: s, of: map[int][]eventbusmodel.StreamEvent{}}
-	var between []eventbusmodel.StreamEvent
+	v := view{Stream: s, of: map[int][]ssestream.StreamEvent{}}
+	var between []ssestream.StreamEvent
 	previous, kind := 0, ""
 	for _, e := range s.events {
 		if l.Decode != nil {
@@ -72,7 +72,7 @@ func (l *Ledger) view(s *Stream) view {
 			if previous > 0 && n == previous+2 && l.published[n-1].Unmarked {
 				v.of[n-1] = between
 			}
-			same := func(old eventbusmodel.StreamEvent) bool {
+			same := func(old ssestream.StreamEvent) bool {
 				return old.Data == e.Data && old.Type == e.Type && (!l.Several || old.LastEventID == e.LastEventID)
 			}
 			if v.of[n] == nil || slices.ContainsFunc(v.of[n], same) {
@@ -96,7 +96,7 @@ func (l *Ledger) findElsewhere(v view) {
 	inOrder := slices.IsSorted(v.order)
 	for n, events := range v.of {
 		p := l.published[n]
-		holds := func(e eventbusmodel.StreamEvent) bool { return l.isText(e.Data, traffic.Normalise(p.Text)) }
+		holds := func(e ssestream.StreamEvent) bool { return l.isText(e.Data, traffic.Normalise(p.Text)) }
 		if !p.Unmarked || slices.ContainsFunc(events, holds) {
 			continue
 		}
@@ -107,7 +107,7 @@ func (l *Ledger) findElsewhere(v view) {
 			marks := len(l.Numbers(e.Data))
 			elsewhere := marks == 0 && (l.Unordered || !inOrder || len(events) == 0)
 			if (elsewhere || marks > 1) && holds(e) {
-				v.of[n] = []eventbusmodel.StreamEvent{e}
+				v.of[n] = []ssestream.StreamEvent{e}
 				break
 			}
 		}
@@ -171,7 +171,7 @@ func (v view) finding(b conformance.Break, n int) Finding {
 // A field is one part of a publication, and how to see it in an event.
 type field struct {
 	name, sent string
-	of         func(eventbusmodel.StreamEvent) string
+	of         func(ssestream.StreamEvent) string
 	intact     func(got string) bool
 }
 
@@ -179,17 +179,17 @@ type field struct {
 func (l *Ledger) changes(n int, views []view) (all []Finding) {
 	p := l.published[n]
 	text := traffic.Normalise(p.Text + p.Suffix)
-	fields := []field{{eventdiff.Data, text, func(e eventbusmodel.StreamEvent) string { return e.Data }, func(got string) bool {
+	fields := []field{{eventdiff.Data, text, func(e ssestream.StreamEvent) string { return e.Data }, func(got string) bool {
 		if p.Unmarked {
 			return l.isText(got, text)
 		}
 		return got == text || !l.Bare && Holds(got, text)
 	}}}
 	if p.Type != "" {
-		fields = append(fields, field{eventdiff.Type, p.Type, func(e eventbusmodel.StreamEvent) string { return e.Type }, func(got string) bool { return got == p.Type }})
+		fields = append(fields, field{eventdiff.Type, p.Type, func(e ssestream.StreamEvent) string { return e.Type }, func(got string) bool { return got == p.Type }})
 	}
 	if p.ID != "" {
-		fields = append(fields, field{eventdiff.ID, p.ID, func(e eventbusmodel.StreamEvent) string { return e.LastEventID }, func(got string) bool { return got == p.ID }})
+		fields = append(fields, field{eventdiff.ID, p.ID, func(e ssestream.StreamEvent) string { return e.LastEventID }, func(got string) bool { return got == p.ID }})
 	}
 	for _, f := range fields {
 		if finding, found := l.change(n, f, views); found {
@@ -208,7 +208,7 @@ func (l *Ledger) change(n int, f field, views []view) (finding Finding, found bo
 		events, delivered := v.of[n]
 		switch {
 		case !delivered:
-		case slices.ContainsFunc(events, func(e eventbusmodel.StreamEvent) bool { return f.intact(f.of(e)) }):
+		case slices.ContainsFunc(events, func(e ssestream.StreamEvent) bool { return f.intact(f.of(e)) }):
 			right = &views[i]
 		case wrong == nil && (len(events) <= 1 || !l.published[n].Unmarked):
 			wrong = &views[i]

@@ -11,13 +11,13 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
 	"github.com/assay/assay/conformance/internal/sse/traffic"
-	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
 )
 
 // A Format is how an application takes text from the events of a stream.
 type Format interface {
 	// Read returns what the application has.
-	Read([]eventbusmodel.StreamEvent) []eventdiff.Event
+	Read([]ssestream.StreamEvent) []eventdiff.Event
 	// Joins reports whether it joins all events to one text, so that a relay may merge and split them.
 	Joins() bool
 	// Heeds reports whether it takes text from an event of this type.
@@ -51,14 +51,14 @@ type Relay struct {
 
 // A side is the body at one end of a relay.
 type side struct {
-	parser *eventbusmodel.StreamParser
-	events []eventbusmodel.StreamEvent
+	parser *ssestream.StreamParser
+	events []ssestream.StreamEvent
 	ending traffic.Ending
 }
 
 func (s *side) feed(piece []byte) {
-	s.parser.Feed(piece, func(l eventbusmodel.StreamLine) {
-		if l.Kind == eventbusmodel.LineDispatch {
+	s.parser.Feed(piece, func(l ssestream.StreamLine) {
+		if l.Kind == ssestream.LineDispatch {
 			s.events = append(s.events, s.parser.Event())
 		}
 	})
@@ -66,7 +66,7 @@ func (s *side) feed(piece []byte) {
 
 // Compare adds a stream through a relay.
 func (m *Monitor) Compare(r *Relay) *Relay {
-	r.sent.parser, r.got.parser = eventbusmodel.NewStreamParser(""), eventbusmodel.NewStreamParser("")
+	r.sent.parser, r.got.parser = ssestream.NewStreamParser(""), ssestream.NewStreamParser("")
 	r.m, m.relays = m, append(m.relays, r)
 	return r
 }
@@ -100,10 +100,10 @@ func (r *Relay) Stalled() { r.stalled = true }
 func (r *Relay) Want() []eventdiff.Event { return r.Up.Read(r.sent.events) }
 
 // Events returns all events that the client has.
-func (r *Relay) Events() []eventbusmodel.StreamEvent { return slices.Clone(r.got.events) }
+func (r *Relay) Events() []ssestream.StreamEvent { return slices.Clone(r.got.events) }
 
 // Relayed returns the events that the client has, without those that the relay sends on its own account.
-func (r *Relay) Relayed() []eventbusmodel.StreamEvent {
+func (r *Relay) Relayed() []ssestream.StreamEvent {
 	events, sent := r.Events(), r.sent.events
 	if r.Habits.Rewrites {
 		return events
@@ -114,7 +114,7 @@ func (r *Relay) Relayed() []eventbusmodel.StreamEvent {
 		events = events[:len(events)-1]
 	}
 	// A relay may number events that have no id.
-	if !slices.ContainsFunc(sent, func(s eventbusmodel.StreamEvent) bool { return s.LastEventID != "" }) {
+	if !slices.ContainsFunc(sent, func(s ssestream.StreamEvent) bool { return s.LastEventID != "" }) {
 		for i := range events {
 			events[i].LastEventID = ""
 		}
@@ -123,12 +123,12 @@ func (r *Relay) Relayed() []eventbusmodel.StreamEvent {
 }
 
 // withoutOwnTypes removes the events of types that the upstream has not sent, except those that stand for one whose type was changed.
-func withoutOwnTypes(got, sent []eventbusmodel.StreamEvent) []eventbusmodel.StreamEvent {
+func withoutOwnTypes(got, sent []ssestream.StreamEvent) []ssestream.StreamEvent {
 	types := map[string]bool{"message": true}
 	for _, e := range sent {
 		types[e.Type] = true
 	}
-	if !slices.ContainsFunc(got, func(e eventbusmodel.StreamEvent) bool { return !types[e.Type] }) {
+	if !slices.ContainsFunc(got, func(e ssestream.StreamEvent) bool { return !types[e.Type] }) {
 		return got
 	}
 	owed := map[string]int{} // by their data
@@ -140,7 +140,7 @@ func withoutOwnTypes(got, sent []eventbusmodel.StreamEvent) []eventbusmodel.Stre
 			owed[e.Data]--
 		}
 	}
-	return slices.DeleteFunc(got, func(e eventbusmodel.StreamEvent) bool {
+	return slices.DeleteFunc(got, func(e ssestream.StreamEvent) bool {
 		if types[e.Type] {
 			return false
 		}
@@ -242,7 +242,7 @@ func (r *Relay) mixed() (b conformance.Break, broken bool) {
 	}
 	for _, e := range r.Relayed() {
 		sentIt := func(other *Relay) bool {
-			return slices.ContainsFunc(other.sent.events, func(s eventbusmodel.StreamEvent) bool { return s.Data == e.Data })
+			return slices.ContainsFunc(other.sent.events, func(s ssestream.StreamEvent) bool { return s.Data == e.Data })
 		}
 		if !own[e.Data] && e.Data != "" && slices.ContainsFunc(r.m.relays, sentIt) {
 			return conformance.Break{
@@ -265,7 +265,7 @@ func (r *Relay) HalfEvent() (b conformance.Break, broken bool) {
 	if rest, isData := bytes.CutPrefix(partial, []byte("data: ")); isData && !lineEnded {
 		half = string(rest)
 	}
-	begins := func(e eventbusmodel.StreamEvent) bool { return strings.HasPrefix(e.Data, half) && r.Down.Heeds(e.Type) }
+	begins := func(e ssestream.StreamEvent) bool { return strings.HasPrefix(e.Data, half) && r.Down.Heeds(e.Type) }
 	i := slices.IndexFunc(r.got.events, begins)
 	if len(half) < leastHalf || i < 0 || slices.ContainsFunc(r.sent.events, begins) {
 		return b, false

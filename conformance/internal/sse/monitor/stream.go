@@ -11,7 +11,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/traffic"
-	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
 )
 
 // A Stream is one request and its response, which may turn out to be an event stream.
@@ -19,7 +19,7 @@ type Stream struct {
 	traffic.Request
 	m      *Monitor
 	head   traffic.Head
-	parser *eventbusmodel.StreamParser // nil: the response is no event stream, or is over
+	parser *ssestream.StreamParser // nil: the response is no event stream, or is over
 	ending traffic.Ending
 	ended  time.Time
 
@@ -32,7 +32,7 @@ type Stream struct {
 
 	lines, nonASCIILines int
 	reported             []string // laws with headlines
-	events               []eventbusmodel.StreamEvent
+	events               []ssestream.StreamEvent
 	publishedBefore      int  // when the first event arrived
 	handedBefore         int  // by a known client, when it sent the request
 	endsWithEvent        bool // no line follows the last event
@@ -75,7 +75,7 @@ func (s *Stream) Head(h traffic.Head) {
 	if h.Status/100 != 2 || h.Status == http.StatusNoContent || h.Status == http.StatusPartialContent || !typed && !s.Accepts {
 		return
 	}
-	s.parser = eventbusmodel.NewStreamParser("")
+	s.parser = ssestream.NewStreamParser("")
 	s.readAnswer()
 	if typed {
 		s.confirm()
@@ -134,19 +134,19 @@ func (s *Stream) Body(piece []byte) error {
 	return nil
 }
 
-func (s *Stream) line(l eventbusmodel.StreamLine) {
-	s.endsWithEvent = l.Kind == eventbusmodel.LineDispatch
+func (s *Stream) line(l ssestream.StreamLine) {
+	s.endsWithEvent = l.Kind == ssestream.LineDispatch
 	switch l.Kind {
-	case eventbusmodel.LineDispatch:
+	case ssestream.LineDispatch:
 		s.dispatch()
 		s.endBlock()
-	case eventbusmodel.LineBlank:
+	case ssestream.LineBlank:
 		s.endBlock()
 	default:
 		s.block += len(l.Text)
-		s.ids.inBlock = s.ids.inBlock || l.Kind == eventbusmodel.LineID
+		s.ids.inBlock = s.ids.inBlock || l.Kind == ssestream.LineID
 		s.judgeLine(l)
-		if s.m.endless() && (l.Kind == eventbusmodel.LineData || l.Kind == eventbusmodel.LineEvent) {
+		if s.m.endless() && (l.Kind == ssestream.LineData || l.Kind == ssestream.LineEvent) {
 			s.doubles.add(maphash.Bytes(s.m.seed, l.Text))
 		}
 	}

@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
 	"github.com/assay/assay/conformance/internal/triage"
-	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
 )
 
 // A search looks for the feature of a stream that a failure needs. A feature is the cause if the client misreads its shortest
@@ -79,7 +79,7 @@ func (q search) misreads(f feature, reads []string) (found *misreading, told boo
 	if o == nil {
 		return nil, false
 	}
-	by, model := byData, eventbusmodel.ParseStream([]byte(body))
+	by, model := byData, ssestream.ParseStream([]byte(body))
 	want, got := eventsOf(body), o.events
 	switch {
 	case q.field == "event":
@@ -111,7 +111,7 @@ func (q search) misreads(f feature, reads []string) (found *misreading, told boo
 
 // eventsOf returns the events of a body, as the model reads it.
 func eventsOf(body string) (events []sseclient.Event) {
-	for _, e := range eventbusmodel.ParseStream([]byte(body)).Events {
+	for _, e := range ssestream.ParseStream([]byte(body)).Events {
 		events = append(events, sseclient.Event{Type: e.Type, Data: e.Data, ID: e.LastEventID})
 	}
 	return events

@@ -15,7 +15,7 @@ import (
 	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/conformance/internal/triage"
 	"github.com/assay/assay/conformance/ssetest/internal/crossed"
-	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
 )
 
 // A client is what a case of the client suite works with: the T of the runner, the client under judgement behind its
@@ -176,7 +176,7 @@ func (s *source) collect(count int, wait time.Duration) {
 		e.Type, e.Data = cmp.Or(e.Type, "message"), s.coding.payload.text(e.Data)
 		s.events = append(s.events, e)
 		if s.followed != nil {
-			s.followed.Dispatched(eventbusmodel.StreamEvent{Type: e.Type, Data: e.Data, LastEventID: e.ID})
+			s.followed.Dispatched(ssestream.StreamEvent{Type: e.Type, Data: e.Data, LastEventID: e.ID})
 		}
 	}
 	s.state, s.reacted = out.State, s.reacted || out.Reacted

@@ -141,7 +141,7 @@ func TestSeedsFindFaults(t *testing.T) {
 		stated Limits
 		want   string
 	}{
-		"stops at the 64 KiB of a Scanner": {parser{buffer: bufio.MaxScanTokenSize}, Limits{}, "ssetest.FuzzParserWithin"},
+		"stops at the 64 KiB of a Scanner": {parser{buffer: bufio.MaxScanTokenSize}, Limits{}, "parsertest.Options"},
 		"stops at 1 MiB":                   {parser{buffer: 1 << 20}, Limits{}, "was not returned"},
 		"refuses the line of its limit":    {parser{buffer: 4999}, Limits{Line: 5000}, "Line: 5000"},
 		"cuts data":                        {cuts("data", 4096), Limits{}, "Data is cut short (SSE-WHATWG-011)"},

@@ -52,7 +52,7 @@ func noteFeatures(d *parsefuzz.Difference) {
 	)
 }
 
-const stateItsLimit = "If the parser refuses such a size on purpose, state its limit in parsertest.Options, or with ssetest.FuzzParserWithin."
+const stateItsLimit = "If the parser refuses such a size on purpose, state its limit in parsertest.Options."
 
 func (r reporter) missing(i int) *parsefuzz.Difference {
 	d := r.about(i)

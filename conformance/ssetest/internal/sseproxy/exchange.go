@@ -16,7 +16,7 @@ import (
 	"github.com/assay/assay/conformance/internal/sse/monitor"
 	"github.com/assay/assay/conformance/internal/sse/traffic"
 	"github.com/assay/assay/conformance/internal/sse/wire"
-	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
 	"github.com/assay/assay/model/llmmodel"
 )
 
@@ -43,7 +43,7 @@ type exchange struct {
 
 	// The client's answer as far as answerIsOver has read it.
 	follower *llmmodel.Reader
-	followed []eventbusmodel.StreamEvent
+	followed []ssestream.StreamEvent
 
 	// For the headline of a difference: what the case adds to a plain stream, in words and as the features of a script.
 	circumstance circumstance

@@ -6,7 +6,7 @@ import (
 
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
 	"github.com/assay/assay/conformance/internal/sse/wire"
-	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
 	"github.com/assay/assay/model/llmmodel"
 )
 
@@ -107,7 +107,7 @@ func (f *format) Heeds(kind string) bool {
 }
 
 // Read returns what an application takes from the events. Of an answer that is its whole text, since a gateway may merge chunks.
-func (f *format) Read(events []eventbusmodel.StreamEvent) (out []eventdiff.Event) {
+func (f *format) Read(events []ssestream.StreamEvent) (out []eventdiff.Event) {
 	if f.llm() {
 		if text := f.follow(events).Answer().Text; text != "" {
 			return []eventdiff.Event{{Data: text}}
@@ -125,7 +125,7 @@ func (f *format) Read(events []eventbusmodel.StreamEvent) (out []eventdiff.Event
 }
 
 // follow reads the events of an answer with the model.
-func (f *format) follow(events []eventbusmodel.StreamEvent) *llmmodel.Reader {
+func (f *format) follow(events []ssestream.StreamEvent) *llmmodel.Reader {
 	r := llmmodel.NewReader(f.model)
 	for _, e := range events {
 		r.Read(llmmodel.Event{Type: e.Type, Data: e.Data})

@@ -8,7 +8,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/variation"
-	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
 )
 
 // A sample is a stream with one thing that relays get wrong.
@@ -97,6 +97,6 @@ func intactCases() (cases []conformance.Case) {
 		x.drain()
 		x.needIntact()
 		t.OnFailure(misbehaves(conformance.SymptomMissing, "retry", "Drops the retry field").After(dropsComments))
-		t.Equal(lawComments, "the retry field is passed on", 4321, eventbusmodel.ParseStream(x.received).Retry)
+		t.Equal(lawComments, "the retry field is passed on", 4321, ssestream.ParseStream(x.received).Retry)
 	}, anyEvents))
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
 	"github.com/assay/assay/conformance/internal/sse/wire"
-	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
 )
 
 func isolationCases() []conformance.Case {
@@ -300,8 +300,8 @@ func (x *exchange) toldOfGap(healthy *exchange) bool {
 	}
 	events = events[min(len(events), x.t.Greetings):]
 	usual := healthy.relay.Events()
-	return slices.ContainsFunc(events, func(e eventbusmodel.StreamEvent) bool {
-		routine := e.Type != "message" && slices.ContainsFunc(usual, func(u eventbusmodel.StreamEvent) bool { return u.Type == e.Type })
+	return slices.ContainsFunc(events, func(e ssestream.StreamEvent) bool {
+		routine := e.Type != "message" && slices.ContainsFunc(usual, func(u ssestream.StreamEvent) bool { return u.Type == e.Type })
 		return !routine && !strings.Contains(e.Data, "xx") && !strings.Contains(e.Data, "first.") && e.Data != x.t.Farewell && e.Data != ""
 	})
 }

@@ -9,7 +9,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/wire"
-	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
 	"github.com/assay/assay/model/llmmodel"
 )
 
@@ -223,5 +223,5 @@ func (x *exchange) reading() *llmmodel.Reader { return x.down.follow(x.relay.Rel
 
 // given returns the answer that a client of the upstream itself would have.
 func (x *exchange) given() llmmodel.Answer {
-	return x.up.follow(eventbusmodel.ParseStream(x.sent).Events).Answer()
+	return x.up.follow(ssestream.ParseStream(x.sent).Events).Answer()
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/repro"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
-	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
 	"github.com/assay/assay/model/llmmodel"
 )
 
@@ -71,7 +71,7 @@ func (x *exchange) unreadable() (all []conformance.Break) {
 		r.End()
 	}
 	// A relay is not to blame for a stream that was unreadable when it left the upstream.
-	sent := x.up.follow(eventbusmodel.ParseStream(x.sent).Events)
+	sent := x.up.follow(ssestream.ParseStream(x.sent).Events)
 	if slices.ContainsFunc(sent.Faults(), func(f llmmodel.Fault) bool { return f.Level == llmmodel.Breaks }) {
 		return nil
 	}

@@ -22,7 +22,7 @@ import (
 	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/suitetest"
-	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
 	"github.com/assay/assay/model/llmmodel"
 	"github.com/assay/assay/spec/testtier"
 )
@@ -59,7 +59,7 @@ func finishing(last, closing string) func() func(string, bool) string {
 // translating is a gateway from one format to another, which alter may spoil.
 func translating(from, to llmmodel.Format, alter func(*llmmodel.Answer)) relay {
 	return relay{upstreamPath: from.Path(), pass: whole(func(body string) string {
-		r := llmFormats[from].follow(eventbusmodel.ParseStream([]byte(body)).Events)
+		r := llmFormats[from].follow(ssestream.ParseStream([]byte(body)).Events)
 		if !r.Closed() {
 			return wire.OnTheWire(llmmodel.Fail(to, 0))
 		}

@@ -18,7 +18,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
 	"github.com/assay/assay/conformance/suitetest"
-	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
 )
 
 // BenchmarkWatch reports the throughput of a watch as a share of that of a plain TCP relay, between the same server and client. It
@@ -85,11 +85,11 @@ func readAll(b *testing.B, address string) time.Duration {
 		b.Fatal(err)
 	}
 	defer resp.Body.Close()
-	parser, buffer := eventbusmodel.NewStreamParser(""), make([]byte, 32<<10)
+	parser, buffer := ssestream.NewStreamParser(""), make([]byte, 32<<10)
 	for n := 0; err == nil; {
 		n, err = resp.Body.Read(buffer)
-		parser.Feed(buffer[:n], func(l eventbusmodel.StreamLine) {
-			if l.Kind == eventbusmodel.LineDispatch {
+		parser.Feed(buffer[:n], func(l ssestream.StreamLine) {
+			if l.Kind == ssestream.LineDispatch {
 				events++
 			}
 		})

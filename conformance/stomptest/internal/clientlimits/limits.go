@@ -7,6 +7,7 @@ import (
 
 	"github.com/assay/assay/conformance/stomptest/internal/stated"
 	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // Limits are what a decoder or a client must enforce. A field that is 0 states nothing.
@@ -40,7 +41,7 @@ type Limits struct {
 
 // MoonSTOMP returns the default limits of MoonSTOMP, which are those of Assay's own client too.
 func MoonSTOMP() Limits {
-	decoder, send := stompmodel.DefaultCodecConfig(stompmodel.V12), stompmodel.DefaultSendLimits()
+	decoder, send := stompcodec.DefaultCodecConfig(stompcodec.V12), stompmodel.DefaultSendLimits()
 	session, transport := stompmodel.DefaultSessionLimits(), stompmodel.DefaultTransportLimits()
 	return Limits{
 		Line: decoder.Line, Headers: decoder.Headers, Body: decoder.Body, Events: decoder.Events,
@@ -93,7 +94,7 @@ func (l Limits) Around(name stated.Name, form stated.Form) (taken, refused state
 }
 
 // Codec returns the settings of the codec model.
-func (l Limits) Codec() stompmodel.CodecConfig { return Sizes(l).Codec() }
+func (l Limits) Codec() stompcodec.CodecConfig { return Sizes(l).Codec() }
 
 // Session returns the settings of the session model.
 func (l Limits) Session() stompmodel.SessionConfig {

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/corpus"
-	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // longestRead bounds a fuzzed stream: a frame keeps its octets up to MaxKeptRaw, and the reader looks at an unfinished frame again with
@@ -41,7 +41,7 @@ func FuzzStompSuiteReader(f *testing.F) {
 		}
 		in := byte(0)
 		for _, version := range v.Versions {
-			in |= 1 << slices.Index(stompmodel.Versions(), stompmodel.Version(version))
+			in |= 1 << slices.Index(stompcodec.Versions(), stompcodec.Version(version))
 		}
 		key := fmt.Sprintf("%q %d", v.Feeds, in)
 		if !seen[key] {
@@ -62,7 +62,7 @@ func FuzzStompSuiteReader(f *testing.F) {
 			rest = rest[n:]
 		}
 		chunks = append(chunks, rest)
-		for i, version := range stompmodel.Versions() {
+		for i, version := range stompcodec.Versions() {
 			if in&7 != 0 && in>>i&1 == 0 {
 				continue
 			}
@@ -125,8 +125,8 @@ func sameFrame(a, b *Frame) bool {
 }
 
 // readsAsMachine steps both octet by octet for as long as the machine takes them.
-func readsAsMachine(version stompmodel.Version, stream []byte) error {
-	m, err := stompmodel.NewCodec(stompmodel.DefaultCodecConfig(version))
+func readsAsMachine(version stompcodec.Version, stream []byte) error {
+	m, err := stompcodec.NewCodec(stompcodec.DefaultCodecConfig(version))
 	if err != nil {
 		return err
 	}
@@ -156,7 +156,7 @@ func readsAsMachine(version stompmodel.Version, stream []byte) error {
 		if want := asRead(event.Frame); !sameFrame(got[0], want) || len(got[0].Faults) != 0 {
 			return fmt.Errorf("octet %d: %+v with the faults %v, want %+v", i, got[0], got[0].Faults, want)
 		}
-		if unknown, ok := event.Frame.Get("version"); event.Frame.Command == "CONNECTED" && ok && !stompmodel.Version(unknown).Known() {
+		if unknown, ok := event.Frame.Get("version"); event.Frame.Command == "CONNECTED" && ok && !stompcodec.Version(unknown).Known() {
 			// Whose rules follow is nobody's to say.
 			return nil
 		}
@@ -165,7 +165,7 @@ func readsAsMachine(version stompmodel.Version, stream []byte) error {
 }
 
 // asRead is a frame of the machine as the reader shows it.
-func asRead(f stompmodel.Frame) *Frame {
+func asRead(f stompcodec.Frame) *Frame {
 	want := &Frame{Command: f.Command, Body: f.Body}
 	for _, h := range f.Headers {
 		want.Headers = append(want.Headers, Header(h))

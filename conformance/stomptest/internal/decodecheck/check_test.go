@@ -69,7 +69,7 @@ func TestSeedsFindFaults(t *testing.T) {
 		"keeps 128 headers": {
 			decoder{change: func(f *stompcodec.Frame) { f.Headers = f.Headers[:min(128, len(f.Headers))] }}, Limits{Headers: 128}, "is missing (STOMP-HDR-001)",
 		},
-		"has a limit of lines unstated":   {decoder{limits: Limits{Line: 64 << 10}}, Limits{}, "stomptest.FuzzDecoderWithin"},
+		"has a limit of lines unstated":   {decoder{limits: Limits{Line: 64 << 10}}, Limits{}, "decodertest.Options"},
 		"has a limit of headers unstated": {decoder{limits: Limits{Headers: 1000}}, Limits{}, "Headers: 1025"},
 		"refuses the body of its limit":   {decoder{limits: Limits{Body: 4999}}, Limits{Body: 5000}, "Body: 5000"},
 		"refuses the line of its limit":   {decoder{limits: Limits{Line: 4999}}, Limits{Line: 5000}, "Line: 5000"},

@@ -43,7 +43,7 @@ func (r reporter) missing(i int) *parsefuzz.Difference {
 	if len(f.wire) > parsefuzz.SmallItem {
 		d.Notes = append(d.Notes,
 			f.sizes(f.longestLine()),
-			"If the decoder refuses such a size on purpose, state its limit in decodertest.Options, or with stomptest.FuzzDecoderWithin.")
+			"If the decoder refuses such a size on purpose, state its limit in decodertest.Options.")
 	}
 	return d
 }

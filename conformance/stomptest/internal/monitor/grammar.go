@@ -11,7 +11,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/codec"
-	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 const noSuchFrame = "no such frame"
@@ -65,9 +65,9 @@ var word = regexp.MustCompile(`^([A-Za-z][A-Za-z_-]{2,15}|[A-Z][A-Z0-9_.-]{2,39}
 
 func knows(side conformance.Side, command string) bool {
 	if side == client {
-		return stompmodel.V12.ClientCommand(command)
+		return stompcodec.V12.ClientCommand(command)
 	}
-	return stompmodel.V12.ServerCommand(command)
+	return stompcodec.V12.ServerCommand(command)
 }
 
 // judgeGrammar judges a frame by itself, and reports whether it has a command of its side.
@@ -172,7 +172,7 @@ func (c *Conn) reportUnknown(r *rule, f frame) {
 // reportJunk reports bytes that stand where a command should.
 func (c *Conn) reportJunk(before, junk frame) {
 	_, counted := before.Lookup("content-length")
-	mayHaveBody := stompmodel.V12.MayHaveBody(before.Command)
+	mayHaveBody := stompcodec.V12.MayHaveBody(before.Command)
 	switch {
 	case counted || !mayHaveBody || !strings.Contains(strings.TrimLeft(junk.Head, "\x00"), "\x00") && junk.size == 0 || junk.Head[0] == 0:
 		if c.breaks(framesOnly[junk.side], true) {
@@ -278,7 +278,7 @@ func (c *Conn) judgeFault(f frame, r *rule, filed string, exercised bool) {
 
 func (c *Conn) judgeBody(f frame) {
 	const inFrame = "in "
-	switch mayHaveBody := stompmodel.V12.MayHaveBody(f.Command); {
+	switch mayHaveBody := stompcodec.V12.MayHaveBody(f.Command); {
 	case c.version == "1.0" && f.Command == "RECEIPT":
 		if c.breaks(noBodyInReceipt10, f.size > 0) {
 			c.reportFrame(noBodyInReceipt10, withBody.For(inFrame+f.Command), f)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 var (
@@ -75,7 +76,7 @@ func (c *Conn) clientConnects(f frame) {
 	}
 	c.connect = f.kept()
 	versions, _ := offered(f)
-	known := slices.DeleteFunc(slices.Clone(versions), func(v string) bool { return !stompmodel.Version(v).Known() })
+	known := slices.DeleteFunc(slices.Clone(versions), func(v string) bool { return !stompcodec.Version(v).Known() })
 	if len(known) < len(versions) || repeatsHeader(f) {
 		c.doubt(client)
 	}
@@ -121,7 +122,7 @@ func (c *Conn) serverConnects(f frame) {
 	if c.trusts(client) && c.connect.Frame != nil {
 		c.judgeVersion(f)
 	}
-	if !stompmodel.Version(c.version).Known() {
+	if !stompcodec.Version(c.version).Known() {
 		c.giveUp(errVersion)
 		return
 	}

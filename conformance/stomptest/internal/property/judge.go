@@ -12,6 +12,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 type (
@@ -59,7 +60,7 @@ type modelJudge struct {
 // newJudge returns the judge of a sequence over that many connections, all of them open.
 func newJudge(version string, conns int, topics []string, redelivers bool) *modelJudge {
 	machine, err := stompmodel.NewBroker(stompmodel.BrokerConfig{
-		Conns: conns, Version: stompmodel.Version(version), Redelivers: redelivers,
+		Conns: conns, Version: stompcodec.Version(version), Redelivers: redelivers,
 		Topic: func(destination string) bool { return slices.Contains(topics, destination) },
 	})
 	if err != nil {

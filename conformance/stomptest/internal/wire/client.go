@@ -19,16 +19,16 @@ type Client struct {
 	// Lacking is [record.Record.Lacking].
 	Lacking bool
 
-	recorder    *recorder   // nil: nothing is recorded, as where the suite plays the broker
-	varying     *varied     // nil: the case is played as it is written
-	pauseCheck  *pauseCheck // only in the probe
-	markers     *markers
-	overdue     []overdueAnswer
-	forMarkers  string // empty: a fresh topic
-	asWritten   bool
-	heldUp      bool // flow control has ended the case
-	unanswered  bool      // a connection has not answered a frame that was written aside
-	busyUntil   time.Time // by when a slow target can have worked off what was sent
+	recorder   *recorder   // nil: nothing is recorded, as where the suite plays the broker
+	varying    *varied     // nil: the case is played as it is written
+	pauseCheck *pauseCheck // only in the probe
+	markers    *markers
+	overdue    []overdueAnswer
+	forMarkers string // empty: a fresh topic
+	asWritten  bool
+	heldUp     bool      // flow control has ended the case
+	unanswered bool      // a connection has not answered a frame that was written aside
+	busyUntil  time.Time // by when a slow target can have worked off what was sent
 }
 
 // NewClient returns one whose connections are not recorded.

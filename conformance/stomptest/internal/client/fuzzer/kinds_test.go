@@ -11,7 +11,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
-	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // An illegal stream would accuse a correct client, and a kind without effect would test nothing.
@@ -23,9 +23,9 @@ func TestDrawnStreamsAreLegalAndEveryKindChangesOne(t *testing.T) {
 		for _, in := range draw(rand.New(rand.NewPCG(1, 2)), 300, kinds, kinds) {
 			d := drafted(in, streamKinds)
 			packets, _ := d.packets(detached(version))
-			cfg := stompmodel.CodecConfig{Version: stompmodel.Version(version), Line: maxN, Headers: maxN, Body: maxN, Events: maxN}
-			out, err := stompmodel.Decode(cfg, [][]byte{[]byte(strings.Join(packets, ""))}, true)
-			frames := slices.DeleteFunc(out.Events, func(e stompmodel.Event) bool { return e.Heartbeat })
+			cfg := stompcodec.CodecConfig{Version: stompcodec.Version(version), Line: maxN, Headers: maxN, Body: maxN, Events: maxN}
+			out, err := stompcodec.Decode(cfg, [][]byte{[]byte(strings.Join(packets, ""))}, true)
+			frames := slices.DeleteFunc(out.Events, func(e stompcodec.Event) bool { return e.Heartbeat })
 			if err != nil || out.Err != nil || len(frames) != len(d.messages) || slices.Contains(packets, "") {
 				t.Fatalf("%s, %+v: %d of %d frames, %v %v", version, in, len(frames), len(d.messages), err, out.Err)
 			}

@@ -13,6 +13,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 var orderLaws = slices.Concat(driver.AckLaws, driver.EncodingLaws, driver.WireLaws, []string{
@@ -424,11 +425,11 @@ func commandLaw(command, version string) string {
 }
 
 // modelFrame leaves out the body, and the request for a receipt, which is answered at once.
-func modelFrame(f *wire.Frame) stompmodel.Frame {
-	out := stompmodel.Frame{Command: f.Command}
+func modelFrame(f *wire.Frame) stompcodec.Frame {
+	out := stompcodec.Frame{Command: f.Command}
 	for _, h := range f.Headers {
 		if h.Name != "receipt" && h.Name != "content-length" && h.Value != "" {
-			out.Headers = append(out.Headers, stompmodel.Header(h))
+			out.Headers = append(out.Headers, stompcodec.Header(h))
 		}
 	}
 	return out

@@ -11,7 +11,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
-	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 var streamKinds = slices.Concat(headerKinds, bodyKinds, framingKinds, packetKinds)
@@ -185,9 +185,9 @@ func (r *streamCheck) connect(d *draftSession) (*check.Conn, *conformance.Break)
 }
 
 // decoded returns the frames of a stream according to the codec model, which also vouches that the stream is legal.
-func (r *streamCheck) decoded(packets []string) (frames []stompmodel.Frame) {
-	cfg := stompmodel.CodecConfig{Version: stompmodel.Version(r.Version()), Line: 8 * maxN, Headers: maxN, Body: 8 * maxN, Events: maxN}
-	out, err := stompmodel.Decode(cfg, [][]byte{[]byte(strings.Join(packets, ""))}, true)
+func (r *streamCheck) decoded(packets []string) (frames []stompcodec.Frame) {
+	cfg := stompcodec.CodecConfig{Version: stompcodec.Version(r.Version()), Line: 8 * maxN, Headers: maxN, Body: 8 * maxN, Events: maxN}
+	out, err := stompcodec.Decode(cfg, [][]byte{[]byte(strings.Join(packets, ""))}, true)
 	if err != nil || out.Err != nil {
 		r.Inconclusive("the generated stream is not legal in this version: %v %v", err, out.Err)
 	}
@@ -251,7 +251,7 @@ func nextUnlessIdle(next func(time.Duration) driver.Event, unread func() (int, b
 }
 
 // missing describes a stream of which too few messages were delivered.
-func (r *streamCheck) missing(s *driver.Subscription, want []stompmodel.Frame) *conformance.Break {
+func (r *streamCheck) missing(s *driver.Subscription, want []stompcodec.Frame) *conformance.Break {
 	next := want[len(r.shown)]
 	b := r.broken(r.end, fmt.Sprintf("message %d of %d, with %d headers and a body of %d bytes", len(r.shown)+1, len(want), len(next.Headers), len(next.Body)), r.end.String())
 	if r.end.Kind == "none" && !r.hurry {
@@ -265,8 +265,8 @@ func (r *streamCheck) missing(s *driver.Subscription, want []stompmodel.Frame) *
 }
 
 // compare does not judge the order, since a library may run its handlers concurrently.
-func (r *streamCheck) compare(want []stompmodel.Frame, got []driver.Event, passesOn func(header string) bool) *conformance.Break {
-	var unmatched []stompmodel.Frame
+func (r *streamCheck) compare(want []stompcodec.Frame, got []driver.Event, passesOn func(header string) bool) *conformance.Break {
+	var unmatched []stompcodec.Frame
 	for _, f := range want {
 		if at := slices.IndexFunc(got, func(e driver.Event) bool {
 			return e.Body == driver.Shown(string(f.Body)) && differingHeader(f, e, passesOn) == ""
@@ -318,7 +318,7 @@ func (r *streamCheck) compare(want []stompmodel.Frame, got []driver.Event, passe
 }
 
 // differingHeader returns the name of the first header that e does not show as f has it; empty if there is none.
-func differingHeader(f stompmodel.Frame, e driver.Event, passesOn func(string) bool) string {
+func differingHeader(f stompcodec.Frame, e driver.Event, passesOn func(string) bool) string {
 	for _, h := range f.Headers {
 		first, _ := f.Get(h.Name)
 		if got, ok := e.Headers[h.Name]; passesOn(h.Name) && (!ok || got != first) {

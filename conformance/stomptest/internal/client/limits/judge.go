@@ -12,6 +12,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/clientlimits"
 	"github.com/assay/assay/conformance/stomptest/internal/stated"
 	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // sides are what the sequences of a case have reached.
@@ -61,7 +62,7 @@ type verdict struct {
 
 func (v verdict) allowed() bool { return v == verdict{} }
 
-func verdictOf(reason stompmodel.SessionReason, rule stompmodel.Rule) verdict {
+func verdictOf(reason stompmodel.SessionReason, rule stompcodec.Rule) verdict {
 	name, isLimit := clientlimits.ByReason[reason]
 	if reason == stompmodel.Syntax {
 		name, isLimit = stated.ByRule[rule]

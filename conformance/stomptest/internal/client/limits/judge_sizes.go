@@ -14,6 +14,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/stated"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 func (j *judge) shapeOf(s step) stated.Shape {
@@ -109,8 +110,8 @@ func (j *judge) cutsOf(s step, head []string) (cuts []int) {
 // crossing returns the offset of the byte at which the codec model refuses a frame, or the frame's length.
 func (j *judge) crossing(frame []byte) int {
 	cfg := j.limits.Codec()
-	cfg.Version = stompmodel.Version(j.conn.Version)
-	if decoded, _ := stompmodel.Decode(cfg, [][]byte{frame}, false); decoded.Err != nil { // the settings are valid
+	cfg.Version = stompcodec.Version(j.conn.Version)
+	if decoded, _ := stompcodec.Decode(cfg, [][]byte{frame}, false); decoded.Err != nil { // the settings are valid
 		return decoded.Err.Offset
 	}
 	return len(frame)
@@ -176,14 +177,14 @@ func (j *judge) playSent(steps []step) {
 
 // modelSendsLike gives the model a message with the headers that the library has added to a plain one.
 func (j *judge) modelSendsLike(plain *wire.Frame, m outgoing) verdict {
-	f := stompmodel.Frame{Command: "SEND"}
+	f := stompcodec.Frame{Command: "SEND"}
 	for _, h := range plain.Headers {
 		if h.Name != "content-length" {
-			f.Headers = append(f.Headers, stompmodel.Header{Name: h.Name, Value: h.Value})
+			f.Headers = append(f.Headers, stompcodec.Header{Name: h.Name, Value: h.Value})
 		}
 	}
 	for name, value := range m.headers {
-		f.Headers = append(f.Headers, stompmodel.Header{Name: name, Value: value})
+		f.Headers = append(f.Headers, stompcodec.Header{Name: name, Value: value})
 	}
 	// The model adds content-length to any body, and this library may not.
 	if driver.HeaderNamed(plain, "content-length") || j.name == stated.SendBody {

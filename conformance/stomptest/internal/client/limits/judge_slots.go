@@ -10,6 +10,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/stated"
 	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // A slotPlay is a sequence about slots. Those from oldest up to next are taken.
@@ -143,7 +144,7 @@ func (j *judge) modelTakes(n int) verdict {
 	case stated.Queue:
 		return j.modelHolds(stompmodel.TransportAction{Op: stompmodel.TransportArrive, Kind: stompmodel.EventMessage, Size: j.costOf(id)})
 	}
-	return j.modelDoes(stompmodel.SessionAction{Op: stompmodel.SessionDeliver, Frames: []stompmodel.Frame{j.modelMessage(id, "")}})
+	return j.modelDoes(stompmodel.SessionAction{Op: stompmodel.SessionDeliver, Frames: []stompcodec.Frame{j.modelMessage(id, "")}})
 }
 
 func (j *judge) modelFrees(n int) verdict {
@@ -161,7 +162,7 @@ func (j *judge) modelFrees(n int) verdict {
 	return j.modelSends("ACK", "id", id, "message-id", id, "subscription", j.modelSubscription())
 }
 
-func (j *judge) modelMessage(id, body string) stompmodel.Frame {
+func (j *judge) modelMessage(id, body string) stompcodec.Frame {
 	f := stompmodel.Sends(0, "MESSAGE", "destination", destination, "message-id", id, "ack", id, "subscription", j.modelSubscription()).Frame
 	f.Body = []byte(body)
 	return f

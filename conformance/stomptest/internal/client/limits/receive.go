@@ -10,7 +10,7 @@ import (
 	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/clientlimits"
-	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // marker is the body of the MESSAGE that follows a frame. If it comes first, the frame is lost and not late.
@@ -77,13 +77,13 @@ func (s *session) patienceFor(size int) time.Duration {
 // isWhole compares the body, and the headers that were added to those of the protocol.
 func (s *session) isWhole(e driver.Event, frame []byte) bool {
 	cfg := clientlimits.Limits{}.Codec()
-	cfg.Version, cfg.Events = stompmodel.Version(s.conn.Version), math.MaxInt
-	decoded, _ := stompmodel.Decode(cfg, [][]byte{frame}, false) // the settings are valid
+	cfg.Version, cfg.Events = stompcodec.Version(s.conn.Version), math.MaxInt
+	decoded, _ := stompcodec.Decode(cfg, [][]byte{frame}, false) // the settings are valid
 	sent := decoded.Events[0].Frame
 	if e.Body != driver.Shown(string(sent.Body)) {
 		return false
 	}
-	return !s.showsHeaders || !slices.ContainsFunc(sent.Headers, func(h stompmodel.Header) bool {
+	return !s.showsHeaders || !slices.ContainsFunc(sent.Headers, func(h stompcodec.Header) bool {
 		protocol := []string{"destination", "message-id", "subscription", "ack", "content-length"}
 		return !slices.Contains(protocol, h.Name) && e.Headers[h.Name] != h.Value
 	})
