@@ -1,3 +1,6 @@
+// Package generate makes a case of random input, which it draws from the run's seed and shrinks if it fails.
+//
+// This package is for authors of suites that have generated cases. Start with [Inputs].
 package generate
 
 import (

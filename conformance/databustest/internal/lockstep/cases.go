@@ -9,7 +9,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/databustest/internal/driver"
-	"github.com/assay/assay/conformance/generate"
+	"github.com/assay/assay/conformance/internal/sequence"
 	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
@@ -32,19 +32,19 @@ type steps struct {
 	Moves []move `json:"moves"`
 }
 
-func campaign(t *driver.T, late bool) generate.Campaign[scene, move] {
+func campaign(t *driver.T, late bool) sequence.Campaign[scene, move] {
 	_, absent := t.Hello.Options[driver.Freezes]
 	_, declared := t.Profile().Unsupported[driver.Freezes]
 	freezes := !absent && !declared
-	return generate.Campaign[scene, move]{
+	return sequence.Campaign[scene, move]{
 		Runs: 25, Shortest: 20, Longest: 90, Shrinks: 100, Share: 0.4,
 		Transitions: transitions(t.Version(), late, freezes),
 		Begin: func(r *rand.Rand, _ int) scene {
 			return scene{Tabs: uint8(2 + r.Intn(maxTabs-1)), Topics: uint8(1 + r.Intn(len(topics))), late: late, freezes: freezes}
 		},
-		Open: func(s scene) generate.Play[move] { return open(t, s) },
-		Save: func(s generate.Sequence[scene, move]) any { return steps{s.Begin, s.Moves} },
-		Load: func(raw json.RawMessage) (s generate.Sequence[scene, move], err error) {
+		Open: func(s scene) sequence.Play[move] { return open(t, s) },
+		Save: func(s sequence.Sequence[scene, move]) any { return steps{s.Begin, s.Moves} },
+		Load: func(raw json.RawMessage) (s sequence.Sequence[scene, move], err error) {
 			saved := steps{Setup: scene{late: late, freezes: freezes}}
 			if err := json.Unmarshal(raw, &saved); err != nil {
 				return s, err

@@ -5,7 +5,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/databustest/internal/driver"
-	"github.com/assay/assay/conformance/generate"
+	"github.com/assay/assay/conformance/internal/sequence"
 )
 
 // A rule is a transition of the model, with the law that fixes its outcome and the facets in which that shows.
@@ -82,7 +82,7 @@ func blame(taken []*rule, f facet) *rule {
 }
 
 // transitions returns what a generator can reach. Without freezes no time passes.
-func transitions(version string, late, freezes bool) (all []generate.Transition) {
+func transitions(version string, late, freezes bool) (all []sequence.Transition) {
 	fenced := version == driver.Fenced
 	reachable := map[*rule]bool{
 		fencesUnsubscribe: fenced, fencesSubscribe: fenced, restores: fenced && late && freezes, defers: late,
@@ -90,7 +90,7 @@ func transitions(version string, late, freezes bool) (all []generate.Transition)
 	}
 	for _, r := range rules {
 		if ok, conditional := reachable[r]; ok || !conditional {
-			all = append(all, generate.Transition{Name: r.name, Laws: []string{r.law}})
+			all = append(all, sequence.Transition{Name: r.name, Laws: []string{r.law}})
 		}
 	}
 	return all

@@ -9,7 +9,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/databustest/internal/driver"
-	"github.com/assay/assay/conformance/generate"
+	"github.com/assay/assay/conformance/internal/sequence"
 	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
@@ -48,18 +48,18 @@ type Steps struct {
 	Moves  []Move `json:"moves"`
 }
 
-func histories(t *driver.T, scene generatorState, rests bool) generate.Campaign[generatorState, Move] {
-	return generate.Campaign[generatorState, Move]{
+func histories(t *driver.T, scene generatorState, rests bool) sequence.Campaign[generatorState, Move] {
+	return sequence.Campaign[generatorState, Move]{
 		Runs: 60, Shortest: 8, Longest: longestHistory, Shrinks: 120, Share: 0.4,
 		Begin: func(_ *rand.Rand, moves int) generatorState {
 			scene.left = moves
 			return scene
 		},
-		Open: func(s generatorState) generate.Play[Move] { return unfold(t, s, rests) },
-		Save: func(s generate.Sequence[generatorState, Move]) any {
+		Open: func(s generatorState) sequence.Play[Move] { return unfold(t, s, rests) },
+		Save: func(s sequence.Sequence[generatorState, Move]) any {
 			return Steps{s.Begin.Faults, s.Begin.Late, s.Begin.Lags, s.Moves}
 		},
-		Load: func(raw json.RawMessage) (s generate.Sequence[generatorState, Move], err error) {
+		Load: func(raw json.RawMessage) (s sequence.Sequence[generatorState, Move], err error) {
 			var steps Steps
 			if err := json.Unmarshal(raw, &steps); err != nil {
 				return s, err

@@ -6,7 +6,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/eventbustest/internal/driver"
-	"github.com/assay/assay/conformance/generate"
+	"github.com/assay/assay/conformance/internal/sequence"
 )
 
 // longestBusRun is how many moves no sequence has.
@@ -44,24 +44,24 @@ type Steps struct {
 	Moves                []Move `json:"moves"`
 }
 
-func campaign(b *driver.T, f features) generate.Campaign[busScene, Move] {
+func campaign(b *driver.T, f features) sequence.Campaign[busScene, Move] {
 	_, seedless := b.Hello.Options[driver.Seeding]
 	_, clockless := b.Hello.Options[driver.Clock]
 	f.later, f.port = b.Version() != "seed", b.Port()
 	f.seeds, f.waits = f.history && f.later && !seedless, f.bounds && !clockless
-	return generate.Campaign[busScene, Move]{
+	return sequence.Campaign[busScene, Move]{
 		Runs: 100, Shortest: 6, Longest: longestBusRun, Shrinks: 200, Share: 0.4,
 		Transitions: f.transitions(),
 		Begin:       f.drawScene,
-		Open:        func(s busScene) generate.Play[Move] { return newLockstep(b, s.settings, f.waits) },
-		Save: func(s generate.Sequence[busScene, Move]) any {
+		Open:        func(s busScene) sequence.Play[Move] { return newLockstep(b, s.settings, f.waits) },
+		Save: func(s sequence.Sequence[busScene, Move]) any {
 			bus := s.Begin.settings
 			return Steps{
 				bus.RingSize, bus.MaxSubscribers, bus.MaxQueuedBytes, bus.ReplayBudgetBytes,
 				bus.MaxRingBytes, bus.OversizedBytes, bus.MaxOversizedBytes, bus.OversizedRetentionMs, s.Moves,
 			}
 		},
-		Load: func(raw json.RawMessage) (s generate.Sequence[busScene, Move], err error) {
+		Load: func(raw json.RawMessage) (s sequence.Sequence[busScene, Move], err error) {
 			var steps Steps
 			if err := json.Unmarshal(raw, &steps); err != nil {
 				return s, err

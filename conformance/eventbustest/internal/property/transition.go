@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance/eventbustest/internal/driver"
-	"github.com/assay/assay/conformance/generate"
+	"github.com/assay/assay/conformance/internal/sequence"
 	"github.com/assay/assay/model/eventbusmodel"
 )
 
@@ -51,10 +51,10 @@ const (
 const lawPrefix = "EVENTBUS-"
 
 // transitions returns those that sequences with these features can reach.
-func (f features) transitions() (all []generate.Transition) {
+func (f features) transitions() (all []sequence.Transition) {
 	add := func(possible bool, name, laws string) {
 		if possible {
-			t := generate.Transition{Name: name}
+			t := sequence.Transition{Name: name}
 			for law := range strings.FieldsSeq(laws) {
 				t.Laws = append(t.Laws, lawPrefix+law)
 			}

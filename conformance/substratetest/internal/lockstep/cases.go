@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/generate"
+	"github.com/assay/assay/conformance/internal/sequence"
 	"github.com/assay/assay/conformance/substratetest/internal/driver"
 	"github.com/assay/assay/model/substratemodel"
 )
@@ -101,12 +101,12 @@ type steps struct {
 	Moves []move `json:"moves"`
 }
 
-func (g generator) campaign(t *driver.T) generate.Campaign[scene, move] {
+func (g generator) campaign(t *driver.T) sequence.Campaign[scene, move] {
 	var deck []string
 	for _, op := range supportedOps(t) {
 		deck = append(deck, slices.Repeat([]string{op}, g.weights[op])...)
 	}
-	return generate.Campaign[scene, move]{
+	return sequence.Campaign[scene, move]{
 		Runs: 40, Shortest: 12, Longest: 50, Shrinks: 100, Share: 0.4,
 		Transitions: transitions(g.name, deck, !lacks(t, driver.Lowered)),
 		Begin: func(r *rand.Rand, _ int) scene {
@@ -120,9 +120,9 @@ func (g generator) campaign(t *driver.T) generate.Campaign[scene, move] {
 			}
 			return s
 		},
-		Open: func(s scene) generate.Play[move] { return open(t, s) },
-		Save: func(s generate.Sequence[scene, move]) any { return steps{s.Begin.setup, s.Moves} },
-		Load: func(raw json.RawMessage) (s generate.Sequence[scene, move], err error) {
+		Open: func(s scene) sequence.Play[move] { return open(t, s) },
+		Save: func(s sequence.Sequence[scene, move]) any { return steps{s.Begin.setup, s.Moves} },
+		Load: func(raw json.RawMessage) (s sequence.Sequence[scene, move], err error) {
 			var saved steps
 			if err := json.Unmarshal(raw, &saved); err != nil {
 				return s, err

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/generate"
+	"github.com/assay/assay/conformance/internal/sequence"
 )
 
 // A rule is a transition of the model, with the law that fixes its outcome.
@@ -83,12 +83,12 @@ var optionalMoves = map[*rule]string{
 }
 
 // transitions returns what a generator can reach with the given moves, on a target whose limits can be lowered or not.
-func transitions(generator string, ops []string, limits bool) (all []generate.Transition) {
+func transitions(generator string, ops []string, limits bool) (all []sequence.Transition) {
 	for _, r := range aims[generator] {
 		if op, optional := optionalMoves[r]; optional && !slices.Contains(ops, op) || !limits && (r == full || r == busy) {
 			continue
 		}
-		all = append(all, generate.Transition{Name: r.name, Laws: []string{r.law}})
+		all = append(all, sequence.Transition{Name: r.name, Laws: []string{r.law}})
 	}
 	return all
 }

@@ -7,7 +7,7 @@ import (
 	"math/rand"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/generate"
+	"github.com/assay/assay/conformance/internal/sequence"
 	"github.com/assay/assay/conformance/internal/suitedef"
 	"github.com/assay/assay/conformance/substratetest/internal/driver"
 )
@@ -37,17 +37,17 @@ type Steps struct {
 	Moves []Move `json:"moves"`
 }
 
-func campaign(t *driver.T, scene nodeGenState) generate.Campaign[nodeGenState, Move] {
-	return generate.Campaign[nodeGenState, Move]{
+func campaign(t *driver.T, scene nodeGenState) sequence.Campaign[nodeGenState, Move] {
+	return sequence.Campaign[nodeGenState, Move]{
 		Runs: 120, Shortest: 8, Longest: longestNodeRun, Shrinks: 300, Share: 0.4,
 		Begin: func(_ *rand.Rand, moves int) nodeGenState {
 			return nodeGenState{Dies: scene.Dies, Early: scene.Early, left: moves}
 		},
-		Open: func(nodeGenState) generate.Play[Move] { return play(t) },
-		Save: func(s generate.Sequence[nodeGenState, Move]) any {
+		Open: func(nodeGenState) sequence.Play[Move] { return play(t) },
+		Save: func(s sequence.Sequence[nodeGenState, Move]) any {
 			return Steps{s.Begin.Dies, s.Begin.Early, s.Moves}
 		},
-		Load: func(raw json.RawMessage) (s generate.Sequence[nodeGenState, Move], err error) {
+		Load: func(raw json.RawMessage) (s sequence.Sequence[nodeGenState, Move], err error) {
 			var steps Steps
 			if err := json.Unmarshal(raw, &steps); err != nil {
 				return s, err

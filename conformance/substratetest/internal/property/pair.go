@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/generate"
+	"github.com/assay/assay/conformance/internal/sequence"
 	"github.com/assay/assay/conformance/internal/suitedef"
 	"github.com/assay/assay/conformance/substratetest/internal/driver"
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
@@ -38,13 +38,13 @@ type pairSteps struct {
 	Moves []pairMove `json:"moves"`
 }
 
-func pairs(t *driver.T, scene pairGenState) generate.Campaign[pairGenState, pairMove] {
-	return generate.Campaign[pairGenState, pairMove]{
+func pairs(t *driver.T, scene pairGenState) sequence.Campaign[pairGenState, pairMove] {
+	return sequence.Campaign[pairGenState, pairMove]{
 		Runs: 200, Shortest: 8, Longest: longestNodeRun, Shrinks: 300, Share: 0.4,
 		Begin: func(_ *rand.Rand, moves int) pairGenState { return pairGenState{Dies: scene.Dies, left: moves} },
-		Open:  func(pairGenState) generate.Play[pairMove] { return pairUp(t) },
-		Save:  func(s generate.Sequence[pairGenState, pairMove]) any { return pairSteps{s.Begin.Dies, s.Moves} },
-		Load: func(raw json.RawMessage) (s generate.Sequence[pairGenState, pairMove], err error) {
+		Open:  func(pairGenState) sequence.Play[pairMove] { return pairUp(t) },
+		Save:  func(s sequence.Sequence[pairGenState, pairMove]) any { return pairSteps{s.Begin.Dies, s.Moves} },
+		Load: func(raw json.RawMessage) (s sequence.Sequence[pairGenState, pairMove], err error) {
 			var steps pairSteps
 			if err := json.Unmarshal(raw, &steps); err != nil {
 				return s, err

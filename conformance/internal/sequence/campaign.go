@@ -1,10 +1,10 @@
-// Package generate runs seeded sequences of moves on a target and on a model, and shrinks a sequence on which they disagree.
+// Package sequence runs seeded sequences of moves on a target and on a model, and shrinks a sequence on which they disagree.
 //
-// This package is for authors of suites that have generated cases.
+// It is apart from package generate, because gopter's go.mod brings some 140 modules into the go.sum of whoever imports it.
 //
 // A suite defines the moves, the state ([Scene]) in which each is valid, and how to play it. [Campaign] handles the seed,
 // deadlines, shrinking and the replay file. A sequence depends only on its moves and initial state, so it can be saved and rerun.
-package generate
+package sequence
 
 import (
 	"encoding/json"

@@ -1,4 +1,4 @@
-package generate_test
+package sequence_test
 
 import (
 	"context"
@@ -11,7 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/generate"
+	"github.com/assay/assay/conformance/internal/sequence"
 	"github.com/assay/assay/conformance/suitetest"
 )
 
@@ -55,12 +55,12 @@ func (b *broken) Play(m step) *conformance.Break {
 // judged runs a campaign on that target, as one case.
 func judged(t *testing.T, steps string) conformance.CaseResult {
 	t.Helper()
-	campaign := generate.Campaign[sums, step]{
+	campaign := sequence.Campaign[sums, step]{
 		Runs: 50, Shortest: 4, Longest: 30, Shrinks: 500, Share: 0.9,
 		Begin: func(_ *rand.Rand, moves int) sums { return sums(moves) },
-		Open:  func(sums) generate.Play[step] { return &broken{} },
-		Save:  func(s generate.Sequence[sums, step]) any { return s.Moves },
-		Load: func(raw json.RawMessage) (s generate.Sequence[sums, step], err error) {
+		Open:  func(sums) sequence.Play[step] { return &broken{} },
+		Save:  func(s sequence.Sequence[sums, step]) any { return s.Moves },
+		Load: func(raw json.RawMessage) (s sequence.Sequence[sums, step], err error) {
 			err = json.Unmarshal(raw, &s.Moves)
 			s.Begin = sums(len(s.Moves))
 			return s, err
