@@ -64,9 +64,9 @@ else
 endif
 
 # The packages that start goroutines of their own.
-CONCURRENT := ./conformance ./conformance/adapter ./conformance/child ./conformance/deliverytest ./conformance/partstest ./conformance/stomptest ./conformance/testees/... ./model \
+CONCURRENT := ./conformance ./conformance/adapter ./conformance/internal/process/child ./conformance/deliverytest ./conformance/partstest ./conformance/stomptest ./conformance/testees/... ./conformance/internal/suite/gotestee ./conformance/internal/suite/testee ./model \
 	./conformance/ssetest ./conformance/ssetest/internal/sseproxy ./conformance/ssetest/internal/ssewatch \
-	./conformance/internal/transport ./impl/stomp/broker ./impl/stomp/client ./impl/eventbus ./impl/eventbus/sse ./impl/eventbus/daemon ./impl/databus \
+	./conformance/internal/connection/transport ./impl/stomp/broker ./impl/stomp/client ./impl/eventbus ./impl/eventbus/sse ./impl/eventbus/daemon ./impl/databus \
 	./impl/databus/host ./impl/databus/socket ./impl/substrate ./impl/substrate/link ./impl/substrate/journal \
 	./impl/substrate/relay/... ./impl/substrate/store/sqlite
 
@@ -196,7 +196,7 @@ bench: ## Print the speed ratios of codec, broker, client, event bus, data bus, 
 	measure ./impl/stomp/frame -run '^TestRatios$$' -ratios -v; \
 	measure ./impl/stomp/broker -run '^$$' -bench . -benchtime 1s; \
 	measure ./impl/stomp/client -run '^$$' -bench Ratios -benchtime 25x; \
-	measure ./conformance/stomptest/internal/stress -run '^$$' -bench . -benchtime 5x; \
+	measure ./conformance/stomptest/internal/server/stress -run '^$$' -bench . -benchtime 5x; \
 	measure ./conformance/stomptest -run '^$$' -bench FuzzBroker -benchtime 5s; \
 	measure ./conformance/stomptest -run '^$$' -bench Watch -benchtime 1x; \
 	measure ./conformance/ssetest/internal/ssewatch -run '^$$' -bench Watch -benchtime 20000x; \
@@ -307,7 +307,7 @@ lab-reports: build ## Rewrite the lab's checked-in reports from the results of l
 .PHONY: llm-sdks
 llm-sdks: ## Compare the models of LLM streams with the Python and JavaScript SDKs of OpenAI and Anthropic
 	conformance/lab/install.sh --strict llm-sdks
-	$(LAB_TEST) ./conformance/lab/llmsdks
+	$(LAB_TEST) ./conformance/lab/internal/llmsdks
 
 .PHONY: soak
 soak: ## Judge RabbitMQ and ActiveMQ Classic TIMES (20) and see the same verdict of every case each time

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/adapter"
-	"github.com/assay/assay/conformance/internal/mask"
-	"github.com/assay/assay/conformance/internal/shell"
+	"github.com/assay/assay/conformance/internal/process/shell"
+	"github.com/assay/assay/conformance/internal/text/mask"
 )
 
 // adapterName is what a transcript calls the conversation with an adapter.

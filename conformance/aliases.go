@@ -5,15 +5,15 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance/baseline"
-	"github.com/assay/assay/conformance/coverage"
-	"github.com/assay/assay/conformance/internal/mask"
-	"github.com/assay/assay/conformance/internal/repro"
-	"github.com/assay/assay/conformance/internal/shell"
-	"github.com/assay/assay/conformance/internal/transcript"
-	"github.com/assay/assay/conformance/profile"
+	"github.com/assay/assay/conformance/internal/connection/transcript"
+	"github.com/assay/assay/conformance/internal/defect/repro"
+	"github.com/assay/assay/conformance/internal/files/profile"
+	"github.com/assay/assay/conformance/internal/process/shell"
+	"github.com/assay/assay/conformance/internal/process/target"
+	"github.com/assay/assay/conformance/internal/runner/coverage"
+	"github.com/assay/assay/conformance/internal/text/mask"
+	"github.com/assay/assay/conformance/internal/watch"
 	"github.com/assay/assay/conformance/result"
-	"github.com/assay/assay/conformance/target"
-	"github.com/assay/assay/conformance/watch"
 )
 
 // The names in this file let a suite, and a program that runs one, import only this package. Their own packages document them.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/confirm"
-	"github.com/assay/assay/conformance/internal/stall"
+	"github.com/assay/assay/conformance/internal/runner/confirm"
+	"github.com/assay/assay/conformance/internal/runner/stall"
 )
 
 // A Start runs a function as the body of the case, with a new T whose deadline starts at the call. See [Suite.Share].

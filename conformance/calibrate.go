@@ -7,7 +7,7 @@ import (
 	"runtime"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/memo"
+	"github.com/assay/assay/conformance/internal/files/memo"
 	"github.com/assay/assay/spec"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/campaign"
+	"github.com/assay/assay/conformance/internal/search/campaign"
 )
 
 // Campaign returns the suite with only its generators (the cases marked Explores, and Generators), to be run with [Config.For].

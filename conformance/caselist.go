@@ -3,9 +3,9 @@ package conformance
 import (
 	"slices"
 
-	"github.com/assay/assay/conformance/internal/caseglob"
-	"github.com/assay/assay/conformance/internal/plan"
-	"github.com/assay/assay/conformance/internal/schedule"
+	"github.com/assay/assay/conformance/internal/runner/caseglob"
+	"github.com/assay/assay/conformance/internal/runner/plan"
+	"github.com/assay/assay/conformance/internal/runner/schedule"
 	"github.com/assay/assay/spec"
 )
 

@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/adapter"
-	"github.com/assay/assay/conformance/child"
-	"github.com/assay/assay/conformance/internal/crash"
-	"github.com/assay/assay/conformance/internal/pool"
-	"github.com/assay/assay/conformance/internal/shell"
+	"github.com/assay/assay/conformance/internal/concurrent/pool"
+	"github.com/assay/assay/conformance/internal/process/child"
+	"github.com/assay/assay/conformance/internal/process/crash"
+	"github.com/assay/assay/conformance/internal/process/shell"
 )
 
 // children are the [casecontext.Children] of one attempt. Only the case's goroutine uses them.

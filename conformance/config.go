@@ -11,13 +11,13 @@ import (
 	"strings"
 	"time"
 
-	"github.com/assay/assay/conformance/child"
-	"github.com/assay/assay/conformance/internal/dial"
-	"github.com/assay/assay/conformance/internal/launch"
+	"github.com/assay/assay/conformance/internal/connection/dial"
+	"github.com/assay/assay/conformance/internal/process/child"
+	"github.com/assay/assay/conformance/internal/process/launch"
 
 	"github.com/assay/assay/conformance/adapter"
-	"github.com/assay/assay/conformance/internal/casecontext"
-	"github.com/assay/assay/conformance/internal/filelock"
+	"github.com/assay/assay/conformance/internal/files/filelock"
+	"github.com/assay/assay/conformance/internal/suite/casecontext"
 	"github.com/assay/assay/spec"
 )
 

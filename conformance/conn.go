@@ -8,10 +8,10 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/dial"
-	"github.com/assay/assay/conformance/internal/transcript"
+	"github.com/assay/assay/conformance/internal/connection/dial"
+	"github.com/assay/assay/conformance/internal/connection/transcript"
 
-	"github.com/assay/assay/conformance/internal/transport"
+	"github.com/assay/assay/conformance/internal/connection/transport"
 )
 
 // A Chunk is the data of one read.

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/transport"
+	"github.com/assay/assay/conformance/internal/connection/transport"
 )
 
 // OverWebSocket reports whether the connection is a WebSocket.

@@ -9,11 +9,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/campaign"
-	"github.com/assay/assay/conformance/internal/confirm"
-	"github.com/assay/assay/conformance/internal/crash"
-	"github.com/assay/assay/conformance/internal/evidence"
-	"github.com/assay/assay/conformance/internal/liveness"
+	"github.com/assay/assay/conformance/internal/defect/evidence"
+	"github.com/assay/assay/conformance/internal/process/crash"
+	"github.com/assay/assay/conformance/internal/runner/confirm"
+	"github.com/assay/assay/conformance/internal/runner/liveness"
+	"github.com/assay/assay/conformance/internal/search/campaign"
 )
 
 // The functions in this file word a death as a finding. Whether a case is to blame for it is decided in package schedule.

@@ -3,8 +3,8 @@ package conformance
 import (
 	"fmt"
 
-	"github.com/assay/assay/conformance/internal/input"
-	"github.com/assay/assay/conformance/internal/words"
+	"github.com/assay/assay/conformance/internal/files/input"
+	"github.com/assay/assay/conformance/internal/search/words"
 )
 
 // ReadDictionary returns the words of a file in the format of AFL's dictionaries, for [Config.Words].

@@ -6,9 +6,9 @@ import (
 	"sync"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/confirm"
-	"github.com/assay/assay/conformance/internal/pool"
-	"github.com/assay/assay/conformance/internal/schedule"
+	"github.com/assay/assay/conformance/internal/concurrent/pool"
+	"github.com/assay/assay/conformance/internal/runner/confirm"
+	"github.com/assay/assay/conformance/internal/runner/schedule"
 )
 
 // A driver carries out the actions of a [schedule.Machine], and decides nothing.

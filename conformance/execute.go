@@ -9,9 +9,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/confirm"
-	"github.com/assay/assay/conformance/internal/evidence"
-	"github.com/assay/assay/conformance/internal/liveness"
+	"github.com/assay/assay/conformance/internal/defect/evidence"
+	"github.com/assay/assay/conformance/internal/runner/confirm"
+	"github.com/assay/assay/conformance/internal/runner/liveness"
 )
 
 // A FaultError reports a bug in Assay or in a suite, such as a panic in a case. It is never a verdict on the target.

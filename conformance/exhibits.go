@@ -1,9 +1,9 @@
 package conformance
 
 import (
-	"github.com/assay/assay/conformance/internal/crash"
-	"github.com/assay/assay/conformance/internal/mask"
-	"github.com/assay/assay/conformance/internal/repro"
+	"github.com/assay/assay/conformance/internal/defect/repro"
+	"github.com/assay/assay/conformance/internal/process/crash"
+	"github.com/assay/assay/conformance/internal/text/mask"
 	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/spec"
 )

@@ -3,7 +3,7 @@ package conformance
 import (
 	"slices"
 
-	"github.com/assay/assay/conformance/internal/crash"
+	"github.com/assay/assay/conformance/internal/process/crash"
 )
 
 // An Explanation is the result of follow-up tests that diagnose a finding; see [T.Explain].

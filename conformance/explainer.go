@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"github.com/assay/assay/conformance/internal/crash"
-	"github.com/assay/assay/conformance/internal/evidence"
-	"github.com/assay/assay/conformance/internal/liveness"
+	"github.com/assay/assay/conformance/internal/defect/evidence"
+	"github.com/assay/assay/conformance/internal/process/crash"
+	"github.com/assay/assay/conformance/internal/runner/liveness"
 	"github.com/assay/assay/spec"
 )
 

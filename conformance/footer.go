@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/crash"
+	"github.com/assay/assay/conformance/internal/process/crash"
 )
 
 // finish completes the result with its footer and its exit status. output is that of the process whose failure was noticed last, and

@@ -6,7 +6,7 @@ import (
 	"math/rand/v2"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/confirm"
+	"github.com/assay/assay/conformance/internal/runner/confirm"
 )
 
 // A Fuzzer probes a target once and then runs one generated session for each input, so that a coverage-guided fuzzer can choose the

@@ -11,9 +11,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/dial"
-	"github.com/assay/assay/conformance/internal/gauge"
-	"github.com/assay/assay/conformance/internal/mask"
+	"github.com/assay/assay/conformance/internal/connection/dial"
+	"github.com/assay/assay/conformance/internal/process/gauge"
+	"github.com/assay/assay/conformance/internal/text/mask"
 )
 
 // readingPatience is how many reply deadlines a page or a command may take, since it may have to collect a large heap.

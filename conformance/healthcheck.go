@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/liveness"
-	"github.com/assay/assay/conformance/internal/neterr"
-	"github.com/assay/assay/conformance/internal/network"
+	"github.com/assay/assay/conformance/internal/connection/neterr"
+	"github.com/assay/assay/conformance/internal/connection/network"
+	"github.com/assay/assay/conformance/internal/runner/liveness"
 )
 
 // The methods in this file are the questions that a supervisor puts to the target.

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance/baseline"
-	"github.com/assay/assay/conformance/internal/confirm"
+	"github.com/assay/assay/conformance/internal/runner/confirm"
 )
 
 // A nightly campaign meets the same defects every night. It spends as little time as it can on those that its baseline lists.

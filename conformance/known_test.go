@@ -7,7 +7,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/baseline"
-	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/internal/selftest/virtual"
 )
 
 func TestAListedDefectTakesNoTimeToConfirm(t *testing.T) {

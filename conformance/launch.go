@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/launch"
+	"github.com/assay/assay/conformance/internal/process/launch"
 )
 
 // DefaultLaunchTimeout is how long a launched target may take to answer, unless [LaunchOptions] say otherwise.

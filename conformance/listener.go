@@ -5,8 +5,8 @@ import (
 	"net"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/network"
-	"github.com/assay/assay/conformance/internal/transport"
+	"github.com/assay/assay/conformance/internal/connection/network"
+	"github.com/assay/assay/conformance/internal/connection/transport"
 )
 
 // DefaultListen is the address on which a client suite listens if [Config.Listen] is empty.

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/assay/assay/conformance/internal/evidence"
-	"github.com/assay/assay/conformance/internal/mask"
-	"github.com/assay/assay/conformance/internal/transcript"
+	"github.com/assay/assay/conformance/internal/connection/transcript"
+	"github.com/assay/assay/conformance/internal/defect/evidence"
+	"github.com/assay/assay/conformance/internal/text/mask"
 	"github.com/assay/assay/corpus"
 )
 

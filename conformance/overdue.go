@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/confirm"
-	"github.com/assay/assay/conformance/internal/longlock"
+	"github.com/assay/assay/conformance/internal/concurrent/longlock"
+	"github.com/assay/assay/conformance/internal/runner/confirm"
 )
 
 // A missed deadline that does not recur may have been a pause of the target, or a loss that comes by count or chance. Only the attempt's

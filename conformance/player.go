@@ -5,8 +5,8 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/assay/assay/conformance/internal/confirm"
-	"github.com/assay/assay/conformance/internal/liveness"
+	"github.com/assay/assay/conformance/internal/runner/confirm"
+	"github.com/assay/assay/conformance/internal/runner/liveness"
 )
 
 // A player runs whatever may harm the target, and keeps track of it: what is running, and what has gone wrong beside the results.

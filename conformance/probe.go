@@ -5,13 +5,13 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/confirm"
-	"github.com/assay/assay/conformance/internal/dial"
-	"github.com/assay/assay/conformance/internal/evidence"
-	"github.com/assay/assay/conformance/internal/launch"
-	"github.com/assay/assay/conformance/internal/liveness"
-	"github.com/assay/assay/conformance/internal/stall"
-	"github.com/assay/assay/conformance/internal/transport"
+	"github.com/assay/assay/conformance/internal/connection/dial"
+	"github.com/assay/assay/conformance/internal/connection/transport"
+	"github.com/assay/assay/conformance/internal/defect/evidence"
+	"github.com/assay/assay/conformance/internal/process/launch"
+	"github.com/assay/assay/conformance/internal/runner/confirm"
+	"github.com/assay/assay/conformance/internal/runner/liveness"
+	"github.com/assay/assay/conformance/internal/runner/stall"
 )
 
 // A prober finds out what the target can do, and the deadlines that suit it.

@@ -13,10 +13,10 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/assay/assay/conformance/internal/campaign"
-	"github.com/assay/assay/conformance/internal/casecontext"
-	"github.com/assay/assay/conformance/internal/liveness"
-	"github.com/assay/assay/conformance/internal/outdir"
+	"github.com/assay/assay/conformance/internal/files/outdir"
+	"github.com/assay/assay/conformance/internal/runner/liveness"
+	"github.com/assay/assay/conformance/internal/search/campaign"
+	"github.com/assay/assay/conformance/internal/suite/casecontext"
 	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/spec"
 )

@@ -8,10 +8,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/assay/assay/conformance/internal/userkey"
+	"github.com/assay/assay/conformance/internal/files/userkey"
 
-	"github.com/assay/assay/conformance/internal/input"
-	"github.com/assay/assay/conformance/internal/outdir"
+	"github.com/assay/assay/conformance/internal/files/input"
+	"github.com/assay/assay/conformance/internal/files/outdir"
 )
 
 // ReplayVersion is the version of the replay format.

@@ -7,11 +7,11 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/campaign"
-	"github.com/assay/assay/conformance/internal/confirm"
-	"github.com/assay/assay/conformance/internal/crash"
-	"github.com/assay/assay/conformance/internal/plan"
-	"github.com/assay/assay/conformance/internal/schedule"
+	"github.com/assay/assay/conformance/internal/process/crash"
+	"github.com/assay/assay/conformance/internal/runner/confirm"
+	"github.com/assay/assay/conformance/internal/runner/plan"
+	"github.com/assay/assay/conformance/internal/runner/schedule"
+	"github.com/assay/assay/conformance/internal/search/campaign"
 )
 
 // rounds plays the rounds of a campaign; it is a [campaign.Runner].

@@ -4,11 +4,11 @@ import (
 	"context"
 	"slices"
 
-	"github.com/assay/assay/conformance/internal/campaign"
-	"github.com/assay/assay/conformance/internal/confirm"
-	"github.com/assay/assay/conformance/internal/evidence"
-	"github.com/assay/assay/conformance/internal/plan"
-	"github.com/assay/assay/conformance/internal/schedule"
+	"github.com/assay/assay/conformance/internal/defect/evidence"
+	"github.com/assay/assay/conformance/internal/runner/confirm"
+	"github.com/assay/assay/conformance/internal/runner/plan"
+	"github.com/assay/assay/conformance/internal/runner/schedule"
+	"github.com/assay/assay/conformance/internal/search/campaign"
 )
 
 // A Progress describes the progress of a run.

@@ -6,10 +6,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/assay/assay/conformance/internal/evidence"
-	"github.com/assay/assay/conformance/internal/transcript"
+	"github.com/assay/assay/conformance/internal/connection/transcript"
+	"github.com/assay/assay/conformance/internal/defect/evidence"
 
-	"github.com/assay/assay/conformance/internal/mask"
+	"github.com/assay/assay/conformance/internal/text/mask"
 )
 
 func TestSecretSplitAtEveryByte(t *testing.T) {

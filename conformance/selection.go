@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/assay/assay/conformance/internal/caseglob"
+	"github.com/assay/assay/conformance/internal/runner/caseglob"
 )
 
 // A Selection says which instances of a suite to run. The zero value selects all.

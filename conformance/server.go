@@ -4,9 +4,9 @@ import (
 	"context"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/casecontext"
-	"github.com/assay/assay/conformance/internal/crash"
-	"github.com/assay/assay/conformance/internal/gauge"
+	"github.com/assay/assay/conformance/internal/process/crash"
+	"github.com/assay/assay/conformance/internal/process/gauge"
+	"github.com/assay/assay/conformance/internal/suite/casecontext"
 )
 
 // server is the [casecontext.Server] of one attempt.

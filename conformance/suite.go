@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance/adapter"
-	"github.com/assay/assay/conformance/internal/mask"
+	"github.com/assay/assay/conformance/internal/text/mask"
 	"github.com/assay/assay/spec"
 )
 

@@ -8,9 +8,9 @@ import (
 	"sync"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/confirm"
-	"github.com/assay/assay/conformance/internal/crash"
-	"github.com/assay/assay/conformance/internal/schedule"
+	"github.com/assay/assay/conformance/internal/process/crash"
+	"github.com/assay/assay/conformance/internal/runner/confirm"
+	"github.com/assay/assay/conformance/internal/runner/schedule"
 )
 
 // A supervisor owns the target's process and its health. It sets up the run's [liveness.Monitor], and is the one that asks the target.

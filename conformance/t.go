@@ -8,10 +8,10 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/transcript"
+	"github.com/assay/assay/conformance/internal/connection/transcript"
 
-	"github.com/assay/assay/conformance/internal/casecontext"
-	"github.com/assay/assay/conformance/internal/confirm"
+	"github.com/assay/assay/conformance/internal/runner/confirm"
+	"github.com/assay/assay/conformance/internal/suite/casecontext"
 )
 
 // T is passed to a case to reach the target and report findings. Every wait has a deadline, traffic is recorded in the transcript, and

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/transcript"
+	"github.com/assay/assay/conformance/internal/connection/transcript"
 
-	"github.com/assay/assay/conformance/internal/shell"
+	"github.com/assay/assay/conformance/internal/process/shell"
 )
 
 // Bounds of one testee.

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/campaign"
-	"github.com/assay/assay/conformance/internal/confirm"
+	"github.com/assay/assay/conformance/internal/runner/confirm"
+	"github.com/assay/assay/conformance/internal/search/campaign"
 )
 
 var errTimeLimit = errors.New("the time limit was reached first")

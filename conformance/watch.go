@@ -12,19 +12,19 @@ import (
 	"sync"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/confirm"
-	"github.com/assay/assay/conformance/internal/crash"
-	"github.com/assay/assay/conformance/internal/dial"
-	"github.com/assay/assay/conformance/internal/evidence"
-	"github.com/assay/assay/conformance/internal/launch"
-	"github.com/assay/assay/conformance/internal/neterr"
-	"github.com/assay/assay/conformance/internal/relay"
+	"github.com/assay/assay/conformance/internal/connection/dial"
+	"github.com/assay/assay/conformance/internal/connection/neterr"
+	"github.com/assay/assay/conformance/internal/defect/evidence"
+	"github.com/assay/assay/conformance/internal/process/crash"
+	"github.com/assay/assay/conformance/internal/process/launch"
+	"github.com/assay/assay/conformance/internal/runner/confirm"
+	"github.com/assay/assay/conformance/internal/watch/relay"
 
 	"github.com/dustin/go-humanize"
 	"github.com/dustin/go-humanize/english"
 
-	"github.com/assay/assay/conformance/internal/mask"
-	"github.com/assay/assay/conformance/internal/transport"
+	"github.com/assay/assay/conformance/internal/connection/transport"
+	"github.com/assay/assay/conformance/internal/text/mask"
 	"github.com/assay/assay/conformance/result"
 )
 

@@ -4,10 +4,10 @@ import (
 	"context"
 	"slices"
 
-	"github.com/assay/assay/conformance/internal/confirm"
-	"github.com/assay/assay/conformance/internal/evidence"
-	"github.com/assay/assay/conformance/internal/plan"
-	"github.com/assay/assay/conformance/internal/schedule"
+	"github.com/assay/assay/conformance/internal/defect/evidence"
+	"github.com/assay/assay/conformance/internal/runner/confirm"
+	"github.com/assay/assay/conformance/internal/runner/plan"
+	"github.com/assay/assay/conformance/internal/runner/schedule"
 )
 
 // windUp cleans up, looks for a late death, and rechecks the programs. It returns what may remain on the target.

@@ -25,6 +25,7 @@ const tiers = "spec/testtier"
 type listed struct {
 	ImportPath   string
 	Name         string
+	GoFiles      []string
 	Imports      []string
 	TestImports  []string
 	XTestImports []string
@@ -33,7 +34,7 @@ type listed struct {
 
 // goList takes most of a second, so the tests share its output.
 var goList = sync.OnceValues(func() ([]byte, error) {
-	cmd := exec.Command("go", "list", "-json=ImportPath,Name,Imports,TestImports,XTestImports,Deps", "./...")
+	cmd := exec.Command("go", "list", "-json=ImportPath,Name,GoFiles,Imports,TestImports,XTestImports,Deps", "./...")
 	cmd.Dir = "../.."
 	return cmd.Output()
 })
@@ -116,16 +117,40 @@ func TestFloors(t *testing.T) {
 	}
 }
 
-// The runner's machinery knows no case, and the test helpers bring no report writer into a user's build.
-func TestPackagesStayApart(t *testing.T) {
-	apart := map[string][]string{}
-	for _, name := range []string{
-		"transport", "campaign", "liveness", "shell", "caseglob", "memo", "userkey", "input", "oneline", "shrink",
-		"plan", "schedule", "confirm",
-	} {
-		apart["conformance/internal/"+name] = []string{"conformance", "conformance/suitetest"}
+// The folders of conformance/internal that package conformance is built from know no case. The others serve the suites.
+func TestFoldersBelowTheRunner(t *testing.T) {
+	below := []string{"concurrent", "text", "files", "connection", "process", "runner", "watch"}
+	above := []string{"search", "defect", "gotest", "suite", "selftest"}
+	for _, p := range packages(t) {
+		folder := internalFolder(p.ImportPath)
+		switch {
+		case folder == "":
+		case slices.Contains(below, folder):
+			if slices.Contains(p.Deps, module+"conformance") {
+				t.Errorf("%s depends on package conformance", p.ImportPath)
+			}
+		case !slices.Contains(above, folder):
+			t.Errorf("%s is in none of the folders %v and %v", p.ImportPath, below, above)
+		}
 	}
-	apart["conformance/internal/transport"] = append(apart["conformance/internal/transport"], "spec", "corpus")
+}
+
+// internalFolder returns the folder of conformance/internal that holds a package; empty if none does.
+func internalFolder(importPath string) string {
+	rest, inside := strings.CutPrefix(importPath, module+"conformance/internal/")
+	if !inside {
+		return ""
+	}
+	folder, _, _ := strings.Cut(rest, "/")
+	return folder
+}
+
+// A transport knows no law, and the test helpers bring no report writer into a user's build.
+func TestPackagesStayApart(t *testing.T) {
+	apart := map[string][]string{"conformance/internal/connection/transport": {"spec", "corpus"}}
+	for _, name := range []string{"search/campaign", "defect/shrink"} {
+		apart["conformance/internal/"+name] = []string{"conformance"}
+	}
 	for _, name := range []string{"suitetest", "stomptest", "ssetest", "eventbustest", "substratetest", "databustest", "deliverytest", "partstest"} {
 		apart["conformance/"+name] = []string{"conformance/report", "conformance/lab", "conformance/suites"}
 	}
@@ -194,6 +219,23 @@ func TestPackageNames(t *testing.T) {
 	}
 }
 
+// A user finds each package that they can import on one page.
+func TestTheManualNamesEachPublicPackage(t *testing.T) {
+	page, err := os.ReadFile("../../docs/go.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, p := range packages(t) {
+		at, under := strings.CutPrefix(p.ImportPath, module+"conformance/")
+		if !under || p.Name == "main" || p.GoFiles == nil || strings.Contains(p.ImportPath, "/internal/") {
+			continue
+		}
+		if !bytes.Contains(page, []byte("`"+at+"`")) && !bytes.Contains(page, []byte("`conformance/"+at+"`")) {
+			t.Errorf("docs/go.md does not name %s: name it there, or make it internal", at)
+		}
+	}
+}
+
 // The top level holds what it is meant to hold and nothing else.
 func TestTopLevel(t *testing.T) {
 	entries, err := os.ReadDir("../..")
@@ -223,9 +265,9 @@ func TestPropertyTestsAreSeeded(t *testing.T) {
 
 // What a run decides can be explored state by state only as long as it has no I/O, clock or lock.
 func TestDecisionsOfTheRunnerArePure(t *testing.T) {
-	pure := []string{"conformance/internal/plan", "conformance/internal/schedule", "conformance/internal/confirm"}
+	pure := []string{"conformance/internal/runner/plan", "conformance/internal/runner/schedule", "conformance/internal/runner/confirm"}
 	// Of json, profile and result they use only types and their methods.
-	allowed := append([]string{"cmp", "fmt", "maps", "path", "slices", "strings", "encoding/json", "conformance/profile", "conformance/result"}, pure...)
+	allowed := append([]string{"cmp", "fmt", "maps", "path", "slices", "strings", "encoding/json", "conformance/internal/files/profile", "conformance/result"}, pure...)
 	found := 0
 	for _, p := range packages(t) {
 		at := strings.TrimPrefix(p.ImportPath, module)

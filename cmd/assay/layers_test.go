@@ -24,18 +24,18 @@ const (
 const (
 	stompSuite = "conformance/stomptest/internal/"
 	sseSuite   = "conformance/ssetest/internal/sseserver/"
-	sharedSSE  = "conformance/internal/sse/"
+	sharedSSE  = "conformance/internal/suite/sse/"
 )
 
-// layers has every package in the folders of the two suites for servers.
+// layers has every folder of the two suites for servers.
 var layers = map[string][aboveLayers + 1]string{
 	stompSuite: {
-		connectionLayer: "codec traits record validity place setting respell wire cleanup",
-		judgeLayer:      "usage monitor judge",
+		connectionLayer: "connection",
+		judgeLayer:      "judge",
 		probeLayer:      "probe",
-		casesLayer:      "check scripted grammar property cases",
-		diagnosisLayer:  "reference reproduce diagnosis",
-		aboveLayers:     "server features stress recording application client clientlimits decodecheck stated",
+		casesLayer:      "cases",
+		diagnosisLayer:  "diagnosis",
+		aboveLayers:     "server application client decodecheck framelimits",
 	},
 	sseSuite: {
 		connectionLayer: "feed",
@@ -78,7 +78,7 @@ func TestLayersOfTheSuites(t *testing.T) {
 			}
 		}
 		// The runner depends on shrink, so only a direct import of that counts.
-		experiments := slices.Contains(p.Deps, module+"conformance/internal/triage") || slices.Contains(p.Imports, module+"conformance/internal/shrink")
+		experiments := slices.Contains(p.Deps, module+"conformance/internal/defect/triage") || slices.Contains(p.Imports, module+"conformance/internal/defect/shrink")
 		if layer == connectionLayer && experiments {
 			t.Errorf("%s uses triage or shrink: a connection plays no experiments", p.ImportPath)
 		}
@@ -152,7 +152,7 @@ func TestNoFunctionIsInjectedIntoWire(t *testing.T) {
 		if _, isFunc := kind.(*ast.FuncType); isFunc && slices.ContainsFunc(names, (*ast.Ident).IsExported) {
 			t.Errorf("%s: %v can be set to any function", at, names)
 		}
-	}, stompSuite+"wire")
+	}, stompSuite+"connection/wire")
 }
 
 // Package triage is the only way from an experiment to a condition in a headline.

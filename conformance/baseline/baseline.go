@@ -13,7 +13,7 @@ import (
 	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/spec"
 
-	"github.com/assay/assay/conformance/internal/input"
+	"github.com/assay/assay/conformance/internal/files/input"
 )
 
 // A Baseline lists the known deviations of one target, and the cases that held.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/assay/assay/conformance/internal/crash"
+	"github.com/assay/assay/conformance/internal/process/crash"
 	"github.com/assay/assay/conformance/result"
 )
 

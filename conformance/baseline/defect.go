@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/campaign"
+	"github.com/assay/assay/conformance/internal/search/campaign"
 	"github.com/assay/assay/conformance/result"
 )
 

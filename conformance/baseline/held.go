@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/assay/assay/conformance/internal/caseglob"
+	"github.com/assay/assay/conformance/internal/runner/caseglob"
 	"github.com/assay/assay/conformance/result"
 
 	"github.com/bmatcuk/doublestar/v4"

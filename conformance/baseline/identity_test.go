@@ -7,7 +7,7 @@ import (
 
 	"github.com/assay/assay/conformance/result"
 
-	"github.com/assay/assay/conformance/internal/reworded"
+	"github.com/assay/assay/conformance/internal/files/oldwording"
 )
 
 func TestIdentityOfACheck(t *testing.T) {
@@ -38,8 +38,8 @@ func TestReleasedFingerprintSurvivesRewording(t *testing.T) {
 	if entry.matches(c) {
 		t.Fatal("an unlisted wording matches")
 	}
-	defer func(was []reworded.Change) { reworded.Changes = was }(reworded.Changes)
-	reworded.Changes = append(slices.Clip(reworded.Changes), reworded.Change{Released: "it must hold", Now: "other words"})
+	defer func(was []oldwording.Change) { oldwording.Changes = was }(oldwording.Changes)
+	oldwording.Changes = append(slices.Clip(oldwording.Changes), oldwording.Change{Released: "it must hold", Now: "other words"})
 	if !entry.matches(c) {
 		t.Error("a listed wording does not match")
 	}

@@ -9,8 +9,8 @@ import (
 	"github.com/goccy/go-yaml"
 	"github.com/google/renameio/v2/maybe"
 
-	"github.com/assay/assay/conformance/internal/filelock"
-	"github.com/assay/assay/conformance/internal/input"
+	"github.com/assay/assay/conformance/internal/files/filelock"
+	"github.com/assay/assay/conformance/internal/files/input"
 )
 
 // UpdateFile applies update to the baseline that a file holds now, or to an empty one, and writes the result there. Runs that share the

@@ -6,7 +6,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/databustest/internal/driver"
 	"github.com/assay/assay/conformance/databustest/internal/tab"
-	"github.com/assay/assay/conformance/internal/tiered"
+	"github.com/assay/assay/conformance/internal/selftest/tiersize"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
 )
@@ -15,7 +15,7 @@ import (
 func TestReference(t *testing.T) {
 	testtier.Slow(t)
 	t.Parallel()
-	for _, c := range tiered.Calibrate(t, Suite(), "databus/tab/{cache/newest-stays,lag/two-elections-go-round,owner/filter-table}", conformance.Config{}, "databus/tab/fence/*").Cases {
+	for _, c := range tiersize.Calibrate(t, Suite(), "databus/tab/{cache/newest-stays,lag/two-elections-go-round,owner/filter-table}", conformance.Config{}, "databus/tab/fence/*").Cases {
 		if c.Verdict != conformance.Pass {
 			t.Errorf("%s is %s", c.ID, suitetest.Told(c))
 		}

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/deliverytest"
-	"github.com/assay/assay/conformance/internal/network"
+	"github.com/assay/assay/conformance/internal/connection/network"
 )
 
 // A shop is an application with an outbox and an inbox. It posts each order as a line on a connection of its own, until that is

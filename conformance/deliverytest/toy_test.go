@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/deliverytest"
-	"github.com/assay/assay/conformance/internal/longlock"
-	"github.com/assay/assay/conformance/internal/network"
+	"github.com/assay/assay/conformance/internal/concurrent/longlock"
+	"github.com/assay/assay/conformance/internal/connection/network"
 )
 
 // A toy is a library that sends numbered lines and resends them until they are acknowledged. Each field is a deviation.

@@ -11,7 +11,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/deliverytest"
 	"github.com/assay/assay/conformance/deliverytest/internal/driver"
-	"github.com/assay/assay/conformance/internal/scripttest"
+	"github.com/assay/assay/conformance/internal/selftest/scripttest"
 	"github.com/assay/assay/spec/testtier"
 )
 

@@ -7,7 +7,7 @@ import (
 	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/conformance/eventbustest/internal/bridge"
 	"github.com/assay/assay/conformance/eventbustest/internal/bus"
-	"github.com/assay/assay/conformance/internal/tiered"
+	"github.com/assay/assay/conformance/internal/selftest/tiersize"
 	"github.com/assay/assay/spec/testtier"
 )
 
@@ -17,7 +17,7 @@ func TestReferenceBus(t *testing.T) {
 	t.Parallel()
 	const slow = "eventbus/bus/{replay/{of-the-default-ring,budget-at-random,bypasses-*},ring/of-*,subscribe/default-octets,warn/default-bytes-line," +
 		"queue/default-byte-cap-to-the-octet,queue/oversized-by-default}"
-	tiered.Calibrate(t, bus.Suite(), slow, conformance.Config{}, "eventbus/bus/{abort,concurrency,property}/*")
+	tiersize.Calibrate(t, bus.Suite(), slow, conformance.Config{}, "eventbus/bus/{abort,concurrency,property}/*")
 }
 
 func TestReferenceKeepsTheFrame(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 
 	"github.com/assay/assay/conformance/eventbustest/internal/bridge"
 	"github.com/assay/assay/conformance/eventbustest/internal/bus"
-	"github.com/assay/assay/conformance/internal/gofuzz"
+	"github.com/assay/assay/conformance/internal/gotest/gofuzz"
 	"github.com/assay/assay/conformance/suitetest"
 )
 

@@ -12,7 +12,7 @@ import (
 	"github.com/assay/assay/conformance/eventbustest"
 	"github.com/assay/assay/conformance/eventbustest/internal/bridge"
 	"github.com/assay/assay/conformance/eventbustest/internal/bus"
-	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/internal/suite/suitedef"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/model/eventbusmodel"
 	"github.com/assay/assay/spec/testtier"

@@ -2,7 +2,7 @@ package eventbustest
 
 import (
 	"github.com/assay/assay/conformance/eventbustest/internal/driver"
-	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/suite/sse/wire"
 )
 
 // Optional features of a target or adapter. A case lists those that it requires in its Needs.

@@ -13,8 +13,8 @@ import (
 	"github.com/assay/assay/conformance/eventbustest/internal/driver"
 	"github.com/assay/assay/conformance/eventbustest/internal/server"
 	"github.com/assay/assay/conformance/eventbustest/internal/symptom"
-	"github.com/assay/assay/conformance/internal/sse/wire"
-	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/internal/suite/sse/wire"
+	"github.com/assay/assay/conformance/internal/suite/suitedef"
 )
 
 // Suite returns the suite for event buses. It has in-process cases, which use an adapter (the bus role and related roles), and HTTP

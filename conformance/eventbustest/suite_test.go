@@ -8,7 +8,7 @@ import (
 	"github.com/assay/assay/conformance/eventbustest/internal/bus"
 	"github.com/assay/assay/conformance/eventbustest/internal/driver"
 	"github.com/assay/assay/conformance/eventbustest/internal/server"
-	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/suite/sse/wire"
 	"github.com/assay/assay/conformance/suitetest"
 )
 

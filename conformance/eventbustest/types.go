@@ -2,7 +2,7 @@ package eventbustest
 
 import (
 	"github.com/assay/assay/conformance/eventbustest/internal/bridge"
-	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/suite/sse/wire"
 )
 
 // A Factory creates the buses under test. It is called once for each bus that a case needs, and once more per dialect to detect the

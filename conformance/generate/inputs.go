@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/casecontext"
-	"github.com/assay/assay/conformance/internal/triage"
+	"github.com/assay/assay/conformance/internal/defect/triage"
+	"github.com/assay/assay/conformance/internal/suite/casecontext"
 )
 
 // Inputs is a generator whose inputs are independent of each other. An input is shrunk by removing fields and elements

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/assay/assay/conformance/browser"
+	"github.com/assay/assay/conformance/internal/process/browser"
 	"github.com/assay/assay/impl/eventbus"
 	"github.com/assay/assay/impl/eventbus/daemon"
 )

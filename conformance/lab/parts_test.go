@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/partsuite"
+	"github.com/assay/assay/conformance/internal/suite/partsuite"
 	"github.com/assay/assay/model/partlaw"
 	"github.com/assay/assay/spec/testtier"
 )

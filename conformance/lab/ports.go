@@ -5,7 +5,7 @@ import (
 	"math/rand/v2"
 	"net"
 
-	"github.com/assay/assay/conformance/internal/portclaim"
+	"github.com/assay/assay/conformance/internal/connection/portclaim"
 )
 
 // The ports of the lab lie below the range from which the system takes those of outgoing

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/harmless"
+	"github.com/assay/assay/conformance/internal/text/commonwords"
 	"github.com/assay/assay/conformance/stomptest"
 )
 
@@ -27,7 +27,7 @@ func TestNoNameIsTakenForASecret(t *testing.T) {
 	for _, c := range Clients() {
 		names = append(names, c.Name)
 	}
-	if hidden := slices.DeleteFunc(names, harmless.Text); len(hidden) > 0 {
+	if hidden := slices.DeleteFunc(names, commonwords.Text); len(hidden) > 0 {
 		t.Errorf("harmless/own.txt lacks words of %q", hidden)
 	}
 }

@@ -6,8 +6,8 @@ import (
 	"net"
 	"time"
 
-	"github.com/assay/assay/conformance/child"
-	"github.com/assay/assay/conformance/internal/service"
+	"github.com/assay/assay/conformance/internal/process/child"
+	"github.com/assay/assay/conformance/internal/process/service"
 )
 
 // tryLimit cuts one try short, so that an endpoint that accepts and says nothing is asked again.

@@ -10,8 +10,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/assay/assay/conformance/child"
-	"github.com/assay/assay/conformance/internal/service"
+	"github.com/assay/assay/conformance/internal/process/child"
+	"github.com/assay/assay/conformance/internal/process/service"
 
 	"github.com/assay/assay/conformance"
 )

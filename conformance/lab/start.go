@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/assay/assay/conformance/child"
+	"github.com/assay/assay/conformance/internal/process/child"
 
 	"github.com/assay/assay/conformance"
 )

@@ -17,7 +17,7 @@ import (
 
 	"go.uber.org/goleak"
 
-	"github.com/assay/assay/conformance/child"
+	"github.com/assay/assay/conformance/internal/process/child"
 )
 
 // fakeMode makes the test binary a fake broker: what to be, then the address to listen on.

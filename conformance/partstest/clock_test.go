@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/parts"
+	"github.com/assay/assay/conformance/internal/suite/parts"
 	"github.com/assay/assay/model/dedupemodel"
 	"github.com/assay/assay/spec/testtier"
 )

@@ -31,7 +31,7 @@ package partstest
 import (
 	"time"
 
-	"github.com/assay/assay/conformance/internal/parts"
+	"github.com/assay/assay/conformance/internal/suite/parts"
 )
 
 // Namespace returns a new name of lower-case letters and digits, for the keys, the stream or the table of one part. Call it once in the

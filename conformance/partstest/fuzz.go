@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/parts"
-	"github.com/assay/assay/conformance/internal/seedrun"
+	"github.com/assay/assay/conformance/internal/gotest/seedrun"
+	"github.com/assay/assay/conformance/internal/suite/parts"
 )
 
 // fuzzBudget ends an input within the ten seconds that go test allows it.

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/parts"
+	"github.com/assay/assay/conformance/internal/suite/parts"
 	"github.com/assay/assay/model/partlaw"
 	"github.com/assay/assay/model/queuemodel"
 )

@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/parts"
+	"github.com/assay/assay/conformance/internal/suite/parts"
 	"github.com/assay/assay/model/partlaw"
 	"github.com/assay/assay/model/replaymodel"
 )

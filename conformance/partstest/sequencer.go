@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/assay/assay/conformance/internal/parts"
+	"github.com/assay/assay/conformance/internal/suite/parts"
 	"github.com/assay/assay/model/sequencemodel"
 )
 

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/assay/assay/conformance/internal/parts"
+	"github.com/assay/assay/conformance/internal/suite/parts"
 	"github.com/assay/assay/model/partlaw"
 	"github.com/assay/assay/model/sequencemodel"
 )

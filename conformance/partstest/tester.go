@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/parts"
+	"github.com/assay/assay/conformance/internal/suite/parts"
 )
 
 // drawnSequences is how many sequences a random check plays.

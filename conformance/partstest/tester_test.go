@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/parts"
+	"github.com/assay/assay/conformance/internal/suite/parts"
 	"github.com/assay/assay/spec/testtier"
 )
 

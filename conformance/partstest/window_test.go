@@ -6,7 +6,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/assay/assay/conformance/internal/parts"
+	"github.com/assay/assay/conformance/internal/suite/parts"
 	"github.com/assay/assay/model/dedupemodel"
 	"github.com/assay/assay/model/partlaw"
 )

@@ -13,7 +13,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/browser"
+	"github.com/assay/assay/conformance/internal/process/browser"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/spec"
 )

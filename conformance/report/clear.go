@@ -3,8 +3,8 @@ package report
 import (
 	"fmt"
 
-	"github.com/assay/assay/conformance/internal/filelock"
-	"github.com/assay/assay/conformance/internal/outdir"
+	"github.com/assay/assay/conformance/internal/files/filelock"
+	"github.com/assay/assay/conformance/internal/files/outdir"
 )
 
 // Clear removes from a folder the reports and replays that Assay recorded as its own there, unless they were changed since.

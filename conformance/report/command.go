@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/oneline"
+	"github.com/assay/assay/conformance/internal/text/oneline"
 )
 
 // standHere says where the commands of a report are to be given.

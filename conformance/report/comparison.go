@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/outdir"
+	"github.com/assay/assay/conformance/internal/files/outdir"
 )
 
 // A Comparison is all that sets two targets apart.

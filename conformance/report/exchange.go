@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/repro"
-	"github.com/assay/assay/conformance/internal/transport"
+	"github.com/assay/assay/conformance/internal/connection/transport"
+	"github.com/assay/assay/conformance/internal/defect/repro"
 )
 
 // A Step is one frame, or other record, of the exchange that shows a defect.

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/oneline"
+	"github.com/assay/assay/conformance/internal/text/oneline"
 )
 
 // excuses returns what a run's baseline says of a case: nil when it says nothing or the case differs from what it says.

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/outdir"
+	"github.com/assay/assay/conformance/internal/files/outdir"
 )
 
 // A File is one file of a report. Name is relative to the report's folder, with slashes.

@@ -2,7 +2,7 @@ package report
 
 import (
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/oneline"
+	"github.com/assay/assay/conformance/internal/text/oneline"
 	"github.com/assay/assay/spec"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/repro"
+	"github.com/assay/assay/conformance/internal/defect/repro"
 )
 
 // mark is markEvidence for a finding. Its program, if it has one, says on which connection the fault shows, and has names of its own.

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/repro"
+	"github.com/assay/assay/conformance/internal/defect/repro"
 )
 
 func failingWith(id, headline string, program *conformance.Repro) conformance.CaseResult {

@@ -11,7 +11,7 @@ import (
 	"github.com/owenrumney/go-sarif/v3/pkg/report/v210/sarif"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/oneline"
+	"github.com/assay/assay/conformance/internal/text/oneline"
 )
 
 // SARIF writes one SARIF 2.1.0 run for each target, for code-scanning views. A rule is a law; a result is

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/repro"
-	"github.com/assay/assay/conformance/internal/transport"
+	"github.com/assay/assay/conformance/internal/connection/transport"
+	"github.com/assay/assay/conformance/internal/defect/repro"
 )
 
 // servedProtocol returns the protocol in which Assay has played the server to the target; empty if it has not.

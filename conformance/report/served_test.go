@@ -14,7 +14,7 @@ import (
 	"github.com/coder/websocket"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/transport"
+	"github.com/assay/assay/conformance/internal/connection/transport"
 	"github.com/assay/assay/spec/testtier"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/repro"
+	"github.com/assay/assay/conformance/internal/defect/repro"
 )
 
 // How many defects a brief report shows with evidence, and how many in all.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/assay/assay/conformance/internal/oneline"
+	"github.com/assay/assay/conformance/internal/text/oneline"
 )
 
 // Bounds of one text after cleaning, in bytes. A transcript entry is bounded by the runner to 2 KiB of

@@ -10,7 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/oneline"
+	"github.com/assay/assay/conformance/internal/text/oneline"
 
 	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )

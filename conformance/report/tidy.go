@@ -4,8 +4,8 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/oneline"
-	"github.com/assay/assay/conformance/internal/shell"
+	"github.com/assay/assay/conformance/internal/process/shell"
+	"github.com/assay/assay/conformance/internal/text/oneline"
 	"github.com/assay/assay/conformance/result"
 )
 

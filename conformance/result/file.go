@@ -10,7 +10,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/assay/assay/conformance/internal/input"
+	"github.com/assay/assay/conformance/internal/files/input"
 )
 
 // A Writer streams a result as JSON Lines. It is not safe for concurrent use.

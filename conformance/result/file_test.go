@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/assay/assay/conformance/internal/input"
+	"github.com/assay/assay/conformance/internal/files/input"
 )
 
 func TestResultsAreLimitedTogether(t *testing.T) {

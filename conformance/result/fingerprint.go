@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/assay/assay/conformance/internal/reworded"
+	"github.com/assay/assay/conformance/internal/files/oldwording"
 )
 
 // Fingerprint identifies how a case deviates. It is a hash of the broken laws and their reasons, and includes nothing that varies between
@@ -19,7 +19,7 @@ func (c CaseResult) Fingerprint() string {
 	var lines []string
 	for _, f := range c.Findings {
 		if f.Verdict.Deviation() {
-			lines = append(lines, cmp.Or(f.Checked, f.Law)+"\x00"+string(f.Verdict)+"\x00"+reworded.Original(f.Reason))
+			lines = append(lines, cmp.Or(f.Checked, f.Law)+"\x00"+string(f.Verdict)+"\x00"+oldwording.Original(f.Reason))
 		}
 	}
 	slices.Sort(lines)

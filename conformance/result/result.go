@@ -6,9 +6,9 @@ package result
 import (
 	"time"
 
-	"github.com/assay/assay/conformance/internal/casestate"
-	"github.com/assay/assay/conformance/internal/repro"
-	"github.com/assay/assay/conformance/profile"
+	"github.com/assay/assay/conformance/internal/defect/repro"
+	"github.com/assay/assay/conformance/internal/files/profile"
+	"github.com/assay/assay/conformance/internal/runner/casestate"
 )
 
 // SchemaVersion is the version of the result format described by spec/result.schema.json.

@@ -2,7 +2,7 @@ package ssetest
 
 import (
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/limit"
+	"github.com/assay/assay/conformance/internal/search/limit"
 	"github.com/assay/assay/conformance/ssetest/internal/client"
 )
 

@@ -7,9 +7,9 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
-	"github.com/assay/assay/conformance/internal/gofuzz"
-	"github.com/assay/assay/conformance/internal/network"
-	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/internal/connection/network"
+	"github.com/assay/assay/conformance/internal/gotest/gofuzz"
+	"github.com/assay/assay/conformance/internal/selftest/virtual"
 	"github.com/assay/assay/conformance/ssetest/internal/client"
 	"github.com/assay/assay/conformance/ssetest/internal/sseproxy"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver"

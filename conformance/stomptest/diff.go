@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/stomptest/internal/check"
-	"github.com/assay/assay/conformance/stomptest/internal/property"
-	"github.com/assay/assay/conformance/stomptest/internal/traits"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/property"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
 )
 
 // A SessionDifference is a shrunk session on which two brokers behave differently, with the behaviour of each.

@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/limit"
+	"github.com/assay/assay/conformance/internal/search/limit"
 	"github.com/assay/assay/conformance/stomptest/internal/client/limits"
-	"github.com/assay/assay/conformance/stomptest/internal/features"
+	"github.com/assay/assay/conformance/stomptest/internal/server/features"
 )
 
 // FeatureOptions configures [Features].

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/gofuzz"
+	"github.com/assay/assay/conformance/internal/gotest/gofuzz"
 	"github.com/assay/assay/conformance/suitetest"
 )
 

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/stomptest/internal/reference"
+	"github.com/assay/assay/conformance/stomptest/internal/diagnosis/reference"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/suitetest/peer"
 	"github.com/assay/assay/spec/testtier"
@@ -123,7 +123,7 @@ func TestBytesChooseTheMoves(t *testing.T) {
 // Released versions saved inputs that choose their generator by its position.
 func TestNewGeneratorsDoNotMoveSavedInputs(t *testing.T) {
 	t.Parallel()
-	released, err := os.ReadFile("../internal/released/testdata/326287ca/generators.txt")
+	released, err := os.ReadFile("../internal/selftest/released/testdata/326287ca/generators.txt")
 	if err != nil {
 		t.Fatal(err)
 	}

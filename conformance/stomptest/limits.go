@@ -1,6 +1,6 @@
 package stomptest
 
-import "github.com/assay/assay/conformance/stomptest/internal/clientlimits"
+import "github.com/assay/assay/conformance/stomptest/internal/client/clientlimits"
 
 // Limits are what a client must enforce: see [ClientSection]. A field that is 0 states nothing.
 //

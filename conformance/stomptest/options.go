@@ -2,7 +2,7 @@ package stomptest
 
 import (
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
-	"github.com/assay/assay/conformance/stomptest/internal/traits"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
 )
 
 // Optional features of a client, as listed in its hello (spec/testee.md). Receipts, Nack, Transactions and HeartBeats

@@ -3,7 +3,7 @@ package stomptest
 import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/client"
-	"github.com/assay/assay/conformance/stomptest/internal/reference"
+	"github.com/assay/assay/conformance/stomptest/internal/diagnosis/reference"
 	"github.com/assay/assay/conformance/stomptest/internal/server"
 	"github.com/assay/assay/impl/stomp/broker"
 )

@@ -1,6 +1,6 @@
 package stomptest
 
-import "github.com/assay/assay/conformance/stomptest/internal/traits"
+import "github.com/assay/assay/conformance/stomptest/internal/connection/traits"
 
 // A Section is the STOMP part of a profile. The zero value suits a server that needs no credentials and names destinations /queue/NAME
 // and /topic/NAME.

@@ -2,8 +2,8 @@ package stomptest
 
 import (
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/stomptest/internal/monitor"
-	"github.com/assay/assay/conformance/stomptest/internal/recording"
+	"github.com/assay/assay/conformance/stomptest/internal/application/recording"
+	"github.com/assay/assay/conformance/stomptest/internal/judge/monitor"
 )
 
 // Watcher returns what [conformance.Watch] needs to judge the traffic between STOMP clients and a broker, over TCP or WebSocket.

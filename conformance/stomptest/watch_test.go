@@ -27,7 +27,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/report"
-	"github.com/assay/assay/conformance/stomptest/internal/reference"
+	"github.com/assay/assay/conformance/stomptest/internal/diagnosis/reference"
 	"github.com/assay/assay/conformance/suitetest/peer"
 	"github.com/assay/assay/spec/testtier"
 )

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/tiered"
+	"github.com/assay/assay/conformance/internal/selftest/tiersize"
 	"github.com/assay/assay/conformance/substratetest/internal/bridge"
 	"github.com/assay/assay/conformance/substratetest/internal/peer"
 	"github.com/assay/assay/conformance/suitetest"
@@ -21,7 +21,7 @@ import (
 func TestReference(t *testing.T) {
 	testtier.Slow(t)
 	t.Parallel()
-	for _, c := range tiered.Calibrate(t, Suite(), "substrate/{node/**,peer/outbox/resent-after-10s,peer/handshake/{silence,half}}", conformance.Config{}, "substrate/peer/{ack,answer,dedupe,fault,finality,limit,obj,reconnect,seq,tombstone}/*").Cases {
+	for _, c := range tiersize.Calibrate(t, Suite(), "substrate/{node/**,peer/outbox/resent-after-10s,peer/handshake/{silence,half}}", conformance.Config{}, "substrate/peer/{ack,answer,dedupe,fault,finality,limit,obj,reconnect,seq,tombstone}/*").Cases {
 		if c.Verdict != conformance.Pass {
 			t.Errorf("%s is %s", c.ID, suitetest.Told(c))
 		}

@@ -6,8 +6,8 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapter"
-	"github.com/assay/assay/conformance/internal/gofuzz"
-	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/internal/gotest/gofuzz"
+	"github.com/assay/assay/conformance/internal/suite/suitedef"
 	"github.com/assay/assay/conformance/substratetest/internal/node"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/impl/substrate/relay"

@@ -11,7 +11,7 @@ import (
 	"github.com/assay/assay/conformance/databustest"
 	"github.com/assay/assay/conformance/deliverytest"
 	"github.com/assay/assay/conformance/eventbustest"
-	"github.com/assay/assay/conformance/internal/partsuite"
+	"github.com/assay/assay/conformance/internal/suite/partsuite"
 	"github.com/assay/assay/conformance/ssetest"
 	"github.com/assay/assay/conformance/stomptest"
 	"github.com/assay/assay/conformance/substratetest"

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/internal/selftest/virtual"
 )
 
 // A Broken is a target that deliberately violates a law.

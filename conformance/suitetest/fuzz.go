@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/oneline"
-	"github.com/assay/assay/conformance/internal/parsefuzz"
-	"github.com/assay/assay/conformance/internal/seedrun"
+	"github.com/assay/assay/conformance/internal/gotest/parsefuzz"
+	"github.com/assay/assay/conformance/internal/gotest/seedrun"
+	"github.com/assay/assay/conformance/internal/text/oneline"
 )
 
 // AddSeeds adds the corpus of "stomp" or "sse" to a fuzz test. Under -fuzz the fuzzer starts from a few dozen of the seeds, and a second

@@ -12,9 +12,9 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/goterms"
-	"github.com/assay/assay/conformance/internal/oneline"
-	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/internal/gotest/goadvice"
+	"github.com/assay/assay/conformance/internal/selftest/virtual"
+	"github.com/assay/assay/conformance/internal/text/oneline"
 )
 
 // Options configures the test of a user's target. The zero value runs every case, without a baseline.
@@ -61,7 +61,7 @@ func Run(t *testing.T, suite *conformance.Suite, cfg conformance.Config) {
 			return
 		}
 	}
-	res, terms := run(t, suite, cfg), goterms.Of(suite)
+	res, terms := run(t, suite, cfg), goadvice.Of(suite)
 	if res.Footer.Stopped != "" {
 		t.Errorf("the run ended early: %s", oneline.Safe(terms.Text(res.Footer.Stopped)))
 	}
@@ -120,7 +120,7 @@ func run(t testing.TB, suite *conformance.Suite, cfg conformance.Config) *confor
 	t.Helper()
 	res, err := conformance.Run(virtual.Context(t), suite, cfg)
 	if err != nil {
-		t.Fatal(goterms.Of(suite).Text(err.Error()))
+		t.Fatal(goadvice.Of(suite).Text(err.Error()))
 	}
 	return res
 }

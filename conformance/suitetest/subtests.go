@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/goterms"
+	"github.com/assay/assay/conformance/internal/gotest/goadvice"
 )
 
 // filtersSubtests reports whether -run or -skip may leave out some subtests.
@@ -34,7 +34,7 @@ func (s subtests) start(t *testing.T, suite *conformance.Suite, cfg conformance.
 	instances := conformance.Instances(suite.Cases)
 	selected, err := cfg.Selection.Select(instances)
 	if err != nil {
-		t.Fatal(goterms.Of(suite).Text(err.Error()))
+		t.Fatal(goadvice.Of(suite).Text(err.Error()))
 	}
 	var ids, generators []string
 	for i, in := range instances {

@@ -36,7 +36,7 @@ func catchInModels(t *testing.T, large bool) {
 		t.Fatalf("no mutants of models: %v", err)
 	}
 	// The runner's schedule is explored like a model.
-	files = append(files, filepath.Join(root, "conformance/internal/schedule/testdata/mutants/schedule.yaml"))
+	files = append(files, filepath.Join(root, "conformance/internal/runner/schedule/testdata/mutants/schedule.yaml"))
 	byPackage := map[string][]Mutant{}
 	for _, file := range files {
 		if slices.Contains(largeModels, filepath.Base(file)) != large {

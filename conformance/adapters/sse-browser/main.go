@@ -14,7 +14,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/assay/assay/conformance/adapters/sseclient"
-	"github.com/assay/assay/conformance/browser"
+	"github.com/assay/assay/conformance/internal/process/browser"
 )
 
 func main() {

@@ -13,7 +13,7 @@ import (
 	"os"
 	"time"
 
-	"github.com/assay/assay/conformance/lab/loopback"
+	"github.com/assay/assay/conformance/lab/internal/loopback"
 )
 
 func main() { os.Exit(loopback.Main("fakemodel", serve)) }

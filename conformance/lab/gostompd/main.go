@@ -16,7 +16,7 @@ import (
 
 	"github.com/go-stomp/stomp/v3/server"
 
-	"github.com/assay/assay/conformance/lab/loopback"
+	"github.com/assay/assay/conformance/lab/internal/loopback"
 )
 
 func main() { os.Exit(loopback.Main("gostompd", serve)) }

@@ -13,7 +13,7 @@ import (
 	"github.com/chromedp/cdproto/target"
 	"github.com/chromedp/chromedp"
 
-	"github.com/assay/assay/conformance/browser"
+	"github.com/assay/assay/conformance/internal/process/browser"
 	"github.com/assay/assay/conformance/lab"
 )
 

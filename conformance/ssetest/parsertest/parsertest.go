@@ -7,7 +7,7 @@ package parsertest
 import (
 	"testing"
 
-	"github.com/assay/assay/conformance/internal/parsefuzz"
+	"github.com/assay/assay/conformance/internal/gotest/parsefuzz"
 	"github.com/assay/assay/conformance/ssetest/internal/parsecheck"
 	"github.com/assay/assay/model/eventbusmodel/ssestream"
 )

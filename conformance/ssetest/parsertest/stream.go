@@ -5,7 +5,7 @@ import (
 	"io"
 	"testing"
 
-	"github.com/assay/assay/conformance/internal/parsefuzz"
+	"github.com/assay/assay/conformance/internal/gotest/parsefuzz"
 	"github.com/assay/assay/conformance/ssetest/internal/parsecheck"
 )
 

@@ -7,7 +7,7 @@ package decodertest
 import (
 	"testing"
 
-	"github.com/assay/assay/conformance/internal/parsefuzz"
+	"github.com/assay/assay/conformance/internal/gotest/parsefuzz"
 	"github.com/assay/assay/conformance/stomptest/internal/decodecheck"
 	"github.com/assay/assay/model/stompmodel/stompcodec"
 )

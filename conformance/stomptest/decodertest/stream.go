@@ -5,9 +5,9 @@ import (
 	"io"
 	"testing"
 
-	"github.com/assay/assay/conformance/internal/parsefuzz"
+	"github.com/assay/assay/conformance/internal/gotest/parsefuzz"
 	"github.com/assay/assay/conformance/stomptest/internal/decodecheck"
-	"github.com/assay/assay/conformance/stomptest/internal/stated"
+	"github.com/assay/assay/conformance/stomptest/internal/framelimits"
 )
 
 // StreamOptions are the limits that a decoder must enforce, up to 64 MiB and 4096 headers. A field that is 0 states nothing.
@@ -68,7 +68,7 @@ func streamOf(f *testing.F, d Decoder) *decodecheck.Stream {
 	if d.Decode == nil {
 		f.Fatal("the function that decodes is nil")
 	}
-	stream, err := decodecheck.NewStream(stated.Sizes(d.Options), parsefuzz.Lax(f, d.Name))
+	stream, err := decodecheck.NewStream(framelimits.Sizes(d.Options), parsefuzz.Lax(f, d.Name))
 	if err != nil {
 		f.Fatal(err)
 	}

@@ -9,7 +9,7 @@ import (
 	"net"
 	"os"
 
-	"github.com/assay/assay/conformance/testees/assay/testee"
+	"github.com/assay/assay/conformance/internal/suite/testee"
 )
 
 func main() {

@@ -12,7 +12,7 @@ import (
 
 	"github.com/go-stomp/stomp/v3"
 
-	"github.com/assay/assay/conformance/testees/gotestee"
+	"github.com/assay/assay/conformance/internal/suite/gotestee"
 )
 
 var can = []string{

@@ -10,7 +10,7 @@ import (
 	"github.com/go-stomp/stomp/v3"
 	"github.com/go-stomp/stomp/v3/frame"
 
-	"github.com/assay/assay/conformance/testees/gotestee"
+	"github.com/assay/assay/conformance/internal/suite/gotestee"
 )
 
 // A subject is the connection that is judged.

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/internal/suite/suitedef"
 )
 
 // Detail is [conformance.T.Equal] for behaviour of 0.1.0 that its document leaves out, so a difference is at most lax. One case judges

@@ -9,8 +9,8 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/databustest/internal/driver"
-	"github.com/assay/assay/conformance/internal/sequence"
-	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/internal/search/sequence"
+	"github.com/assay/assay/conformance/internal/suite/suitedef"
 )
 
 // Cases returns the generators.

@@ -5,7 +5,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/databustest/internal/driver"
-	"github.com/assay/assay/conformance/internal/sequence"
+	"github.com/assay/assay/conformance/internal/search/sequence"
 )
 
 // A rule is a transition of the model, with the law that fixes its outcome and the facets in which that shows.

@@ -9,8 +9,8 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/databustest/internal/driver"
-	"github.com/assay/assay/conformance/internal/sequence"
-	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/internal/search/sequence"
+	"github.com/assay/assay/conformance/internal/suite/suitedef"
 )
 
 // longestHistory is the maximum number of moves in a history, which is one random sequence of actions and faults.

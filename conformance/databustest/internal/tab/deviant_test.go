@@ -11,7 +11,7 @@ import (
 	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/conformance/databustest/internal/bridge"
 	"github.com/assay/assay/conformance/databustest/internal/driver"
-	"github.com/assay/assay/conformance/internal/tiered"
+	"github.com/assay/assay/conformance/internal/selftest/tiersize"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/impl/databus/cluster"
 	"github.com/assay/assay/spec/testtier"
@@ -198,5 +198,5 @@ func TestDeviantsAreFoundOut(t *testing.T) {
 			all = append(all, b)
 		}
 	}
-	tiered.GoesRed(t, 2, all, every)
+	tiersize.GoesRed(t, 2, all, every)
 }

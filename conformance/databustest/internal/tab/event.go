@@ -6,7 +6,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/databustest/internal/driver"
-	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/internal/suite/suitedef"
 )
 
 func eventCases() []conformance.Case { return append(eventTypeCases(), eventFanCases()...) }

@@ -8,7 +8,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/databustest/internal/driver"
-	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/internal/suite/suitedef"
 )
 
 // keyCases cover the format of storage keys, and the plain text that must never be stored.

@@ -7,7 +7,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/databustest/internal/bridge"
 	"github.com/assay/assay/conformance/databustest/internal/driver"
-	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/internal/suite/suitedef"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/impl/databus/cluster"
 	"github.com/assay/assay/spec/testtier"

@@ -9,7 +9,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/databustest/internal/driver"
-	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/internal/suite/suitedef"
 )
 
 // ownerCases cover when an owner is elected, and which worker wins.

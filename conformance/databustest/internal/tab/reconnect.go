@@ -3,7 +3,7 @@ package tab
 import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/databustest/internal/driver"
-	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/internal/suite/suitedef"
 )
 
 // reconnectCases are about a transport that loses its connection.

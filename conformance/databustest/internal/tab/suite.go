@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/conformance/databustest/internal/driver"
 	"github.com/assay/assay/conformance/databustest/internal/lockstep"
 	"github.com/assay/assay/conformance/databustest/internal/property"
-	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/internal/suite/suitedef"
 )
 
 // Suite returns the conformance suite for data buses, which it drives through an adapter.

@@ -2,7 +2,7 @@ package tab
 
 import (
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/internal/suite/suitedef"
 )
 
 // symptoms returns the symptom of each law. Laws that one bug breaks together share theirs, so that the bug is one defect whichever

@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/input"
-	"github.com/assay/assay/conformance/internal/shell"
+	"github.com/assay/assay/conformance/internal/files/input"
+	"github.com/assay/assay/conformance/internal/process/shell"
 )
 
 // Limits on a driver's standard output.

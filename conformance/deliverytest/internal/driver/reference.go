@@ -8,8 +8,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/network"
-	"github.com/assay/assay/conformance/internal/shell"
+	"github.com/assay/assay/conformance/internal/connection/network"
+	"github.com/assay/assay/conformance/internal/process/shell"
 	"github.com/assay/assay/impl/substrate"
 	"github.com/assay/assay/impl/substrate/engine"
 	"github.com/assay/assay/impl/substrate/handshake"

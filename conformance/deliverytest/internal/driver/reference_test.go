@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/network"
-	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/internal/connection/network"
+	"github.com/assay/assay/conformance/internal/selftest/virtual"
 )
 
 type eventLog chan string

@@ -10,7 +10,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/deliverytest/internal/proxy"
-	"github.com/assay/assay/conformance/internal/mask"
+	"github.com/assay/assay/conformance/internal/text/mask"
 	"github.com/assay/assay/model/deliverymodel"
 )
 

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance/deliverytest/internal/proxy"
-	"github.com/assay/assay/conformance/internal/mask"
+	"github.com/assay/assay/conformance/internal/text/mask"
 	"github.com/assay/assay/corpus"
 )
 

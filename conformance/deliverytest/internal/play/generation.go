@@ -13,7 +13,7 @@ import (
 
 	"github.com/assay/assay/conformance/deliverytest/internal/driver"
 	"github.com/assay/assay/conformance/deliverytest/internal/proxy"
-	"github.com/assay/assay/conformance/internal/longlock"
+	"github.com/assay/assay/conformance/internal/concurrent/longlock"
 )
 
 // A generation is the driver's processes from their start to their end. Most runs share one. A run that outlives its generation says

@@ -8,7 +8,7 @@ import (
 	"sync"
 
 	"github.com/assay/assay/conformance/deliverytest/internal/proxy"
-	"github.com/assay/assay/conformance/internal/mask"
+	"github.com/assay/assay/conformance/internal/text/mask"
 )
 
 // Bounds of what a run remembers of handshakes, to find it again elsewhere. What lies beyond is hidden all the same.

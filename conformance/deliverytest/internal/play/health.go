@@ -8,8 +8,8 @@ import (
 	"os"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/network"
-	"github.com/assay/assay/conformance/internal/stall"
+	"github.com/assay/assay/conformance/internal/connection/network"
+	"github.com/assay/assay/conformance/internal/runner/stall"
 )
 
 const brokerDialTimeout = 2 * time.Second

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/confirm"
+	"github.com/assay/assay/conformance/internal/runner/confirm"
 )
 
 // A run may rightly wait for minutes, as for a lease. That is worth it only while the driver still serves new runs, so a run that waits

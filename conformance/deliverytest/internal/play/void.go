@@ -6,7 +6,7 @@ import (
 	"errors"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/stall"
+	"github.com/assay/assay/conformance/internal/runner/stall"
 )
 
 // While this process stands still its proxies do too, and its timers run out. A run that overlaps such a time has met another fault

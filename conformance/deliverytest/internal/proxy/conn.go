@@ -10,7 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/network"
+	"github.com/assay/assay/conformance/internal/connection/network"
 )
 
 const (

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"net"
 
-	"github.com/assay/assay/conformance/internal/network"
-	"github.com/assay/assay/conformance/internal/portclaim"
+	"github.com/assay/assay/conformance/internal/connection/network"
+	"github.com/assay/assay/conformance/internal/connection/portclaim"
 )
 
 func address(port int) string { return fmt.Sprint("127.0.0.1:", port) }

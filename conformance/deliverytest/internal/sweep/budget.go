@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/deliverytest/internal/play"
-	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/suite/casecontext"
 )
 
 // thoroughFactor is how many times the usual time a case gets in which no schedule can stand in for another.

@@ -23,9 +23,9 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/deliverytest/internal/driver"
 	"github.com/assay/assay/conformance/deliverytest/internal/play"
-	"github.com/assay/assay/conformance/internal/casecontext"
-	"github.com/assay/assay/conformance/internal/liveness"
-	"github.com/assay/assay/conformance/internal/network"
+	"github.com/assay/assay/conformance/internal/connection/network"
+	"github.com/assay/assay/conformance/internal/runner/liveness"
+	"github.com/assay/assay/conformance/internal/suite/casecontext"
 	"github.com/assay/assay/model/deliverymodel"
 )
 

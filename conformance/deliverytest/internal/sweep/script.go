@@ -6,7 +6,7 @@ import (
 
 	"github.com/assay/assay/conformance/deliverytest/internal/play"
 	"github.com/assay/assay/conformance/deliverytest/internal/proxy"
-	"github.com/assay/assay/conformance/internal/repro"
+	"github.com/assay/assay/conformance/internal/defect/repro"
 	"github.com/assay/assay/model/deliverymodel"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"github.com/assay/assay/conformance/deliverytest/internal/play"
 	"github.com/assay/assay/conformance/deliverytest/internal/proxy"
-	"github.com/assay/assay/conformance/internal/shrink"
+	"github.com/assay/assay/conformance/internal/defect/shrink"
 	"github.com/assay/assay/model/deliverymodel"
 )
 

@@ -13,7 +13,7 @@ import (
 	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/conformance/eventbustest/internal/bridge"
 	"github.com/assay/assay/conformance/eventbustest/internal/driver"
-	"github.com/assay/assay/conformance/internal/tiered"
+	"github.com/assay/assay/conformance/internal/selftest/tiersize"
 	"github.com/assay/assay/conformance/suitetest"
 )
 
@@ -60,7 +60,7 @@ func TestBrokenBusIsSeen(t *testing.T) {
 			return secondVersion{sub}, err
 		}
 	}), bridge.Extras{})}
-	tiered.GoesRed(t, 1, []suitetest.Broken{
+	tiersize.GoesRed(t, 1, []suitetest.Broken{
 		{Name: "v 2 in every frame", Only: []string{"eventbus/bus/id/every-frame-is-version-1"}, Config: cfg, Suite: Suite()},
 	}, nil)
 	for _, dialect := range []string{"seed", "later"} {

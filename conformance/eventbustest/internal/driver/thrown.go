@@ -3,7 +3,7 @@ package driver
 import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapter"
-	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/internal/suite/suitedef"
 )
 
 // The laws that a bus breaks by throwing at a valid call.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/eventbustest/internal/driver"
-	"github.com/assay/assay/conformance/internal/sequence"
+	"github.com/assay/assay/conformance/internal/search/sequence"
 )
 
 // longestBusRun is how many moves no sequence has.

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance/eventbustest/internal/driver"
-	"github.com/assay/assay/conformance/internal/sequence"
+	"github.com/assay/assay/conformance/internal/search/sequence"
 	"github.com/assay/assay/model/eventbusmodel"
 )
 

@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/tiered"
-	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/internal/selftest/tiersize"
+	"github.com/assay/assay/conformance/internal/selftest/virtual"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
 )
@@ -185,7 +185,7 @@ func testServersThatBreakALaw(t *testing.T) {
 			Target: suitetest.Target(t, "http://"+address), Profile: profile, Parallel: 4,
 		}})
 	}
-	tiered.GoesRed(t, 4, all, nil)
+	tiersize.GoesRed(t, 4, all, nil)
 }
 
 // around puts the deviation around the reference.

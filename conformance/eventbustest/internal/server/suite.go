@@ -5,8 +5,8 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/eventbustest/internal/symptom"
-	"github.com/assay/assay/conformance/internal/sse/wire"
-	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/internal/suite/sse/wire"
+	"github.com/assay/assay/conformance/internal/suite/suitedef"
 )
 
 // Suite returns the suite that judges an HTTP server of event streams: laws of the role sse-server, and those of the role bus

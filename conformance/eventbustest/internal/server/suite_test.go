@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/tiered"
-	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/internal/selftest/tiersize"
+	"github.com/assay/assay/conformance/internal/selftest/virtual"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
 )
@@ -22,7 +22,7 @@ func TestServerReference(t *testing.T) {
 }
 
 func testServerReference(t *testing.T) {
-	for _, c := range tiered.Calibrate(t, Suite(), "eventbus/server/{idle,evict,robust}/*", conformance.Config{}, "eventbus/server/{evict,end,limit,warn}/*").Cases {
+	for _, c := range tiersize.Calibrate(t, Suite(), "eventbus/server/{idle,evict,robust}/*", conformance.Config{}, "eventbus/server/{evict,end,limit,warn}/*").Cases {
 		if c.Verdict != conformance.Pass {
 			t.Errorf("%s is %s", c.ID, suitetest.Told(c))
 		}

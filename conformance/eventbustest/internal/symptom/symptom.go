@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/internal/suite/suitedef"
 )
 
 // ByLaw returns the value of [conformance.Suite.Symptoms]. Laws that one fault breaks together share a symptom, so that the fault has

@@ -11,7 +11,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
 	"github.com/assay/assay/conformance/generate"
-	"github.com/assay/assay/conformance/internal/triage"
+	"github.com/assay/assay/conformance/internal/defect/triage"
 )
 
 const (

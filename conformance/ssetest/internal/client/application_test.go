@@ -10,7 +10,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
-	"github.com/assay/assay/conformance/internal/network"
+	"github.com/assay/assay/conformance/internal/connection/network"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/impl/eventbus/sse"
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/suite/sse/monitor"
 	"github.com/assay/assay/conformance/ssetest/internal/crossed"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
-	"github.com/assay/assay/conformance/internal/sse/eventdiff"
+	"github.com/assay/assay/conformance/internal/suite/sse/eventdiff"
 )
 
 // daemonFrame is an event of the qwen-code daemon as it stands on the wire; id 0: none.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
-	"github.com/assay/assay/conformance/internal/sse/eventdiff"
+	"github.com/assay/assay/conformance/internal/suite/sse/eventdiff"
 )
 
 // A look chooses the fields of events that a case compares. A fault in another field is for another case.

@@ -9,9 +9,9 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
-	"github.com/assay/assay/conformance/internal/suitedef"
-	"github.com/assay/assay/conformance/internal/tiered"
-	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/internal/selftest/tiersize"
+	"github.com/assay/assay/conformance/internal/selftest/virtual"
+	"github.com/assay/assay/conformance/internal/suite/suitedef"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
 )
@@ -277,7 +277,7 @@ func TestClientFaults(t *testing.T) {
 		requireHeadlines(t, b.Suite)
 	}
 	virtual.Test(t, func(t *testing.T) {
-		tiered.GoesRed(t, 6, all, slices.DeleteFunc(Suite().Cases, func(c conformance.Case) bool { return records(c.ID) }))
+		tiersize.GoesRed(t, 6, all, slices.DeleteFunc(Suite().Cases, func(c conformance.Case) bool { return records(c.ID) }))
 	})
 }
 

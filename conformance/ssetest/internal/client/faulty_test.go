@@ -16,7 +16,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/assay/assay/conformance/adapters/sseclient"
-	"github.com/assay/assay/conformance/internal/network"
+	"github.com/assay/assay/conformance/internal/connection/network"
 )
 
 const stallTime = time.Second

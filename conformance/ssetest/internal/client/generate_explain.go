@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/triage"
+	"github.com/assay/assay/conformance/internal/defect/triage"
 )
 
 // explainGenerated shrinks a stream that no single feature explains for as long as it is misread in any way, so that the symptoms

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/adapters/sseclient"
-	"github.com/assay/assay/conformance/internal/limit"
+	"github.com/assay/assay/conformance/internal/search/limit"
 	"github.com/assay/assay/conformance/result"
 )
 

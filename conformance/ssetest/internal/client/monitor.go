@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/sse/monitor"
-	"github.com/assay/assay/conformance/internal/triage"
-	"github.com/assay/assay/conformance/internal/variation"
+	"github.com/assay/assay/conformance/internal/defect/triage"
+	"github.com/assay/assay/conformance/internal/search/variation"
+	"github.com/assay/assay/conformance/internal/suite/sse/monitor"
 )
 
 // reportMonitored adds what the monitor has found to a case that has found nothing itself. A case knows best what its own streams

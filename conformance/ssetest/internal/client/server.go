@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/sse/monitor"
-	"github.com/assay/assay/conformance/internal/sse/traffic"
-	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/suite/sse/monitor"
+	"github.com/assay/assay/conformance/internal/suite/sse/traffic"
+	"github.com/assay/assay/conformance/internal/suite/sse/wire"
 )
 
 // maxHead bounds the head of a request, in octets.

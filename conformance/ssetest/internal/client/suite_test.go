@@ -11,8 +11,8 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/conformance/adapters/sseclient"
-	"github.com/assay/assay/conformance/internal/tiered"
-	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/internal/selftest/tiersize"
+	"github.com/assay/assay/conformance/internal/selftest/virtual"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
 )
@@ -25,7 +25,7 @@ func TestReferenceClient(t *testing.T) {
 	testtier.Slow(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
-		tiered.Calibrate(t, Suite(), "eventbus/client/{retry,status}/*", conformance.Config{Parallel: manyClients})
+		tiersize.Calibrate(t, Suite(), "eventbus/client/{retry,status}/*", conformance.Config{Parallel: manyClients})
 	})
 }
 

@@ -7,8 +7,8 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
-	"github.com/assay/assay/conformance/internal/variation"
-	"github.com/assay/assay/conformance/internal/vary"
+	"github.com/assay/assay/conformance/internal/search/variation"
+	"github.com/assay/assay/conformance/internal/search/vary"
 )
 
 // What a varied case leaves to a seed. None of it sets an id, a type or a retry, so that the case's own stream means what it did.

@@ -6,7 +6,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/assay/assay/conformance/internal/words"
+	"github.com/assay/assay/conformance/internal/search/words"
 )
 
 // Words draws the fields of one stream from a dictionary. Many of its values are related to earlier ones of the same field.

@@ -3,7 +3,7 @@ package parsecheck
 import (
 	"bytes"
 
-	"github.com/assay/assay/conformance/internal/parsefuzz"
+	"github.com/assay/assay/conformance/internal/gotest/parsefuzz"
 )
 
 const byteOrderMark = "\ufeff"

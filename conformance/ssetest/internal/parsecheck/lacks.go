@@ -1,7 +1,7 @@
 package parsecheck
 
 import (
-	"github.com/assay/assay/conformance/internal/parsefuzz"
+	"github.com/assay/assay/conformance/internal/gotest/parsefuzz"
 	"github.com/assay/assay/model/eventbusmodel/ssestream"
 )
 

@@ -3,7 +3,7 @@ package parsecheck
 import (
 	"strings"
 
-	"github.com/assay/assay/conformance/internal/parsefuzz"
+	"github.com/assay/assay/conformance/internal/gotest/parsefuzz"
 )
 
 // Limits are the sizes beyond which a parser may refuse: those of parsertest.Options, and the bytes of an event's data.

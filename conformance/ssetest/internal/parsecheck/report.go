@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/assay/assay/conformance/internal/parsefuzz"
+	"github.com/assay/assay/conformance/internal/gotest/parsefuzz"
 	"github.com/assay/assay/model/eventbusmodel/ssestream"
 )
 

@@ -2,8 +2,8 @@ package sseproxy
 
 import (
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/sse/eventdiff"
-	"github.com/assay/assay/conformance/internal/triage"
+	"github.com/assay/assay/conformance/internal/defect/triage"
+	"github.com/assay/assay/conformance/internal/suite/sse/eventdiff"
 	"github.com/assay/assay/conformance/ssetest/internal/crossed"
 )
 

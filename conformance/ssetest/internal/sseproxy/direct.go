@@ -3,7 +3,7 @@ package sseproxy
 import (
 	"net"
 
-	"github.com/assay/assay/conformance/internal/network"
+	"github.com/assay/assay/conformance/internal/connection/network"
 )
 
 const pointAtTheProxy = "pass the URL of the proxy, and point the proxy at the --listen address"

@@ -10,12 +10,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/network"
-	"github.com/assay/assay/conformance/internal/repro"
-	"github.com/assay/assay/conformance/internal/sse/eventdiff"
-	"github.com/assay/assay/conformance/internal/sse/monitor"
-	"github.com/assay/assay/conformance/internal/sse/traffic"
-	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/connection/network"
+	"github.com/assay/assay/conformance/internal/defect/repro"
+	"github.com/assay/assay/conformance/internal/suite/sse/eventdiff"
+	"github.com/assay/assay/conformance/internal/suite/sse/monitor"
+	"github.com/assay/assay/conformance/internal/suite/sse/traffic"
+	"github.com/assay/assay/conformance/internal/suite/sse/wire"
 	"github.com/assay/assay/model/eventbusmodel/ssestream"
 	"github.com/assay/assay/model/llmmodel"
 )

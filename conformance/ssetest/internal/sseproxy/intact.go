@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/variation"
+	"github.com/assay/assay/conformance/internal/search/variation"
 	"github.com/assay/assay/model/eventbusmodel/ssestream"
 )
 

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/reworded"
-	"github.com/assay/assay/conformance/internal/triage"
+	"github.com/assay/assay/conformance/internal/defect/triage"
+	"github.com/assay/assay/conformance/internal/files/oldwording"
 )
 
 // A planFeature is something that a plan has beyond the plainest answer.
@@ -104,7 +104,7 @@ func (d deviation) under(needed []planFeature, conditions []triage.Condition, le
 		}
 	}
 	if ofWriting != nil {
-		s.Cause = reworded.Original(strings.Join(ofWriting, " and ")) // baselines list it
+		s.Cause = oldwording.Original(strings.Join(ofWriting, " and ")) // baselines list it
 	} else if least.Symptom.Base() != s.Base() {
 		s.Cause = cmp.Or(least.Symptom.Cause, least.Symptom.Base())
 	}

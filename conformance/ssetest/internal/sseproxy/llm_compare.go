@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/repro"
-	"github.com/assay/assay/conformance/internal/sse/eventdiff"
+	"github.com/assay/assay/conformance/internal/defect/repro"
+	"github.com/assay/assay/conformance/internal/suite/sse/eventdiff"
 	"github.com/assay/assay/model/llmmodel"
 )
 

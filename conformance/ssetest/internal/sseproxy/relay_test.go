@@ -11,8 +11,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/longlock"
-	"github.com/assay/assay/conformance/internal/network"
+	"github.com/assay/assay/conformance/internal/concurrent/longlock"
+	"github.com/assay/assay/conformance/internal/connection/network"
 )
 
 // A relay is written as people write them: it reads the upstream, and writes what pass makes of each read. Its zero value is sound.

@@ -12,11 +12,11 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/network"
-	"github.com/assay/assay/conformance/internal/repro"
-	"github.com/assay/assay/conformance/internal/sse/eventdiff"
-	"github.com/assay/assay/conformance/internal/sse/wire"
-	"github.com/assay/assay/conformance/internal/transport"
+	"github.com/assay/assay/conformance/internal/connection/network"
+	"github.com/assay/assay/conformance/internal/connection/transport"
+	"github.com/assay/assay/conformance/internal/defect/repro"
+	"github.com/assay/assay/conformance/internal/suite/sse/eventdiff"
+	"github.com/assay/assay/conformance/internal/suite/sse/wire"
 )
 
 // The connections of a program.

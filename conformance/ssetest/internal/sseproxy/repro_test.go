@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/portclaim"
-	"github.com/assay/assay/conformance/internal/scripttest"
+	"github.com/assay/assay/conformance/internal/connection/portclaim"
+	"github.com/assay/assay/conformance/internal/selftest/scripttest"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver"
 	"github.com/assay/assay/spec/testtier"
 )

@@ -6,7 +6,7 @@ import (
 	"maps"
 	"strings"
 
-	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/suite/sse/wire"
 )
 
 // A marking says where a request carries its token. A relay may refuse a query or a member of the body that it does not know.

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/internal/selftest/virtual"
 	"github.com/assay/assay/conformance/ssetest/internal/simulation"
 	"github.com/assay/assay/spec/testtier"
 )

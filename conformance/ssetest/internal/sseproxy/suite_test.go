@@ -14,9 +14,9 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/longlock"
-	"github.com/assay/assay/conformance/internal/sse/wire"
-	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/internal/concurrent/longlock"
+	"github.com/assay/assay/conformance/internal/selftest/virtual"
+	"github.com/assay/assay/conformance/internal/suite/sse/wire"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/ssetest/internal/crossed"
 	"github.com/assay/assay/conformance/suitetest"

@@ -12,7 +12,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/transport"
+	"github.com/assay/assay/conformance/internal/connection/transport"
 )
 
 const tokenPrefix = "assaytoken"

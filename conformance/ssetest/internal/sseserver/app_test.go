@@ -11,7 +11,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/sse/traffic"
+	"github.com/assay/assay/conformance/internal/suite/sse/traffic"
 )
 
 // An app is a feed as applications write it: a ring of 100, and a queue for each stream. Without traits it obeys every law.

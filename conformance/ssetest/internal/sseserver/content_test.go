@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/suite/sse/wire"
 )
 
 // sending sends each stream these blocks, one a second. It ignores what is published.

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/detection"
-	"github.com/assay/assay/conformance/internal/scripttest"
+	"github.com/assay/assay/conformance/internal/selftest/detection"
+	"github.com/assay/assay/conformance/internal/selftest/scripttest"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/judge"
 	"github.com/assay/assay/spec/testtier"

@@ -16,7 +16,7 @@ import (
 	"unicode"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/sse/traffic"
+	"github.com/assay/assay/conformance/internal/suite/sse/traffic"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/basic"
 	"github.com/assay/assay/conformance/suitetest"

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/suite/sse/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/impl/eventbus"
 	"github.com/assay/assay/spec/testtier"

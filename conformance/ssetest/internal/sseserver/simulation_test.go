@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/decided"
-	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/internal/selftest/mustdecide"
+	"github.com/assay/assay/conformance/internal/selftest/virtual"
 	"github.com/assay/assay/conformance/ssetest/internal/simulation"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
@@ -43,7 +43,7 @@ func TestSimulation(t *testing.T) {
 	light := slices.DeleteFunc(Suite().Cases, func(c conformance.Case) bool {
 		return strings.Contains(c.ID, "/stall/") || slices.Contains([]string{"buffer-size", "churn"}, path.Base(c.ID))
 	})
-	tally := decided.Require(t)
+	tally := mustdecide.Require(t)
 	virtual.Simulate(t, testtier.Seeds(20, 2000), func(t *testing.T, r *rand.Rand) {
 		p, cfg := byForm, conformance.Config{}
 		p.Ring = 100
@@ -81,7 +81,7 @@ func TestNoPauseHasAWitnessAccuseALegalFeed(t *testing.T) {
 		"greets", "a snapshot", "no replay", "no ids, sends the time", "the latest value", "a history for all", "a history for newcomers, gap by status",
 		"a late head, irregular", "its own count", "samples", "keeps the latest of each key", "pings with the newest id, a ring of 20",
 	}
-	tally := decided.Require(t)
+	tally := mustdecide.Require(t)
 	virtual.Simulate(t, testtier.Seeds(4, 400), func(t *testing.T, r *rand.Rand) {
 		traits, cfg := legal[r.IntN(len(legal))], conformance.Config{Selection: only("witness/*")}
 		pauses := virtual.Draw(r, 1+r.IntN(200))

@@ -2,8 +2,8 @@ package sseserver
 
 import (
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/sse/wire"
-	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/internal/suite/sse/wire"
+	"github.com/assay/assay/conformance/internal/suite/suitedef"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/cases"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/diagnosis"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/judge"

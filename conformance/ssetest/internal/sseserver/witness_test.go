@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/scripttest"
+	"github.com/assay/assay/conformance/internal/selftest/scripttest"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/spec/testtier"
 )

@@ -16,7 +16,7 @@ import (
 	"github.com/dustin/go-humanize"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/suite/sse/monitor"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/model/eventbusmodel/ssestream"
 )

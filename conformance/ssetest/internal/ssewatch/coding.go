@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/suite/sse/wire"
 )
 
 // maxInflated bounds what one read may decompress to, since the bytes wait meanwhile.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/suite/sse/monitor"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver"
 )
 

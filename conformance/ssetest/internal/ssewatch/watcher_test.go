@@ -13,8 +13,8 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/mask"
-	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/suite/sse/monitor"
+	"github.com/assay/assay/conformance/internal/text/mask"
 	"github.com/assay/assay/spec/testtier"
 	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )

@@ -7,11 +7,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/scenario"
-	"github.com/assay/assay/conformance/internal/triage"
+	"github.com/assay/assay/conformance/internal/defect/triage"
+	"github.com/assay/assay/conformance/internal/suite/scenario"
 	"github.com/assay/assay/conformance/result"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/scripted"
 	"github.com/assay/assay/conformance/stomptest/internal/diagnosis"
-	"github.com/assay/assay/conformance/stomptest/internal/scripted"
 )
 
 // An edit is a change to the application that may remove a difference. It counts only once the recording has held with it.

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
 )
 
 // listens subscribes, and sends a message for each list of headers.

@@ -5,7 +5,7 @@ import (
 	"sync"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/scenario"
+	"github.com/assay/assay/conformance/internal/suite/scenario"
 )
 
 // A board is where the runs on several brokers tell each other how far they are with one recording.

@@ -8,10 +8,10 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/assay/assay/conformance/internal/triage"
-	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/internal/defect/triage"
+	"github.com/assay/assay/conformance/internal/selftest/virtual"
 	"github.com/assay/assay/conformance/result"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
 )
 
 // retriesLater has a job come back through a second queue, which dead-letters it into the first.

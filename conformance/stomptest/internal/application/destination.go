@@ -3,8 +3,8 @@ package application
 import (
 	"slices"
 
-	"github.com/assay/assay/conformance/internal/scenario"
-	"github.com/assay/assay/conformance/stomptest/internal/scripted"
+	"github.com/assay/assay/conformance/internal/suite/scenario"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/scripted"
 )
 
 // onlyRenames reports whether a difference is another destination in a MESSAGE, where that header tells the application nothing. Brokers

@@ -8,15 +8,15 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/casecontext"
-	"github.com/assay/assay/conformance/internal/scenario"
-	"github.com/assay/assay/conformance/internal/triage"
+	"github.com/assay/assay/conformance/internal/defect/triage"
+	"github.com/assay/assay/conformance/internal/suite/casecontext"
+	"github.com/assay/assay/conformance/internal/suite/scenario"
 	"github.com/assay/assay/conformance/result"
-	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/scripted"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
 	"github.com/assay/assay/conformance/stomptest/internal/diagnosis"
-	"github.com/assay/assay/conformance/stomptest/internal/scripted"
-	"github.com/assay/assay/conformance/stomptest/internal/usage"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/judge/usage"
 )
 
 // An examiner finds the differences of one broker from one recording.

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/scenario"
-	"github.com/assay/assay/conformance/internal/triage"
+	"github.com/assay/assay/conformance/internal/defect/triage"
+	"github.com/assay/assay/conformance/internal/suite/scenario"
 	"github.com/assay/assay/conformance/result"
-	"github.com/assay/assay/conformance/stomptest/internal/scripted"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/scripted"
 )
 
 func isRefusal(r scripted.Replayed) bool {

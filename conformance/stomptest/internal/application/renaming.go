@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/assay/assay/conformance/internal/scenario"
+	"github.com/assay/assay/conformance/internal/suite/scenario"
 )
 
 var (

@@ -5,12 +5,12 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/casecontext"
-	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/internal/suite/casecontext"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
 	"github.com/assay/assay/conformance/stomptest/internal/judge"
-	"github.com/assay/assay/conformance/stomptest/internal/monitor"
-	"github.com/assay/assay/conformance/stomptest/internal/traits"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/judge/monitor"
 )
 
 const settled = "a message that was acknowledged is settled and must not come back"

@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/scenario"
-	"github.com/assay/assay/conformance/internal/vary"
-	"github.com/assay/assay/conformance/stomptest/internal/property"
-	"github.com/assay/assay/conformance/stomptest/internal/traits"
+	"github.com/assay/assay/conformance/internal/search/vary"
+	"github.com/assay/assay/conformance/internal/suite/scenario"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/property"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
 )
 
 // All returns the cases of a run, and those that only a campaign plays. Their sessions get the settings of those features.

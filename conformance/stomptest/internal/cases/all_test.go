@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/assay/assay/conformance/stomptest/internal/scripted"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/scripted"
 )
 
 func TestTheOrderListsOnlyCases(t *testing.T) {

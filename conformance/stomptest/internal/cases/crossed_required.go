@@ -5,10 +5,10 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/stomptest/internal/check"
-	"github.com/assay/assay/conformance/stomptest/internal/monitor"
-	"github.com/assay/assay/conformance/stomptest/internal/traits"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/judge/monitor"
 )
 
 // A ClientFrame is a command with the way to a valid frame of it.

@@ -5,10 +5,10 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/judge"
 	"github.com/assay/assay/conformance/stomptest/internal/probe"
-	"github.com/assay/assay/conformance/stomptest/internal/traits"
 )
 
 // deliveryCases provoke what the monitor looks for, and record what STOMP leaves open about delivery.

@@ -7,10 +7,10 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/generate"
-	"github.com/assay/assay/conformance/stomptest/internal/check"
-	"github.com/assay/assay/conformance/stomptest/internal/grammar"
-	"github.com/assay/assay/conformance/stomptest/internal/property"
-	"github.com/assay/assay/conformance/stomptest/internal/traits"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/grammar"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/property"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
 )
 
 // generators returns the cases that only a campaign runs.

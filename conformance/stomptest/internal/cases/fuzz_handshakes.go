@@ -8,9 +8,9 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/generate"
-	"github.com/assay/assay/conformance/stomptest/internal/check"
-	"github.com/assay/assay/conformance/stomptest/internal/monitor"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/judge/monitor"
 )
 
 // A handshake is an offer of versions and at most one variation, so that a refusal has one possible cause.

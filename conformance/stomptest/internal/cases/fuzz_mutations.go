@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
 )
 
 // A mutated session is the writes of one connection after CONNECT. Whatever the broker answers, it must go on serving others.

@@ -2,8 +2,8 @@ package cases
 
 import (
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/stomptest/internal/check"
-	"github.com/assay/assay/conformance/stomptest/internal/traits"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
 )
 
 // The interop group repeats recorded profiles of real brokers, scenario by scenario. Their laws are of

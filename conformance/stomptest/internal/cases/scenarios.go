@@ -9,9 +9,9 @@ import (
 	"sync"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/scenario"
-	"github.com/assay/assay/conformance/stomptest/internal/check"
-	"github.com/assay/assay/conformance/stomptest/internal/scripted"
+	"github.com/assay/assay/conformance/internal/suite/scenario"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/scripted"
 	"github.com/assay/assay/corpus"
 )
 

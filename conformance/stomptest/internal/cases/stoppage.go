@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/judge"
 	"github.com/assay/assay/conformance/stomptest/internal/probe"
-	"github.com/assay/assay/conformance/stomptest/internal/traits"
 )
 
 // judgeStoppages is not monitored: what else a target does wrong in these sessions is for other cases to find.

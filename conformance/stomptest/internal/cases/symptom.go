@@ -3,7 +3,7 @@ package cases
 import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/judge"
-	"github.com/assay/assay/conformance/stomptest/internal/monitor"
+	"github.com/assay/assay/conformance/stomptest/internal/judge/monitor"
 )
 
 // wrong is the symptom of behaviour that a correct client can meet, and that loses no message.

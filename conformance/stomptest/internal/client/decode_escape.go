@@ -3,7 +3,7 @@ package client
 import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
-	"github.com/assay/assay/conformance/stomptest/internal/traits"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
 )
 
 func clientDecodeEscapeCases() []conformance.Case {

@@ -6,7 +6,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
-	"github.com/assay/assay/conformance/stomptest/internal/traits"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
 )
 
 // A client that ends a counted body at a NUL takes any length for it.

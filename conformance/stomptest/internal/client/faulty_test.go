@@ -17,8 +17,8 @@ import (
 	"github.com/coder/websocket"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/suite/testee"
 	"github.com/assay/assay/conformance/suitetest/peer"
-	"github.com/assay/assay/conformance/testees/assay/testee"
 )
 
 // Variables of the environment that make this test binary a testee: its fault, and a file that gets a byte for each start.

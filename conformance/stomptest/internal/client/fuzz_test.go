@@ -13,13 +13,13 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/suite/testee"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/client/fuzzer"
-	"github.com/assay/assay/conformance/stomptest/internal/monitor"
-	"github.com/assay/assay/conformance/stomptest/internal/traits"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
+	"github.com/assay/assay/conformance/stomptest/internal/judge/monitor"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/suitetest/peer"
-	"github.com/assay/assay/conformance/testees/assay/testee"
 	"github.com/assay/assay/spec/testtier"
 )
 

@@ -10,8 +10,8 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/client/limits"
-	"github.com/assay/assay/conformance/stomptest/internal/stated"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/framelimits"
 	"github.com/assay/assay/impl/stomp/client"
 	"github.com/assay/assay/impl/stomp/frame"
 )
@@ -19,7 +19,7 @@ import (
 // ownLimitCases have code of their own only where the count has to be right to the byte, which no socket shows.
 func ownLimitCases() []conformance.Case {
 	return []conformance.Case{
-		limits.Own("1024-events", "1024 events may wait for somebody, and the next one closes the connection", stated.Queue),
+		limits.Own("1024-events", "1024 events may wait for somebody, and the next one closes the connection", framelimits.Queue),
 		ownCase("limit/event-octets", "a queued receipt r costs 28 octets of the budget", func(o *own) {
 			for budget, fits := range map[int]bool{28: true, 27: false} {
 				cl, p := o.session(client.Config{Limits: changedLimits(func(l *client.Limits) { l.EventBytes = budget })})
@@ -52,11 +52,11 @@ func ownLimitCases() []conformance.Case {
 			sub.Deliver(high)
 			o.closed(cl, "STOMP-WAIT-003", "when nobody waits for it, it does not fit the queue", "event-bytes")
 		}, "STOMP-WAIT-003"),
-		limits.Own("256-waiters", "256 waiters may be registered, and one more is refused", stated.Waiters),
+		limits.Own("256-waiters", "256 waiters may be registered, and one more is refused", framelimits.Waiters),
 		ownCase("limit/write-buffer", "2097152 octets may wait to be written, and one more closes the connection", func(o *own) {
 			o.fillsWriteBuffer()
 		}, "STOMP-WAIT-005"),
-		limits.Own("no-back-pressure", "a server that floods is cut off, neither slowed down nor partly lost", stated.Queue),
+		limits.Own("no-back-pressure", "a server that floods is cut off, neither slowed down nor partly lost", framelimits.Queue),
 	}
 }
 

@@ -10,10 +10,10 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/suite/testee"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/suitetest/peer"
-	"github.com/assay/assay/conformance/testees/assay/testee"
 	"github.com/assay/assay/spec/testtier"
 )
 

@@ -4,11 +4,11 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/internal/suite/suitedef"
+	"github.com/assay/assay/conformance/stomptest/internal/client/clientlimits"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/client/fuzzer"
 	"github.com/assay/assay/conformance/stomptest/internal/client/limits"
-	"github.com/assay/assay/conformance/stomptest/internal/clientlimits"
 )
 
 // Suite returns the suite that judges STOMP clients: it plays the broker, fair and deviant, to a testee

@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/vary"
+	"github.com/assay/assay/conformance/internal/search/vary"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
-	"github.com/assay/assay/conformance/stomptest/internal/traits"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
 )
 
 // Cases by the start of their id, without stomp/client/.

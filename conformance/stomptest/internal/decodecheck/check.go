@@ -5,7 +5,7 @@ import (
 	"bytes"
 	"slices"
 
-	"github.com/assay/assay/conformance/internal/parsefuzz"
+	"github.com/assay/assay/conformance/internal/gotest/parsefuzz"
 	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/assay/assay/conformance/internal/parsefuzz"
+	"github.com/assay/assay/conformance/internal/gotest/parsefuzz"
 	"github.com/assay/assay/corpus"
 	"github.com/assay/assay/model/stompmodel/stompcodec"
 	"github.com/assay/assay/spec"

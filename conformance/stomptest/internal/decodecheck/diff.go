@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/assay/assay/conformance/internal/parsefuzz"
-	"github.com/assay/assay/conformance/stomptest/internal/stated"
+	"github.com/assay/assay/conformance/internal/gotest/parsefuzz"
+	"github.com/assay/assay/conformance/stomptest/internal/framelimits"
 	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
@@ -56,7 +56,7 @@ func (s *Stream) overLimit(input []byte) bool {
 		return false
 	}
 	fault := s.fault(input)
-	return fault != nil && stated.ByRule[fault.Rule] != ""
+	return fault != nil && framelimits.ByRule[fault.Rule] != ""
 }
 
 func modelled(input []byte) (frames []stompcodec.Frame, fault string) {

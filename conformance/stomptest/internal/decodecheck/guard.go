@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"regexp"
 
-	"github.com/assay/assay/conformance/internal/parsefuzz"
+	"github.com/assay/assay/conformance/internal/gotest/parsefuzz"
 )
 
 const reservationLaw = "STOMP-LIMIT-025"

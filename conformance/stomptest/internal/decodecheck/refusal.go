@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/assay/assay/conformance/internal/parsefuzz"
-	"github.com/assay/assay/conformance/stomptest/internal/stated"
+	"github.com/assay/assay/conformance/internal/gotest/parsefuzz"
+	"github.com/assay/assay/conformance/stomptest/internal/framelimits"
 	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
@@ -35,7 +35,7 @@ func (p play) checkRefusal(frame []byte, whole bool) *parsefuzz.Difference {
 	if fault == nil {
 		return nil
 	}
-	name, overLimit := stated.ByRule[fault.Rule]
+	name, overLimit := framelimits.ByRule[fault.Rule]
 	start := frame[:fault.Offset+1]
 	if !overLimit || p.leftOpen(name, start) {
 		return nil
@@ -63,13 +63,13 @@ func (p play) checkRefusal(frame []byte, whole bool) *parsefuzz.Difference {
 }
 
 // leftOpen reports whether only a detail of MoonSTOMP puts a frame over the limit, and that is not stated. start ends where it does.
-func (p play) leftOpen(name stated.Name, start []byte) bool {
+func (p play) leftOpen(name framelimits.Name, start []byte) bool {
 	switch {
 	case p.limits.MoonSTOMP:
 		return false
-	case name == stated.Line:
+	case name == framelimits.Line:
 		return start[len(start)-1] == '\r'
-	case name == stated.Headers:
+	case name == framelimits.Headers:
 		names := map[string]bool{}
 		for line := range strings.Lines(string(start)) {
 			if name, _, isHeader := strings.Cut(line, ":"); isHeader {
@@ -84,7 +84,7 @@ func (p play) leftOpen(name stated.Name, start []byte) bool {
 var blankLine = regexp.MustCompile(`\n\r?\n`)
 
 // checkEarly lets the frame go on where it has crossed the limit, and sees how far the decoder follows.
-func (p play) checkEarly(about parsefuzz.Difference, name stated.Name, start []byte) *parsefuzz.Difference {
+func (p play) checkEarly(about parsefuzz.Difference, name framelimits.Name, start []byte) *parsefuzz.Difference {
 	limit := p.limits.Of(name)
 	allowed := parsefuzz.Allowance(limit)
 	long := parsefuzz.Overrun{
@@ -93,15 +93,15 @@ func (p play) checkEarly(about parsefuzz.Difference, name stated.Name, start []b
 	quick := &long
 	head := blankLine.FindIndex(start)
 	switch {
-	case name == stated.Body && head[1] == len(start):
+	case name == framelimits.Body && head[1] == len(start):
 		// The input's own length might exhaust the machine. Single bytes tell a wait for the body from a read ahead.
 		long.Start, long.End = fmt.Appendf(nil, "SEND\ncontent-length:%d\n\n", long.Length), []byte("\x00"+marker)
 		allowed = min(max(limit, 64), 1024)
 		declared := fmt.Appendf(nil, "SEND\ncontent-length:%d\n\n", max(limit, allowed)+1)
 		quick = &parsefuzz.Overrun{Start: declared, Pieces: p.pieces, Filler: "A", Length: allowed + 1, Piece: 1}
-	case dangerousLength(start) >= 0, name == stated.Frame && bytes.Contains(start, []byte("\ncontent-length:")):
+	case dangerousLength(start) >= 0, name == framelimits.Frame && bytes.Contains(start, []byte("\ncontent-length:")):
 		return nil
-	case name == stated.Headers:
+	case name == framelimits.Headers:
 		long.Start, long.Filler = start, "h:v\n"
 	}
 	var got []stompcodec.Frame

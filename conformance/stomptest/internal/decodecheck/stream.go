@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/assay/assay/conformance/internal/parsefuzz"
-	"github.com/assay/assay/conformance/stomptest/internal/stated"
+	"github.com/assay/assay/conformance/internal/gotest/parsefuzz"
+	"github.com/assay/assay/conformance/stomptest/internal/framelimits"
 	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
@@ -17,7 +17,7 @@ type Read func(r io.Reader) []stompcodec.Frame
 
 // A Stream checks a decoder that reads a stream and must enforce its limits. It serves all inputs of that decoder.
 type Stream struct {
-	limits stated.Sizes
+	limits framelimits.Sizes
 	within Limits
 	guard  Guard
 	lax    func(*parsefuzz.Difference)
@@ -27,7 +27,7 @@ type Stream struct {
 const mostEvents = 16 << 20
 
 // NewStream returns the check, or an error for limits that it cannot try. lax is told of what fails no test.
-func NewStream(l stated.Sizes, lax func(*parsefuzz.Difference)) (*Stream, error) {
+func NewStream(l framelimits.Sizes, lax func(*parsefuzz.Difference)) (*Stream, error) {
 	if min(l.Line, l.Headers, l.Body, l.Frame, l.Events) < 0 {
 		return nil, fmt.Errorf("limits %+v: a limit cannot be negative; 0 states none", l)
 	}
@@ -55,12 +55,12 @@ func isMarker(f stompcodec.Frame) bool { return same(stompcodec.Frame{Command: "
 
 // Seeds returns streams with a frame at a limit, and with one just beyond it.
 func (s *Stream) Seeds() (seeds [][]byte) {
-	for _, name := range stated.Received {
+	for _, name := range framelimits.Received {
 		if s.limits.Of(name) == 0 {
 			continue
 		}
 		for _, form := range s.limits.Forms(name) {
-			taken, refused := s.limits.Around(stated.Shape{Part: name, Form: form, Size: s.limits.Of(name)})
+			taken, refused := s.limits.Around(framelimits.Shape{Part: name, Form: form, Size: s.limits.Of(name)})
 			seeds = append(seeds, append(taken.Bytes("SEND"), marker...), append(refused.Bytes("SEND"), marker...))
 		}
 	}
@@ -122,10 +122,10 @@ func (p play) explain(d *parsefuzz.Difference, all []frame) *parsefuzz.Differenc
 		return d
 	}
 	f := all[i]
-	sizes := map[stated.Name]int{
-		stated.Line: f.longestLine() - len("\n"), stated.Headers: len(f.Headers), stated.Body: len(f.Body), stated.Frame: len(f.wire),
+	sizes := map[framelimits.Name]int{
+		framelimits.Line: f.longestLine() - len("\n"), framelimits.Headers: len(f.Headers), framelimits.Body: len(f.Body), framelimits.Frame: len(f.wire),
 	}
-	for _, name := range stated.Received {
+	for _, name := range framelimits.Received {
 		if size := sizes[name]; size <= p.limits.Of(name) && p.refusesForSize(name, size) {
 			return &parsefuzz.Difference{
 				Item: "a frame", Problem: "within the limit " + field(name) + " is refused", Law: exactLaw, Input: f.wire,
@@ -134,18 +134,18 @@ func (p play) explain(d *parsefuzz.Difference, all []frame) *parsefuzz.Differenc
 		}
 	}
 	if at := slices.Index(d.Notes, f.sizes(f.longestLine())); at >= 0 {
-		d.Notes = append(d.Notes[:at], f.sizes(sizes[stated.Line]), "If the decoder refuses such a size on purpose, state its limit.")
+		d.Notes = append(d.Notes[:at], f.sizes(sizes[framelimits.Line]), "If the decoder refuses such a size on purpose, state its limit.")
 	}
 	return d
 }
 
 // refusesForSize reports whether the decoder refuses a frame of that size that is within the limits, and takes a smaller one of its form.
-func (p play) refusesForSize(name stated.Name, size int) bool {
-	return slices.ContainsFunc(p.limits.Forms(name), func(form stated.Form) bool {
-		large, small := stated.Shape{Part: name, Form: form, Size: size}.Bytes("SEND"), stated.Shape{Part: name, Form: form}.Bytes("SEND")
+func (p play) refusesForSize(name framelimits.Name, size int) bool {
+	return slices.ContainsFunc(p.limits.Forms(name), func(form framelimits.Form) bool {
+		large, small := framelimits.Shape{Part: name, Form: form, Size: size}.Bytes("SEND"), framelimits.Shape{Part: name, Form: form}.Bytes("SEND")
 		return p.fault(large) == nil && len(p.decode(large)) == 0 && len(p.decode(small)) > 0
 	})
 }
 
 // field returns the name of a limit in Go.
-func field(name stated.Name) string { return strings.ToUpper(string(name[:1])) + string(name[1:]) }
+func field(name framelimits.Name) string { return strings.ToUpper(string(name[:1])) + string(name[1:]) }

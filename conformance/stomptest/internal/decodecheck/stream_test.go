@@ -10,14 +10,14 @@ import (
 	"testing"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/parsefuzz"
-	"github.com/assay/assay/conformance/stomptest/internal/stated"
+	"github.com/assay/assay/conformance/internal/gotest/parsefuzz"
+	"github.com/assay/assay/conformance/stomptest/internal/framelimits"
 	"github.com/assay/assay/corpus"
 	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
 // fed returns the codec model under limits as a decoder that gets one read at a time.
-func fed(l stated.Sizes) Read {
+func fed(l framelimits.Sizes) Read {
 	cfg := l.Codec()
 	if cfg.Pinned = true; l.Events > 0 {
 		cfg.Events = l.Events
@@ -40,7 +40,7 @@ func fed(l stated.Sizes) Read {
 }
 
 // firstOnStream plays the seeds of the limits, and one with a large declared length.
-func firstOnStream(t *testing.T, l stated.Sizes, read Read) (failure string, lax []string) {
+func firstOnStream(t *testing.T, l framelimits.Sizes, read Read) (failure string, lax []string) {
 	s, err := NewStream(l, func(d *parsefuzz.Difference) { lax = append(lax, d.Headline()) })
 	if err != nil {
 		t.Fatal(err)
@@ -56,12 +56,12 @@ func firstOnStream(t *testing.T, l stated.Sizes, read Read) (failure string, lax
 }
 
 func TestEachLimitMustBeExact(t *testing.T) {
-	for name, with := range map[string]func(int) stated.Sizes{
-		"Line":    func(n int) stated.Sizes { return stated.Sizes{Line: n} },
-		"Headers": func(n int) stated.Sizes { return stated.Sizes{Headers: n} },
-		"Body":    func(n int) stated.Sizes { return stated.Sizes{Body: n} },
-		"Frame":   func(n int) stated.Sizes { return stated.Sizes{Frame: n} },
-		"Events":  func(n int) stated.Sizes { return stated.Sizes{Events: n} },
+	for name, with := range map[string]func(int) framelimits.Sizes{
+		"Line":    func(n int) framelimits.Sizes { return framelimits.Sizes{Line: n} },
+		"Headers": func(n int) framelimits.Sizes { return framelimits.Sizes{Headers: n} },
+		"Body":    func(n int) framelimits.Sizes { return framelimits.Sizes{Body: n} },
+		"Frame":   func(n int) framelimits.Sizes { return framelimits.Sizes{Frame: n} },
+		"Events":  func(n int) framelimits.Sizes { return framelimits.Sizes{Events: n} },
 	} {
 		for has, want := range map[int]string{40: "", 0: "over the limit " + name + " is accepted", 41: "over the limit " + name + " is accepted", 39: "within the limit " + name + " is refused"} {
 			if got, lax := firstOnStream(t, with(40), fed(with(has))); !strings.Contains(got, want) || (got == "") != (want == "") || lax != nil {
@@ -69,13 +69,13 @@ func TestEachLimitMustBeExact(t *testing.T) {
 			}
 		}
 	}
-	if got, _ := firstOnStream(t, stated.Sizes{Line: 20, Headers: 1, Body: 1}, fed(stated.Sizes{})); got == "" {
+	if got, _ := firstOnStream(t, framelimits.Sizes{Line: 20, Headers: 1, Body: 1}, fed(framelimits.Sizes{})); got == "" {
 		t.Error("a decoder without any limit passes")
 	}
 }
 
 func TestHowADecoderRefuses(t *testing.T) {
-	limits := stated.Sizes{Line: 40, Headers: 4, Body: 100}
+	limits := framelimits.Sizes{Line: 40, Headers: 4, Body: 100}
 	strict := limits
 	strict.MoonSTOMP = true
 	// whole hands each frame to a new decoder once its NUL has come. With keep it holds no more than that many bytes.
@@ -99,7 +99,7 @@ func TestHowADecoderRefuses(t *testing.T) {
 	}
 	withoutCR := func(r io.Reader) []stompcodec.Frame { return fed(limits)(dropCR{r}) }
 	for name, row := range map[string]struct {
-		limits    stated.Sizes
+		limits    framelimits.Sizes
 		read      Read
 		want, lax string
 	}{
@@ -109,9 +109,9 @@ func TestHowADecoderRefuses(t *testing.T) {
 		"skips, unlike MoonSTOMP":     {strict, whole(true, 1000), "is skipped without an error (STOMP-FRAME-018)", ""},
 		"counts no CR":                {limits, withoutCR, "", ""},
 		"counts no CR, but has to":    {strict, withoutCR, "Line is accepted", ""},
-		"waits for a declared body":   {stated.Sizes{Body: 100}, whole(false, 1000), "Body is not refused before the rest has come", ""},
-		"reserves":                    {stated.Sizes{}, reserving(t, stated.Sizes{}), "", "allocates memory for bytes that have not come"},
-		"reserves, and checks so far": {stated.Sizes{Body: 100}, reserving(t, stated.Sizes{Body: 100}), "over its limit Body or Frame", ""},
+		"waits for a declared body":   {framelimits.Sizes{Body: 100}, whole(false, 1000), "Body is not refused before the rest has come", ""},
+		"reserves":                    {framelimits.Sizes{}, reserving(t, framelimits.Sizes{}), "", "allocates memory for bytes that have not come"},
+		"reserves, and checks so far": {framelimits.Sizes{Body: 100}, reserving(t, framelimits.Sizes{Body: 100}), "over its limit Body or Frame", ""},
 	} {
 		got, lax := firstOnStream(t, row.limits, row.read)
 		if !strings.Contains(got, row.want) || (got == "") != (row.want == "") || !strings.Contains(fmt.Sprint(lax), row.lax) || (lax == nil) != (row.lax == "") {
@@ -128,7 +128,7 @@ func (d dropCR) Read(p []byte) (int, error) {
 }
 
 // reserving allocates the length that the first frame declares. A length that would harm the machine fails the test.
-func reserving(t *testing.T, l stated.Sizes) Read {
+func reserving(t *testing.T, l framelimits.Sizes) Read {
 	return func(r io.Reader) []stompcodec.Frame {
 		var seen bytes.Buffer
 		frames, n := fed(l)(io.TeeReader(r, &seen)), 0
@@ -142,7 +142,7 @@ func reserving(t *testing.T, l stated.Sizes) Read {
 
 func TestNoSeedExhaustsADecoderOfWholeInputs(t *testing.T) {
 	lax := 0
-	guard, read := &Guard{Lax: func(*parsefuzz.Difference) { lax++ }}, reserving(t, stated.Sizes{})
+	guard, read := &Guard{Lax: func(*parsefuzz.Difference) { lax++ }}, reserving(t, framelimits.Sizes{})
 	_, d := Check([]byte("SEND\ncontent-length:4294967297\n\n"), Limits{}, guard, func(b []byte) []stompcodec.Frame { return read(bytes.NewReader(b)) }, t.Log)
 	if d != nil || lax != 1 {
 		t.Error(d, lax)
@@ -155,7 +155,7 @@ func BenchmarkStreamAgainstWhole(b *testing.B) {
 	if err != nil {
 		b.Fatal(err)
 	}
-	limits, quiet := stated.Sizes{Line: 8192, Headers: 128, Body: 1 << 20, Events: 1024, MoonSTOMP: true}, func(...any) {}
+	limits, quiet := framelimits.Sizes{Line: 8192, Headers: 128, Body: 1 << 20, Events: 1024, MoonSTOMP: true}, func(...any) {}
 	stream, _ := NewStream(limits, func(*parsefuzz.Difference) {})
 	read, guard := fed(limits), &Guard{}
 	decode := func(input []byte) []stompcodec.Frame { return read(parsefuzz.Pieces{74}.Stream(input)) }
@@ -176,7 +176,7 @@ func BenchmarkStreamAgainstWhole(b *testing.B) {
 func TestALengthWithinALargeLimitMayBeAllocated(t *testing.T) {
 	const limit = 32 << 20
 	for checked, accused := range map[int]bool{limit: false, limit + 1: true} {
-		s, err := NewStream(stated.Sizes{Body: limit}, func(d *parsefuzz.Difference) { t.Error(d) })
+		s, err := NewStream(framelimits.Sizes{Body: limit}, func(d *parsefuzz.Difference) { t.Error(d) })
 		if err != nil {
 			t.Fatal(err)
 		}

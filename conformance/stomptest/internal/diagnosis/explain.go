@@ -6,13 +6,13 @@ import (
 	"sync"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/casecontext"
-	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/internal/suite/casecontext"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/record"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
 	"github.com/assay/assay/conformance/stomptest/internal/judge"
-	"github.com/assay/assay/conformance/stomptest/internal/monitor"
+	"github.com/assay/assay/conformance/stomptest/internal/judge/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/probe"
-	"github.com/assay/assay/conformance/stomptest/internal/record"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 // An inquiry is one confirmed finding on its way to a headline.

@@ -5,12 +5,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/repro"
-	"github.com/assay/assay/conformance/internal/scenario"
-	"github.com/assay/assay/conformance/stomptest/internal/cleanup"
-	"github.com/assay/assay/conformance/stomptest/internal/reproduce"
-	"github.com/assay/assay/conformance/stomptest/internal/setting"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/internal/defect/repro"
+	"github.com/assay/assay/conformance/internal/suite/scenario"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/cleanup"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/setting"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/diagnosis/reproduce"
 )
 
 // allowForSettings has the subscriptions of a finding's programs removed. The reference has none of a vendor's features, so for those the

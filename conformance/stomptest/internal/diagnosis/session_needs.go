@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/assay/assay/conformance/internal/scenario"
+	"github.com/assay/assay/conformance/internal/suite/scenario"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/validity"
 	"github.com/assay/assay/conformance/stomptest/internal/judge"
-	"github.com/assay/assay/conformance/stomptest/internal/validity"
 )
 
 // kindOfStep is the command of a step, or else what the client does in it.

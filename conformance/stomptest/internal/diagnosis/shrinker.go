@@ -3,9 +3,9 @@ package diagnosis
 import (
 	"slices"
 
-	"github.com/assay/assay/conformance/internal/scenario"
-	"github.com/assay/assay/conformance/internal/shrink"
-	"github.com/assay/assay/conformance/internal/triage"
+	"github.com/assay/assay/conformance/internal/defect/shrink"
+	"github.com/assay/assay/conformance/internal/defect/triage"
+	"github.com/assay/assay/conformance/internal/suite/scenario"
 )
 
 // A Shrinker removes from a scenario what a failure does not need. Its steps have to differ in their Line.

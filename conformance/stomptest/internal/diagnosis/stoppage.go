@@ -4,12 +4,12 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/repro"
+	"github.com/assay/assay/conformance/internal/defect/repro"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/diagnosis/reference"
+	"github.com/assay/assay/conformance/stomptest/internal/diagnosis/reproduce"
 	"github.com/assay/assay/conformance/stomptest/internal/judge"
-	"github.com/assay/assay/conformance/stomptest/internal/reference"
-	"github.com/assay/assay/conformance/stomptest/internal/reproduce"
-	"github.com/assay/assay/conformance/stomptest/internal/traits"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 // stoppageReproducer writes the exchange anew, since that of the case repeats its SENDs for as long as they take.

@@ -5,13 +5,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/assay/assay/conformance/internal/scenario"
-	"github.com/assay/assay/conformance/internal/shrink"
-	"github.com/assay/assay/conformance/internal/triage"
-	"github.com/assay/assay/conformance/internal/words"
-	"github.com/assay/assay/conformance/stomptest/internal/grammar"
-	"github.com/assay/assay/conformance/stomptest/internal/monitor"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/internal/defect/shrink"
+	"github.com/assay/assay/conformance/internal/defect/triage"
+	"github.com/assay/assay/conformance/internal/search/words"
+	"github.com/assay/assay/conformance/internal/suite/scenario"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/grammar"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/judge/monitor"
 )
 
 // A textPlace is where the steps of a scenario have texts that an experiment may change.

@@ -8,10 +8,10 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/stomptest/internal/codec"
-	"github.com/assay/assay/conformance/stomptest/internal/monitor"
-	"github.com/assay/assay/conformance/stomptest/internal/traits"
-	"github.com/assay/assay/conformance/stomptest/internal/validity"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/codec"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/validity"
+	"github.com/assay/assay/conformance/stomptest/internal/judge/monitor"
 )
 
 // An Anomaly is something that a ledger shows the target to have done wrong.

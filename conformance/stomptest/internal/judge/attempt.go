@@ -2,8 +2,8 @@ package judge
 
 import (
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/stomptest/internal/record"
-	"github.com/assay/assay/conformance/stomptest/internal/traits"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/record"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
 )
 
 // An Attempt is a finished play of a case, as a diagnosis gets it.

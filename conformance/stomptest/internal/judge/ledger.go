@@ -7,11 +7,11 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/stomptest/internal/codec"
-	"github.com/assay/assay/conformance/stomptest/internal/monitor"
-	"github.com/assay/assay/conformance/stomptest/internal/record"
-	"github.com/assay/assay/conformance/stomptest/internal/traits"
-	"github.com/assay/assay/conformance/stomptest/internal/validity"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/codec"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/record"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/validity"
+	"github.com/assay/assay/conformance/stomptest/internal/judge/monitor"
 )
 
 // A Ledger is a record in which each frame of the target is matched with the frame that it answers.

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/stomptest/internal/codec"
-	"github.com/assay/assay/conformance/stomptest/internal/monitor"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/codec"
+	"github.com/assay/assay/conformance/stomptest/internal/judge/monitor"
 )
 
 // unreadable returns the anomaly of a connection on which a frame was not where it should be, so that later ones may be lost too.

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/stomptest/internal/validity"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/validity"
 )
 
 // RefusalLaw is broken by an ERROR, or an end of the connection, that answers nothing but valid frames.

@@ -2,7 +2,7 @@ package judge
 
 import (
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/stomptest/internal/monitor"
+	"github.com/assay/assay/conformance/stomptest/internal/judge/monitor"
 )
 
 // LosesInBurst is the symptom of a [Burst] that is Lost.

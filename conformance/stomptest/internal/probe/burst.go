@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/assay/assay/conformance/stomptest/internal/traits"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
 )
 
 // BurstCase judges what the probe has seen of a burst.

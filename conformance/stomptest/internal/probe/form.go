@@ -3,9 +3,9 @@ package probe
 import (
 	"slices"
 
-	"github.com/assay/assay/conformance/internal/casecontext"
-	"github.com/assay/assay/conformance/stomptest/internal/traits"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/internal/suite/casecontext"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
 )
 
 // probeForms is for a target that has delivered nothing. It returns the trials with the fewest added headers that work; nil if not even

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/assay/assay/conformance/stomptest/internal/traits"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
 )
 
 func leave(d traits.Departure, p *wire.Conn) {

@@ -3,7 +3,7 @@ package server
 import (
 	"testing"
 
-	"github.com/assay/assay/conformance/stomptest/internal/monitor"
+	"github.com/assay/assay/conformance/stomptest/internal/judge/monitor"
 )
 
 // STOMP-HDR-014.

@@ -3,7 +3,7 @@ package server
 import (
 	"testing"
 
-	"github.com/assay/assay/conformance/stomptest/internal/traits"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec"
 )

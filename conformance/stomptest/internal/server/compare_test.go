@@ -6,11 +6,11 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/casecontext"
-	"github.com/assay/assay/conformance/internal/virtual"
-	"github.com/assay/assay/conformance/stomptest/internal/monitor"
-	"github.com/assay/assay/conformance/stomptest/internal/property"
-	"github.com/assay/assay/conformance/stomptest/internal/traits"
+	"github.com/assay/assay/conformance/internal/selftest/virtual"
+	"github.com/assay/assay/conformance/internal/suite/casecontext"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/property"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
+	"github.com/assay/assay/conformance/stomptest/internal/judge/monitor"
 	"github.com/assay/assay/conformance/suitetest"
 )
 

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/detection"
-	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/internal/selftest/detection"
+	"github.com/assay/assay/conformance/internal/selftest/virtual"
 	"github.com/assay/assay/spec/testtier"
 )
 

@@ -14,12 +14,12 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/longlock"
-	"github.com/assay/assay/conformance/internal/neterr"
-	"github.com/assay/assay/conformance/internal/network"
+	"github.com/assay/assay/conformance/internal/concurrent/longlock"
+	"github.com/assay/assay/conformance/internal/connection/neterr"
+	"github.com/assay/assay/conformance/internal/connection/network"
 	"github.com/assay/assay/conformance/report"
-	"github.com/assay/assay/conformance/stomptest/internal/traits"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
 	"github.com/assay/assay/impl/stomp/broker"
 )
 

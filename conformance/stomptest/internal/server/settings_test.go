@@ -14,11 +14,11 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/decided"
-	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/internal/selftest/mustdecide"
+	"github.com/assay/assay/conformance/internal/selftest/virtual"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/result"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
 )
@@ -239,7 +239,7 @@ func TestASettingThatSilencesItsConnectionDoesNotPass(t *testing.T) {
 func TestAFaultThatNeedsNoSettingIsNotPutDownToOne(t *testing.T) {
 	testtier.Slow(t)
 	t.Parallel()
-	tally := decided.Require(t)
+	tally := mustdecide.Require(t)
 	for _, f := range testtier.Sample(allFaults(), 12) {
 		virtual.Run(t, f.name, func(t *testing.T) {
 			cfg := conformance.Config{Target: faulty(t, f)}

@@ -10,9 +10,9 @@ import (
 	"github.com/coder/websocket"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/neterr"
-	"github.com/assay/assay/conformance/internal/transport"
-	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/internal/connection/neterr"
+	"github.com/assay/assay/conformance/internal/connection/transport"
+	"github.com/assay/assay/conformance/internal/selftest/virtual"
 	"github.com/assay/assay/conformance/suitetest"
 )
 

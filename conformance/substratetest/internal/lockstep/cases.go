@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/sequence"
+	"github.com/assay/assay/conformance/internal/search/sequence"
 	"github.com/assay/assay/conformance/substratetest/internal/driver"
 	"github.com/assay/assay/model/substratemodel"
 )

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/sequence"
+	"github.com/assay/assay/conformance/internal/search/sequence"
 )
 
 // A rule is a transition of the model, with the law that fixes its outcome.

@@ -10,8 +10,8 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapter"
-	"github.com/assay/assay/conformance/internal/suitedef"
-	"github.com/assay/assay/conformance/internal/tiered"
+	"github.com/assay/assay/conformance/internal/selftest/tiersize"
+	"github.com/assay/assay/conformance/internal/suite/suitedef"
 	"github.com/assay/assay/conformance/substratetest/internal/bridge"
 	"github.com/assay/assay/conformance/substratetest/internal/driver"
 	"github.com/assay/assay/conformance/substratetest/internal/property"
@@ -414,7 +414,7 @@ func TestNodesThatBreakALawAreFoundOut(t *testing.T) {
 		}
 		all = append(all, b)
 	}
-	tiered.GoesRed(t, 2, all, ownNodeCases())
+	tiersize.GoesRed(t, 2, all, ownNodeCases())
 }
 
 // No case about frames runs on a node behind an adapter, so any case that sees a malformed one reports it.

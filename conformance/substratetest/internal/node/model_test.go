@@ -11,7 +11,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapter"
-	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/internal/suite/suitedef"
 	"github.com/assay/assay/conformance/substratetest/internal/bridge"
 	"github.com/assay/assay/conformance/substratetest/internal/driver"
 	"github.com/assay/assay/conformance/substratetest/internal/wire"

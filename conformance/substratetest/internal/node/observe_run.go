@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/internal/suite/suitedef"
 	"github.com/assay/assay/conformance/substratetest/internal/driver"
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/tiered"
+	"github.com/assay/assay/conformance/internal/selftest/tiersize"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
 )
@@ -13,7 +13,7 @@ import (
 func TestReferenceNodes(t *testing.T) {
 	testtier.Slow(t)
 	t.Parallel()
-	for _, c := range tiered.Calibrate(t, Suite(), "", conformance.Config{}, "substrate/node/seq/*").Cases {
+	for _, c := range tiersize.Calibrate(t, Suite(), "", conformance.Config{}, "substrate/node/seq/*").Cases {
 		if c.Verdict != conformance.Pass {
 			t.Errorf("%s is %s", c.ID, suitetest.Told(c))
 		}

@@ -2,7 +2,7 @@ package node
 
 import (
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/internal/suite/suitedef"
 )
 
 // Symptoms returns the symptom of each law. Laws that one bug breaks together share theirs, so that the bug is one defect whichever

@@ -11,7 +11,7 @@ import (
 	"github.com/coder/websocket"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/tiered"
+	"github.com/assay/assay/conformance/internal/selftest/tiersize"
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/impl/substrate"
@@ -215,7 +215,7 @@ func TestTargetsThatBreakALawAreFoundOut(t *testing.T) {
 		}
 		all = append(all, b)
 	}
-	tiered.GoesRed(t, 6, all, nil)
+	tiersize.GoesRed(t, 6, all, nil)
 }
 
 // What is around the reference in these tests leaves it as it is when nothing is to be changed.

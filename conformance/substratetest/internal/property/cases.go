@@ -7,8 +7,8 @@ import (
 	"math/rand"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/sequence"
-	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/internal/search/sequence"
+	"github.com/assay/assay/conformance/internal/suite/suitedef"
 	"github.com/assay/assay/conformance/substratetest/internal/driver"
 )
 

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/sse/eventdiff"
-	"github.com/assay/assay/conformance/internal/sse/traffic"
+	"github.com/assay/assay/conformance/internal/suite/sse/eventdiff"
+	"github.com/assay/assay/conformance/internal/suite/sse/traffic"
 	"github.com/assay/assay/conformance/ssetest/internal/crossed"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/basic"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/check"

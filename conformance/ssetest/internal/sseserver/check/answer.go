@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/repro"
-	"github.com/assay/assay/conformance/internal/sse/monitor"
-	"github.com/assay/assay/conformance/internal/sse/traffic"
-	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/defect/repro"
+	"github.com/assay/assay/conformance/internal/suite/sse/monitor"
+	"github.com/assay/assay/conformance/internal/suite/sse/traffic"
+	"github.com/assay/assay/conformance/internal/suite/sse/wire"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/judge"
 	"github.com/assay/assay/model/llmmodel"
 )

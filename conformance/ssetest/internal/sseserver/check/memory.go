@@ -3,7 +3,7 @@ package check
 import (
 	"sync"
 
-	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/suite/casecontext"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/feed"
 )
 

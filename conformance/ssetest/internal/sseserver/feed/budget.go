@@ -6,7 +6,7 @@ import (
 
 	"github.com/dustin/go-humanize"
 
-	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/suite/casecontext"
 )
 
 // A Budget is the time that a case has for events. The probe measures how long one takes. A case that would need too many ends before it

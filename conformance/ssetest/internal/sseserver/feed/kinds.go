@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/suite/sse/wire"
 )
 
 // Types or data by which a server opens a stream or keeps it alive, and by which it ends one, whether or not the subscription works.

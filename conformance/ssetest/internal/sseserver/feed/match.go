@@ -3,7 +3,7 @@ package feed
 import (
 	"slices"
 
-	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/suite/sse/wire"
 )
 
 // Match numbers the events of a stream anew, since it may have got some before the witness did.

@@ -4,7 +4,7 @@ import (
 	"context"
 	"sync/atomic"
 
-	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/suite/casecontext"
 )
 
 // A Memory is what the cases of one run have learnt of the target, as far as it bears on how streams are read.

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/casecontext"
-	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/suite/casecontext"
+	"github.com/assay/assay/conformance/internal/suite/sse/wire"
 )
 
 // A CutPoint is the state of an EventSource whose connection ends behind a block with an id.

@@ -6,7 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/suite/sse/wire"
 )
 
 // A server may keep its streams open, and send comments on them, when it has long stopped sending events. Only an event shows that it works.

@@ -3,7 +3,7 @@ package feed
 import (
 	"time"
 
-	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/suite/sse/wire"
 )
 
 // AnyData is in every event.

@@ -6,8 +6,8 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/assay/assay/conformance/internal/sse/traffic"
-	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/suite/sse/traffic"
+	"github.com/assay/assay/conformance/internal/suite/sse/wire"
 )
 
 var textInField = regexp.MustCompile(`(^|\n|\\n|")data: ?\{text\}`)

@@ -3,7 +3,7 @@ package feed
 import (
 	"time"
 
-	"github.com/assay/assay/conformance/internal/sse/traffic"
+	"github.com/assay/assay/conformance/internal/suite/sse/traffic"
 )
 
 // InFlight is how many requests to publish are sent at once. Python's http.server has a backlog of five connections.

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/sse/traffic"
-	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/suite/sse/traffic"
+	"github.com/assay/assay/conformance/internal/suite/sse/wire"
 )
 
 // A Tally is which events of a feed a stream has brought.

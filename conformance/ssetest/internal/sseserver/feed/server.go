@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/casecontext"
-	"github.com/assay/assay/conformance/internal/sse/traffic"
-	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/suite/casecontext"
+	"github.com/assay/assay/conformance/internal/suite/sse/traffic"
+	"github.com/assay/assay/conformance/internal/suite/sse/wire"
 )
 
 // A Server is the target, as the profile and the probe describe it.

@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/shell"
-	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/process/shell"
+	"github.com/assay/assay/conformance/internal/suite/sse/wire"
 )
 
 // A source causes events. How they are recognised is not its concern: by a token in the text, or by the record of a witness.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/casecontext"
-	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/suite/casecontext"
+	"github.com/assay/assay/conformance/internal/suite/sse/wire"
 )
 
 // FewEvents come together on many a prompt stream, such as a last token, usage and [DONE].

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/suite/sse/wire"
 )
 
 // Many servers refuse a subscription inside a stream with status 200. That stream is well formed, and is not the one that the user

@@ -1,7 +1,7 @@
 // Package judge holds the pure judges of the suite sse-server: functions from what package feed has recorded to symptoms.
 package judge
 
-import "github.com/assay/assay/conformance/internal/sse/monitor"
+import "github.com/assay/assay/conformance/internal/suite/sse/monitor"
 
 // Reasons that several checks give.
 const (

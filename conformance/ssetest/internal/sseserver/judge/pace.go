@@ -3,7 +3,7 @@ package judge
 import (
 	"time"
 
-	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/suite/sse/wire"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/feed"
 )
 

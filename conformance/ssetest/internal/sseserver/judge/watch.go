@@ -1,8 +1,8 @@
 package judge
 
 import (
-	"github.com/assay/assay/conformance/internal/sse/monitor"
-	"github.com/assay/assay/conformance/internal/sse/traffic"
+	"github.com/assay/assay/conformance/internal/suite/sse/monitor"
+	"github.com/assay/assay/conformance/internal/suite/sse/traffic"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/feed"
 )
 

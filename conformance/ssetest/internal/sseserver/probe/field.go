@@ -1,8 +1,8 @@
 package probe
 
 import (
-	"github.com/assay/assay/conformance/internal/sse/eventdiff"
-	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/suite/sse/eventdiff"
+	"github.com/assay/assay/conformance/internal/suite/sse/wire"
 )
 
 // A PublishedField is a field other than data that a request to publish may set.

@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/casecontext"
-	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/suite/casecontext"
+	"github.com/assay/assay/conformance/internal/suite/sse/wire"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/feed"
 )
 

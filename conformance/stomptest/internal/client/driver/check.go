@@ -4,8 +4,8 @@ import (
 	"fmt"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/stomptest/internal/check"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
 )
 
 // The checks of package wire word their symptoms for brokers. These are the same checks with the symptom of a client.

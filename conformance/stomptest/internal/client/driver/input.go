@@ -7,9 +7,9 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"github.com/assay/assay/conformance/stomptest/internal/check"
-	"github.com/assay/assay/conformance/stomptest/internal/record"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/record"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
 )
 
 // A Feature is something in what the broker wrote that the plainest frame lacks, and that a client may fail at.

@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
 )
 
 // LongOrder is how long an order may take for the client to be asked between packets what it shows.

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/stomptest/internal/traits"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
 )
 
 // A Prober finds out what a client can do. Each experiment is a trial, since it may end the testee's process.

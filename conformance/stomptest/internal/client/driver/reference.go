@@ -4,9 +4,9 @@ import (
 	"context"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/stomptest/internal/clientlimits"
-	"github.com/assay/assay/conformance/stomptest/internal/traits"
-	"github.com/assay/assay/conformance/testees/assay/testee"
+	"github.com/assay/assay/conformance/internal/suite/testee"
+	"github.com/assay/assay/conformance/stomptest/internal/client/clientlimits"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
 )
 
 // Reference is our own client behind its testee, inside the process.

@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/suitedef"
-	"github.com/assay/assay/conformance/stomptest/internal/monitor"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/internal/suite/suitedef"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/judge/monitor"
 )
 
 // The symptoms of how a client reads what a broker sends.

@@ -6,7 +6,7 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"github.com/assay/assay/conformance/stomptest/internal/check"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
 )
 
 // libraryTraits are what the probe learnt about a client beyond its hello. The zero value is a client that reads whatever is legal.

@@ -11,11 +11,11 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/casecontext"
-	"github.com/assay/assay/conformance/internal/variation"
-	"github.com/assay/assay/conformance/internal/vary"
-	"github.com/assay/assay/conformance/stomptest/internal/grammar"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/internal/search/variation"
+	"github.com/assay/assay/conformance/internal/search/vary"
+	"github.com/assay/assay/conformance/internal/suite/casecontext"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/grammar"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
 )
 
 // The texts that a varied case leaves to a seed.

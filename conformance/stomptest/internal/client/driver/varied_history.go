@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/assay/assay/conformance/internal/vary"
-	"github.com/assay/assay/conformance/stomptest/internal/check"
-	"github.com/assay/assay/conformance/stomptest/internal/traits"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/internal/search/vary"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
 )
 
 // A history is something legal that a session has done some times before its case begins. It is a prerequisite and is not judged: the

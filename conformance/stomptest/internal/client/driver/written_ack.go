@@ -1,7 +1,7 @@
 package driver
 
 import (
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
 )
 
 // AckLaws are what AckNames decides: by the version, AckLaw.

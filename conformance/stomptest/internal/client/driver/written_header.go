@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
 )
 
 // EncodingLaws are what the encoding of headers is judged by: by the version, EncodingLaw.

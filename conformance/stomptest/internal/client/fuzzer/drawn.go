@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/assay/assay/conformance/internal/casecontext"
-	"github.com/assay/assay/conformance/internal/shrink"
-	"github.com/assay/assay/conformance/internal/vary"
-	"github.com/assay/assay/conformance/internal/words"
-	"github.com/assay/assay/conformance/stomptest/internal/grammar"
+	"github.com/assay/assay/conformance/internal/defect/shrink"
+	"github.com/assay/assay/conformance/internal/search/vary"
+	"github.com/assay/assay/conformance/internal/search/words"
+	"github.com/assay/assay/conformance/internal/suite/casecontext"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/grammar"
 )
 
 // Some edits take an id from the grammar or a count, where others choose from a list.

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance/generate"
-	"github.com/assay/assay/conformance/internal/words"
-	"github.com/assay/assay/conformance/stomptest/internal/grammar"
+	"github.com/assay/assay/conformance/internal/search/words"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/grammar"
 )
 
 // An edit is one way in which a generated session differs from the plainest one. Any subset of an input's edits is a valid input, so

@@ -9,11 +9,11 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/casecontext"
-	"github.com/assay/assay/conformance/internal/transport"
-	"github.com/assay/assay/conformance/internal/triage"
+	"github.com/assay/assay/conformance/internal/connection/transport"
+	"github.com/assay/assay/conformance/internal/defect/triage"
+	"github.com/assay/assay/conformance/internal/suite/casecontext"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
-	"github.com/assay/assay/conformance/stomptest/internal/traits"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
 )
 
 // A generator draws inputs and checks a client with them.

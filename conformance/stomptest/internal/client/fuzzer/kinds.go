@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/assay/assay/conformance/stomptest/internal/cases/grammar"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
-	"github.com/assay/assay/conformance/stomptest/internal/grammar"
-	"github.com/assay/assay/conformance/stomptest/internal/traits"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
 )
 
 // The kinds of edit that make a stream. Each is legal in its versions, and none is left open by the specification.

@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/assay/assay/conformance/internal/words"
-	"github.com/assay/assay/conformance/stomptest/internal/codec"
-	"github.com/assay/assay/conformance/stomptest/internal/grammar"
-	"github.com/assay/assay/conformance/stomptest/internal/monitor"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/internal/search/words"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/grammar"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/codec"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/judge/monitor"
 )
 
 // The kinds of edit that take a word of the dictionary.

@@ -2,7 +2,7 @@ package fuzzer
 
 import (
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/suite/casecontext"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 )
 

@@ -8,11 +8,11 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/generate"
-	"github.com/assay/assay/conformance/internal/parsefuzz"
+	"github.com/assay/assay/conformance/internal/gotest/parsefuzz"
+	"github.com/assay/assay/conformance/stomptest/internal/client/clientlimits"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
-	"github.com/assay/assay/conformance/stomptest/internal/clientlimits"
-	"github.com/assay/assay/conformance/stomptest/internal/stated"
-	"github.com/assay/assay/conformance/stomptest/internal/traits"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
+	"github.com/assay/assay/conformance/stomptest/internal/framelimits"
 )
 
 // The laws of a stated limit.
@@ -25,7 +25,7 @@ const (
 
 // An enforcement is the test of one limit.
 type enforcement struct {
-	name stated.Name
+	name framelimits.Name
 	what string // that it counts
 	most int    // the largest number that can be tried
 	// laws begin with that of the limit itself.
@@ -37,31 +37,31 @@ type enforcement struct {
 const mostCounted = 10_000
 
 var enforced = []enforcement{
-	{stated.Line, "a received line", parsefuzz.MostBytes, []string{receivedLaw, earlyLaw, fatalLaw}, []string{"STOMP-LIMIT-001"}},
-	{stated.Headers, "the headers of a received frame", 4096, []string{receivedLaw, earlyLaw, fatalLaw}, []string{"STOMP-LIMIT-003"}},
-	{stated.Body, "a received body", parsefuzz.MostBytes, []string{receivedLaw, earlyLaw, fatalLaw}, []string{"STOMP-LIMIT-004"}},
-	{stated.Frame, "a received frame", parsefuzz.MostBytes, []string{receivedLaw, earlyLaw, fatalLaw}, nil},
-	{stated.SendLine, "a header that is sent", miB, []string{heldLaw}, []string{"STOMP-LIMIT-009"}},
-	{stated.SendHeaders, "the headers of a SEND", 4096, []string{heldLaw}, []string{"STOMP-LIMIT-010"}},
-	{stated.SendBody, "a body that is sent", parsefuzz.MostBytes, []string{heldLaw}, []string{"STOMP-LIMIT-011"}},
-	{stated.Subscriptions, "subscriptions", mostCounted, []string{heldLaw}, []string{"STOMP-LIMIT-014"}},
-	{stated.Transactions, "open transactions", mostCounted, []string{heldLaw}, []string{"STOMP-LIMIT-015"}},
-	{stated.Receipts, "receipts that are owed", mostCounted, []string{heldLaw}, []string{"STOMP-LIMIT-016"}},
-	{stated.Unacknowledged, "unacknowledged messages", mostCounted, []string{heldLaw, fatalLaw}, []string{"STOMP-LIMIT-017"}},
-	{stated.Queue, "messages that the application does not read", mostCounted, []string{heldLaw, fatalLaw}, []string{"STOMP-WAIT-001", "STOMP-WAIT-008"}},
-	{stated.QueueBytes, "the bytes of messages that the application does not read", 64 * miB, []string{heldLaw, fatalLaw}, nil},
-	{stated.Waiters, "calls that wait for an event", mostCounted, []string{heldLaw, fatalLaw}, []string{"STOMP-WAIT-004"}},
-	{stated.WriteBuffer, "writes that the broker does not read", 64 * miB, []string{heldLaw}, nil},
+	{framelimits.Line, "a received line", parsefuzz.MostBytes, []string{receivedLaw, earlyLaw, fatalLaw}, []string{"STOMP-LIMIT-001"}},
+	{framelimits.Headers, "the headers of a received frame", 4096, []string{receivedLaw, earlyLaw, fatalLaw}, []string{"STOMP-LIMIT-003"}},
+	{framelimits.Body, "a received body", parsefuzz.MostBytes, []string{receivedLaw, earlyLaw, fatalLaw}, []string{"STOMP-LIMIT-004"}},
+	{framelimits.Frame, "a received frame", parsefuzz.MostBytes, []string{receivedLaw, earlyLaw, fatalLaw}, nil},
+	{framelimits.SendLine, "a header that is sent", miB, []string{heldLaw}, []string{"STOMP-LIMIT-009"}},
+	{framelimits.SendHeaders, "the headers of a SEND", 4096, []string{heldLaw}, []string{"STOMP-LIMIT-010"}},
+	{framelimits.SendBody, "a body that is sent", parsefuzz.MostBytes, []string{heldLaw}, []string{"STOMP-LIMIT-011"}},
+	{framelimits.Subscriptions, "subscriptions", mostCounted, []string{heldLaw}, []string{"STOMP-LIMIT-014"}},
+	{framelimits.Transactions, "open transactions", mostCounted, []string{heldLaw}, []string{"STOMP-LIMIT-015"}},
+	{framelimits.Receipts, "receipts that are owed", mostCounted, []string{heldLaw}, []string{"STOMP-LIMIT-016"}},
+	{framelimits.Unacknowledged, "unacknowledged messages", mostCounted, []string{heldLaw, fatalLaw}, []string{"STOMP-LIMIT-017"}},
+	{framelimits.Queue, "messages that the application does not read", mostCounted, []string{heldLaw, fatalLaw}, []string{"STOMP-WAIT-001", "STOMP-WAIT-008"}},
+	{framelimits.QueueBytes, "the bytes of messages that the application does not read", 64 * miB, []string{heldLaw, fatalLaw}, nil},
+	{framelimits.Waiters, "calls that wait for an event", mostCounted, []string{heldLaw, fatalLaw}, []string{"STOMP-WAIT-004"}},
+	{framelimits.WriteBuffer, "writes that the broker does not read", 64 * miB, []string{heldLaw}, nil},
 }
 
 // needs are the capabilities without which a limit cannot be reached.
-var needs = map[stated.Name][]string{
-	stated.SendLine: {driver.OwnHeaders}, stated.SendHeaders: {driver.OwnHeaders}, stated.Transactions: {traits.Transactions},
-	stated.Receipts: {traits.Receipts}, stated.Unacknowledged: {driver.ChoiceOfAck}, stated.Queue: {driver.LeavesUnread},
-	stated.QueueBytes: {driver.LeavesUnread}, stated.Waiters: {driver.Waits},
+var needs = map[framelimits.Name][]string{
+	framelimits.SendLine: {driver.OwnHeaders}, framelimits.SendHeaders: {driver.OwnHeaders}, framelimits.Transactions: {traits.Transactions},
+	framelimits.Receipts: {traits.Receipts}, framelimits.Unacknowledged: {driver.ChoiceOfAck}, framelimits.Queue: {driver.LeavesUnread},
+	framelimits.QueueBytes: {driver.LeavesUnread}, framelimits.Waiters: {driver.Waits},
 }
 
-func enforcementOf(name stated.Name) (e enforcement, known bool) {
+func enforcementOf(name framelimits.Name) (e enforcement, known bool) {
 	i := slices.IndexFunc(enforced, func(e enforcement) bool { return e.name == name })
 	if i < 0 {
 		return e, false
@@ -72,7 +72,7 @@ func enforcementOf(name stated.Name) (e enforcement, known bool) {
 // Stated is the option of a profile that states any limit.
 const Stated = "limits"
 
-func option(name stated.Name) string { return Stated + "." + string(name) }
+func option(name framelimits.Name) string { return Stated + "." + string(name) }
 
 // Probe is that of the driver. It also rules out the cases of the limits that the profile does not state.
 func Probe(ctx context.Context, t *conformance.T) conformance.Capabilities {
@@ -102,7 +102,7 @@ func Cases() []conformance.Case {
 }
 
 // Own returns the case of a limit under another id. It holds the reference to its own numbers, whatever the profile states.
-func Own(id, title string, name stated.Name) conformance.Case {
+func Own(id, title string, name framelimits.Name) conformance.Case {
 	e, _ := enforcementOf(name)
 	return conformance.Case{
 		ID: "stomp/client/own/limit/" + id, Title: title, Laws: slices.Concat(e.own, e.laws), Needs: conformance.Needs{Reference: true},
@@ -174,7 +174,7 @@ func Generator() conformance.Case {
 
 func runGenerator(_ context.Context, t *conformance.T) {
 	limits, c := statedOf(t), driver.Of(t)
-	var names []stated.Name
+	var names []framelimits.Name
 	for _, e := range enforced {
 		lacks := slices.ContainsFunc(needs[e.name], func(option string) bool { return !c.Has(option) })
 		if n := limits.Of(e.name); n > 0 && n <= e.most && !lacks && drawSequence(e.name, limits, rand.New(rand.NewPCG(1, 1))) != nil {

@@ -6,11 +6,11 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/limit"
+	"github.com/assay/assay/conformance/internal/search/limit"
 	"github.com/assay/assay/conformance/result"
+	"github.com/assay/assay/conformance/stomptest/internal/client/clientlimits"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
-	"github.com/assay/assay/conformance/stomptest/internal/clientlimits"
-	"github.com/assay/assay/conformance/stomptest/internal/stated"
+	"github.com/assay/assay/conformance/stomptest/internal/framelimits"
 	"github.com/assay/assay/model/stompmodel"
 	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
@@ -56,8 +56,8 @@ func newJudge(s *session, e enforcement, limits clientlimits.Limits, reached *si
 
 // A verdict is what the models say of a step.
 type verdict struct {
-	over    stated.Name // the limit that it is over; empty if it is allowed
-	invalid bool        // for another reason
+	over    framelimits.Name // the limit that it is over; empty if it is allowed
+	invalid bool             // for another reason
 }
 
 func (v verdict) allowed() bool { return v == verdict{} }
@@ -65,7 +65,7 @@ func (v verdict) allowed() bool { return v == verdict{} }
 func verdictOf(reason stompmodel.SessionReason, rule stompcodec.Rule) verdict {
 	name, isLimit := clientlimits.ByReason[reason]
 	if reason == stompmodel.Syntax {
-		name, isLimit = stated.ByRule[rule]
+		name, isLimit = framelimits.ByRule[rule]
 	}
 	return verdict{over: name, invalid: reason != "" && !isLimit}
 }

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/limit"
+	"github.com/assay/assay/conformance/internal/search/limit"
 	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
-	"github.com/assay/assay/conformance/stomptest/internal/stated"
+	"github.com/assay/assay/conformance/stomptest/internal/framelimits"
 	"github.com/assay/assay/model/stompmodel"
 )
 
@@ -24,7 +24,7 @@ func largestBody(size int, limits ...int) int {
 // playQueueBytes leaves open how a message is counted. It has to be held while even its JSON fits, and refused once the bodies
 // alone do not.
 func (j *judge) playQueueBytes() {
-	q := j.slotsOf(stated.Queue).(*queue)
+	q := j.slotsOf(framelimits.Queue).(*queue)
 	j.modelListens()
 	q.padding = largestBody(j.number/32, j.limits.Body, j.limits.Frame)
 	fitting := 0
@@ -98,11 +98,11 @@ func (j *judge) playWaiters() {
 // releaseWaiters ends the session by a frame that is over another limit, if one is stated.
 func (j *judge) releaseWaiters() {
 	j.Spent = true
-	i := slices.IndexFunc(stated.Received, func(name stated.Name) bool { return j.limits.Of(name) > 0 && j.limits.Of(name) <= miB })
+	i := slices.IndexFunc(framelimits.Received, func(name framelimits.Name) bool { return j.limits.Of(name) > 0 && j.limits.Of(name) <= miB })
 	if i < 0 {
 		return
 	}
-	_, refused := j.limits.Around(stated.Received[i], "")
+	_, refused := j.limits.Around(framelimits.Received[i], "")
 	j.write(refused.Bytes("ERROR"))
 	if !j.conn.Ends(j.Timing().Close) {
 		return // for the case of that limit

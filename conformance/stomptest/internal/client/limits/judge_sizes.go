@@ -7,17 +7,17 @@ import (
 	"strings"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/limit"
-	"github.com/assay/assay/conformance/internal/parsefuzz"
+	"github.com/assay/assay/conformance/internal/gotest/parsefuzz"
+	"github.com/assay/assay/conformance/internal/search/limit"
 	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
-	"github.com/assay/assay/conformance/stomptest/internal/stated"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/framelimits"
 	"github.com/assay/assay/model/stompmodel"
 	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 
-func (j *judge) shapeOf(s step) stated.Shape {
+func (j *judge) shapeOf(s step) framelimits.Shape {
 	taken, refused := j.limits.Around(j.name, s.Form)
 	if s.Over > 0 {
 		refused.Size += s.Over - 1
@@ -28,12 +28,12 @@ func (j *judge) shapeOf(s step) stated.Shape {
 }
 
 // control returns a small shape of the same form.
-func (j *judge) control(s step) stated.Shape {
+func (j *judge) control(s step) framelimits.Shape {
 	const enough = 8 // for a character or an escape
-	return stated.Shape{Part: j.name, Form: s.Form, Size: min(enough, j.number/2+1)}
+	return framelimits.Shape{Part: j.name, Form: s.Form, Size: min(enough, j.number/2+1)}
 }
 
-func (j *judge) words(shape stated.Shape) string {
+func (j *judge) words(shape framelimits.Shape) string {
 	return strings.TrimSpace(fmt.Sprintf("%s of size %d %s", j.what, shape.Size, shape.Form))
 }
 
@@ -69,7 +69,7 @@ func (j *judge) playReceived(steps []step) {
 		switch v := j.modelReceives(frame); {
 		case v.allowed():
 			o := j.receive(frame, j.cutsOf(s, head), false).Outcome
-			if o.Beyond != "" && j.name == stated.Line && s.Over == 0 {
+			if o.Beyond != "" && j.name == framelimits.Line && s.Over == 0 {
 				o.Answer = strings.TrimSpace(o.Answer + " (if its limit counts the LF, state one less)")
 			}
 			j.within(refuses, j.words(shape), o)
@@ -97,7 +97,7 @@ func (j *judge) cutsOf(s step, head []string) (cuts []int) {
 	_, refused := j.limits.Around(j.name, s.Form)
 	frame := refused.Bytes(head...)
 	edge := j.crossing(frame)
-	if refused.Part == stated.Body {
+	if refused.Part == framelimits.Body {
 		edge = len(frame) - len("A\x00") // also where the length has said so before
 	}
 	for _, distance := range s.Cuts {
@@ -118,18 +118,18 @@ func (j *judge) crossing(frame []byte) int {
 }
 
 // playUnfinished stops a frame behind a length that is too large, or lets it go on past the limit.
-func (j *judge) playUnfinished(form stated.Form) {
+func (j *judge) playUnfinished(form framelimits.Form) {
 	_, refused := j.limits.Around(j.name, form)
 	frame := refused.Bytes(j.head()...)
-	if j.modelReceives(frame).over != j.name || j.name == stated.Frame && form != stated.Uncounted {
+	if j.modelReceives(frame).over != j.name || j.name == framelimits.Frame && form != framelimits.Uncounted {
 		return
 	}
 	start, filler, more := frame[:j.crossing(frame)], "A", parsefuzz.Allowance(j.number)
 	expected := fmt.Sprintf("%s is refused at most %d bytes past the limit", j.what, more)
 	switch {
-	case j.name == stated.Headers:
-		start, filler = frame[:len(start)+1], "h:"+stated.Padding(largestBody(64, j.limits.Line))+"\n"
-	case j.name == stated.Body && form != stated.Uncounted:
+	case j.name == framelimits.Headers:
+		start, filler = frame[:len(start)+1], "h:"+framelimits.Padding(largestBody(64, j.limits.Line))+"\n"
+	case j.name == framelimits.Body && form != framelimits.Uncounted:
 		start, more, expected = frame[:bytes.Index(frame, []byte("\n\n"))+2], 0, "a content-length over the limit is refused before its body"
 	}
 	until := time.Now().Add(8 * j.patienceFor(more)) // a parser may read all again at each piece
@@ -187,7 +187,7 @@ func (j *judge) modelSendsLike(plain *wire.Frame, m outgoing) verdict {
 		f.Headers = append(f.Headers, stompcodec.Header{Name: name, Value: value})
 	}
 	// The model adds content-length to any body, and this library may not.
-	if driver.HeaderNamed(plain, "content-length") || j.name == stated.SendBody {
+	if driver.HeaderNamed(plain, "content-length") || j.name == framelimits.SendBody {
 		f.Body = m.content()
 	}
 	return j.modelDoes(stompmodel.SessionAction{Op: stompmodel.SessionSend, Frame: f})

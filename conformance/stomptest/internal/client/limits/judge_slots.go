@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"strconv"
 
-	"github.com/assay/assay/conformance/internal/limit"
-	"github.com/assay/assay/conformance/internal/parsefuzz"
+	"github.com/assay/assay/conformance/internal/gotest/parsefuzz"
+	"github.com/assay/assay/conformance/internal/search/limit"
 	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
-	"github.com/assay/assay/conformance/stomptest/internal/stated"
+	"github.com/assay/assay/conformance/stomptest/internal/framelimits"
 	"github.com/assay/assay/model/stompmodel"
 	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
@@ -24,7 +24,7 @@ type slotPlay struct {
 
 func (j *judge) playSlots(steps []step) {
 	p := &slotPlay{judge: j, slots: j.slotsOf(j.name)}
-	if j.name == stated.Unacknowledged || j.name == stated.Queue {
+	if j.name == framelimits.Unacknowledged || j.name == framelimits.Queue {
 		j.modelListens()
 	}
 	for range j.number - 1 {
@@ -66,7 +66,7 @@ func (p *slotPlay) take() (usable bool) {
 	if v.allowed() {
 		o := p.slots.take(p.next)
 		// A library that reads only on request holds nothing itself.
-		if p.name == stated.Queue && o.Beyond == result.BeyondWaiting && !p.limits.MoonSTOMP {
+		if p.name == framelimits.Queue && o.Beyond == result.BeyondWaiting && !p.limits.MoonSTOMP {
 			o = limit.Outcome{}
 		}
 		p.within(p.fault(), what, o)
@@ -79,9 +79,9 @@ func (p *slotPlay) take() (usable bool) {
 	}
 	late := func() bool { return p.slots.free(p.oldest).Beyond == "" && p.slots.late(p.next) }
 	switch p.name {
-	case stated.Queue:
+	case framelimits.Queue:
 		p.overflow(p.slots.(*queue), p.oldest, p.next, what)
-	case stated.Unacknowledged:
+	case framelimits.Unacknowledged:
 		o := p.slots.take(p.next)
 		if o.Beyond == result.BeyondWaiting && !p.limits.MoonSTOMP && late() {
 			p.reached.over = true
@@ -103,7 +103,7 @@ func (p *slotPlay) free() {
 		return
 	}
 	o := p.slots.free(p.oldest)
-	if p.name == stated.Queue {
+	if p.name == framelimits.Queue {
 		p.within(p.fault(), fmt.Sprintf("taking the oldest of %d %s", p.next-p.oldest, p.what), o)
 	}
 	p.require(o, "call that frees a slot")
@@ -119,10 +119,10 @@ func (p *slotPlay) oversized() (usable bool) {
 	switch {
 	case p.limits.SendLine == 0 || size > miB || p.next-p.oldest == p.number || p.next == 0:
 		return true
-	case p.name == stated.Subscriptions:
-		_, o = p.call("subscribe", driver.Fields{"id": "long", "destination": destination + stated.Padding(size), "ack": "auto"}, "SUBSCRIBE")
-	case p.name == stated.Receipts && p.Has(driver.OwnHeaders):
-		m := outgoingOf(stated.Shape{Part: stated.SendLine, Size: size}, 0)
+	case p.name == framelimits.Subscriptions:
+		_, o = p.call("subscribe", driver.Fields{"id": "long", "destination": destination + framelimits.Padding(size), "ack": "auto"}, "SUBSCRIBE")
+	case p.name == framelimits.Receipts && p.Has(driver.OwnHeaders):
+		m := outgoingOf(framelimits.Shape{Part: framelimits.SendLine, Size: size}, 0)
 		m.receipt = true
 		_, o = p.send(m)
 	default:
@@ -135,13 +135,13 @@ func (p *slotPlay) oversized() (usable bool) {
 func (j *judge) modelTakes(n int) verdict {
 	id := slotID(n)
 	switch j.name {
-	case stated.Subscriptions:
+	case framelimits.Subscriptions:
 		return j.modelSends("SUBSCRIBE", "id", id, "destination", destination)
-	case stated.Transactions:
+	case framelimits.Transactions:
 		return j.modelSends("BEGIN", "transaction", id)
-	case stated.Receipts:
+	case framelimits.Receipts:
 		return j.modelSends("SEND", "destination", destination, "receipt", id)
-	case stated.Queue:
+	case framelimits.Queue:
 		return j.modelHolds(stompmodel.TransportAction{Op: stompmodel.TransportArrive, Kind: stompmodel.EventMessage, Size: j.costOf(id)})
 	}
 	return j.modelDoes(stompmodel.SessionAction{Op: stompmodel.SessionDeliver, Frames: []stompcodec.Frame{j.modelMessage(id, "")}})
@@ -150,13 +150,13 @@ func (j *judge) modelTakes(n int) verdict {
 func (j *judge) modelFrees(n int) verdict {
 	id := slotID(n)
 	switch j.name {
-	case stated.Subscriptions:
+	case framelimits.Subscriptions:
 		return j.modelSends("UNSUBSCRIBE", "id", id)
-	case stated.Transactions:
+	case framelimits.Transactions:
 		return j.modelSends("COMMIT", "transaction", id)
-	case stated.Receipts:
+	case framelimits.Receipts:
 		return j.modelReceives([]byte("RECEIPT\nreceipt-id:" + id + "\n\n\x00"))
-	case stated.Queue:
+	case framelimits.Queue:
 		return j.modelHolds(stompmodel.TransportAction{Op: stompmodel.TransportWait, Kind: stompmodel.EventMessage})
 	}
 	return j.modelSends("ACK", "id", id, "message-id", id, "subscription", j.modelSubscription())

@@ -6,10 +6,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/limit"
+	"github.com/assay/assay/conformance/internal/search/limit"
 	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
-	"github.com/assay/assay/conformance/stomptest/internal/stated"
+	"github.com/assay/assay/conformance/stomptest/internal/framelimits"
 )
 
 const (
@@ -20,27 +20,27 @@ const (
 // Quantities returns what is measured of a client. The id of a quantity that a profile can state is its key there.
 func Quantities() []limit.Quantity {
 	const bytes, messages = result.UnitBytes, result.UnitMessages
-	quantity := func(id stated.Name, title, unit string, measure func(*meter)) limit.Quantity {
+	quantity := func(id framelimits.Name, title, unit string, measure func(*meter)) limit.Quantity {
 		return limit.Quantity{ID: string(id), Title: title, Unit: unit, Needs: needs[id], Measure: func(_ context.Context, m *limit.Meter) {
 			measure(&meter{Meter: m, own: driver.Of(m.T)})
 		}}
 	}
 	return []limit.Quantity{
-		quantity(stated.Line, "Received line", bytes, received(stated.Line, "", limit.Range{Least: 32, From: kiB, Ceiling: 256 * kiB})),
+		quantity(framelimits.Line, "Received line", bytes, received(framelimits.Line, "", limit.Range{Least: 32, From: kiB, Ceiling: 256 * kiB})),
 		quantity("unfinished-line", "Received line that never ends", bytes, (*meter).unfinishedLine),
-		quantity(stated.Headers, "Received headers", "headers", received(stated.Headers, "", limit.Range{Least: 4, From: 64, Ceiling: 2048})),
-		quantity(stated.Body, "Received body", bytes, received(stated.Body, "", bodies)),
-		quantity("uncounted-body", "Received body without content-length", bytes, received(stated.Body, stated.Uncounted, bodies)),
-		quantity(stated.SendLine, "Sent line", bytes, sent(stated.SendLine, "", limit.Range{Least: 32, From: kiB, Ceiling: 256 * kiB})),
-		quantity(stated.SendHeaders, "Sent headers", "headers", sent(stated.SendHeaders, "", limit.Range{Least: 8, From: 64, Ceiling: 2048})),
-		quantity(stated.SendBody, "Sent body", bytes, sent(stated.SendBody, "", bodies)),
-		quantity("send-text", "Sent body, given as text", bytes, sent(stated.SendBody, asText, bodies)),
-		quantity(stated.Subscriptions, "Subscriptions", "subscriptions", held(stated.Subscriptions)),
-		quantity(stated.Transactions, "Open transactions", "transactions", held(stated.Transactions)),
-		quantity(stated.Receipts, "Receipts that are owed", "receipts", held(stated.Receipts)),
-		quantity(stated.Unacknowledged, "Unacknowledged messages", messages, held(stated.Unacknowledged)),
-		quantity(stated.Queue, "Messages that nobody reads", messages, (*meter).queue),
-		quantity(stated.WriteBuffer, "Writes that the broker does not read", bytes, (*meter).writeBuffer),
+		quantity(framelimits.Headers, "Received headers", "headers", received(framelimits.Headers, "", limit.Range{Least: 4, From: 64, Ceiling: 2048})),
+		quantity(framelimits.Body, "Received body", bytes, received(framelimits.Body, "", bodies)),
+		quantity("uncounted-body", "Received body without content-length", bytes, received(framelimits.Body, framelimits.Uncounted, bodies)),
+		quantity(framelimits.SendLine, "Sent line", bytes, sent(framelimits.SendLine, "", limit.Range{Least: 32, From: kiB, Ceiling: 256 * kiB})),
+		quantity(framelimits.SendHeaders, "Sent headers", "headers", sent(framelimits.SendHeaders, "", limit.Range{Least: 8, From: 64, Ceiling: 2048})),
+		quantity(framelimits.SendBody, "Sent body", bytes, sent(framelimits.SendBody, "", bodies)),
+		quantity("send-text", "Sent body, given as text", bytes, sent(framelimits.SendBody, asText, bodies)),
+		quantity(framelimits.Subscriptions, "Subscriptions", "subscriptions", held(framelimits.Subscriptions)),
+		quantity(framelimits.Transactions, "Open transactions", "transactions", held(framelimits.Transactions)),
+		quantity(framelimits.Receipts, "Receipts that are owed", "receipts", held(framelimits.Receipts)),
+		quantity(framelimits.Unacknowledged, "Unacknowledged messages", messages, held(framelimits.Unacknowledged)),
+		quantity(framelimits.Queue, "Messages that nobody reads", messages, (*meter).queue),
+		quantity(framelimits.WriteBuffer, "Writes that the broker does not read", bytes, (*meter).writeBuffer),
 	}
 }
 
@@ -104,11 +104,11 @@ func unprepared(*session) {}
 
 func listening(s *session) { s.listen(nil) }
 
-func received(part stated.Name, form stated.Form, r limit.Range) func(*meter) {
+func received(part framelimits.Name, form framelimits.Form, r limit.Range) func(*meter) {
 	return func(m *meter) {
 		m.Search(r, func(n int, _ bool) limit.Outcome {
 			return m.play(fmt.Sprintf("%s: %d", part, n), listening, func(s *session) limit.Outcome {
-				got := s.receive(stated.Shape{Part: part, Form: form, Size: n}.Bytes(s.head()...), nil, false)
+				got := s.receive(framelimits.Shape{Part: part, Form: form, Size: n}.Bytes(s.head()...), nil, false)
 				if got.Beyond == "" && !got.wentOn {
 					return outcome(result.BeyondLoss, "")
 				}
@@ -118,12 +118,12 @@ func received(part stated.Name, form stated.Form, r limit.Range) func(*meter) {
 	}
 }
 
-func sent(part stated.Name, form stated.Form, r limit.Range) func(*meter) {
+func sent(part framelimits.Name, form framelimits.Form, r limit.Range) func(*meter) {
 	return func(m *meter) {
 		r, added := r, 0
 		// An order carries its headers, and the testee may read orders with the same library.
-		if most := m.own.Traits.FrameLimit; most > 0 && part != stated.SendBody {
-			r.Ceiling = min(r.Ceiling, max(most-kiB, most/2)/map[stated.Name]int{stated.SendLine: 1, stated.SendHeaders: len(`"h1000":"v",`)}[part])
+		if most := m.own.Traits.FrameLimit; most > 0 && part != framelimits.SendBody {
+			r.Ceiling = min(r.Ceiling, max(most-kiB, most/2)/map[framelimits.Name]int{framelimits.SendLine: 1, framelimits.SendHeaders: len(`"h1000":"v",`)}[part])
 		}
 		prepare := func(s *session) {
 			f, o := s.send(outgoing{body: 1})
@@ -132,7 +132,7 @@ func sent(part stated.Name, form stated.Form, r limit.Range) func(*meter) {
 		}
 		m.Search(r, func(n int, _ bool) limit.Outcome {
 			return m.play(fmt.Sprintf("%s: %d", part, n), prepare, func(s *session) limit.Outcome {
-				_, o := s.send(outgoingOf(stated.Shape{Part: part, Form: form, Size: n}, added))
+				_, o := s.send(outgoingOf(framelimits.Shape{Part: part, Form: form, Size: n}, added))
 				return o
 			})
 		})
@@ -140,7 +140,7 @@ func sent(part stated.Name, form stated.Form, r limit.Range) func(*meter) {
 }
 
 // held takes slots until the client objects. That is a limit if it does so at the same number in a second session.
-func held(name stated.Name) func(*meter) {
+func held(name framelimits.Name) func(*meter) {
 	return func(m *meter) {
 		m.Search(limit.Range{Least: 1, From: mostSlots, Ceiling: mostSlots}, func(n int, _ bool) limit.Outcome {
 			defer func() { m.kept = nil }()
@@ -172,7 +172,7 @@ func (m *meter) queue() {
 	trial := func(n int, whole bool) (o limit.Outcome, waits bool) {
 		defer func() { m.kept = nil }()
 		o = m.play(fmt.Sprintf("%d messages that nobody takes", n), unprepared, func(s *session) limit.Outcome {
-			q := s.slotsOf(stated.Queue).(*queue)
+			q := s.slotsOf(framelimits.Queue).(*queue)
 			if _, known := s.conn.Socket.Unread(); !known {
 				s.Unsupported("this platform does not tell how far a client has read")
 			}

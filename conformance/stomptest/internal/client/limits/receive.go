@@ -6,10 +6,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/limit"
+	"github.com/assay/assay/conformance/internal/search/limit"
 	"github.com/assay/assay/conformance/result"
+	"github.com/assay/assay/conformance/stomptest/internal/client/clientlimits"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
-	"github.com/assay/assay/conformance/stomptest/internal/clientlimits"
 	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
 

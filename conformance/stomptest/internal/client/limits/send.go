@@ -6,15 +6,15 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/assay/assay/conformance/internal/limit"
+	"github.com/assay/assay/conformance/internal/search/limit"
 	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
-	"github.com/assay/assay/conformance/stomptest/internal/stated"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/framelimits"
 )
 
 // asText is the form of a body that the library gets as a string. Some send that without content-length.
-const asText stated.Form = "as text"
+const asText framelimits.Form = "as text"
 
 // An outgoing message is what a user asks the library to send.
 type outgoing struct {
@@ -25,18 +25,18 @@ type outgoing struct {
 }
 
 // outgoingOf returns a message of which one part has a size. added is how many headers the library puts on the wire by itself.
-func outgoingOf(shape stated.Shape, added int) outgoing {
+func outgoingOf(shape framelimits.Shape, added int) outgoing {
 	m := outgoing{headers: map[string]string{}, body: 1, text: shape.Form == asText}
 	switch shape.Part {
-	case stated.SendBody:
+	case framelimits.SendBody:
 		m.body = shape.Size
-	case stated.SendHeaders:
+	case framelimits.SendHeaders:
 		for i := range shape.Size - added {
 			m.headers["h"+strconv.Itoa(i)] = "v"
 		}
 	default:
 		name, value, _ := strings.Cut(shape.Line(), ":")
-		if shape.Form == stated.Escaped {
+		if shape.Form == framelimits.Escaped {
 			value = strings.Repeat(":", len(value)) // the library escapes them
 		}
 		m.headers[name] = value

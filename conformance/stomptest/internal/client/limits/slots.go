@@ -4,11 +4,11 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/limit"
+	"github.com/assay/assay/conformance/internal/search/limit"
 	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
-	"github.com/assay/assay/conformance/stomptest/internal/stated"
-	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/framelimits"
 )
 
 // Slots are the records of one kind that a client holds. They are numbered as they are taken, and the oldest is freed first.
@@ -20,16 +20,16 @@ type slots interface {
 }
 
 // slotsOf prepares the session for the slots of a limit.
-func (s *session) slotsOf(name stated.Name) slots {
+func (s *session) slotsOf(name framelimits.Name) slots {
 	switch name {
-	case stated.Subscriptions:
+	case framelimits.Subscriptions:
 		return subscriptions{s}
-	case stated.Transactions:
+	case framelimits.Transactions:
 		return transactions{s}
-	case stated.Receipts:
+	case framelimits.Receipts:
 		s.conn.Receipts = false
 		return &receipts{s, map[int]*wire.Frame{}}
-	case stated.Queue:
+	case framelimits.Queue:
 		s.listen(driver.Fields{"unread": true})
 		return &queue{session: s}
 	}
@@ -164,7 +164,7 @@ type queue struct {
 	octets  int // written so far
 }
 
-func (q *queue) body(n int) string { return slotID(n) + stated.Padding(q.padding) }
+func (q *queue) body(n int) string { return slotID(n) + framelimits.Padding(q.padding) }
 
 // inOneRead is how many messages are written before the client has to have read them. A decoder may limit the frames of one read.
 const inOneRead = 64

@@ -3,9 +3,9 @@ package limits
 import (
 	"time"
 
-	"github.com/assay/assay/conformance/internal/limit"
+	"github.com/assay/assay/conformance/internal/search/limit"
 	"github.com/assay/assay/conformance/result"
-	"github.com/assay/assay/conformance/stomptest/internal/record"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/record"
 )
 
 // A backlog is what a client has sent to a broker that has stopped reading.

@@ -1,0 +1,188 @@
+// Package gofuzz lets Go's fuzzer choose the generator of a suite and each step of one session.
+package gofuzz
+
+import (
+	"bytes"
+	"context"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/adapter"
+	"github.com/assay/assay/conformance/internal/connection/network"
+	"github.com/assay/assay/conformance/internal/gotest/goadvice"
+	"github.com/assay/assay/conformance/internal/gotest/seedrun"
+	"github.com/assay/assay/conformance/suitetest"
+)
+
+// Inputs describes the fuzz inputs of a suite. An input is the id of a generator, a newline, and the bytes that choose the steps.
+type Inputs struct {
+	SeedBytes int                            // of the steps of a seed
+	SeedCount func(conformance.Instance) int // seeds for a generator
+	// Slow reports whether a generator waits for the clock. Its seeds are then mutated only if no other is selected.
+	Slow func(conformance.Instance) bool
+	// OnlyByID, if not nil, reports whether a generator is newer than the saved inputs that pick theirs by number.
+	OnlyByID func(conformance.Instance) bool
+	// MustDecide fails an input that is not judged, as when a call hangs. It is for targets that have no timing to excuse that.
+	MustDecide bool
+	// Network is where the target listens; nil: on that of the machine.
+	Network network.Network
+}
+
+// Lockstep suits the generators of an adapter suite, which never wait.
+var Lockstep = Inputs{
+	SeedBytes: 150,
+	SeedCount: func(conformance.Instance) int { return 8 },
+	Slow:      func(conformance.Instance) bool { return false },
+}
+
+// Fuzz plays one session for each input. Only a violated MUST fails the test.
+func (p Inputs) Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Config) {
+	if file := savedSeed(f.Name()); file != "" && p.Network == nil {
+		// Go refuses a saved input of another type, and it must go on being a regression test.
+		f.Logf("%s is a seed for whole rounds, which coverage cannot guide; remove such files to fuzz single sessions", file)
+		suitetest.Fuzz(f, suite, cfg)
+		return
+	}
+	terms := goadvice.Of(suite)
+	whole := network.With(f.Context(), p.Network)
+	fuzzer, err := conformance.NewFuzzer(whole, suite.Campaign(), cfg)
+	if err != nil {
+		f.Fatal(terms.Text(err.Error()))
+	}
+	defer func() {
+		if err := fuzzer.Close(context.WithoutCancel(whole)); err != nil {
+			f.Error(err)
+		}
+	}()
+	generators := fuzzer.Generators()
+	if len(generators) == 0 {
+		f.Fatal("the target has the features for none of the selected generators")
+	}
+	wait := seedrun.Add(f, func() []seedrun.Seed { return p.marked(generators) })
+	defer wait()
+	// Coverage over sockets and pipes varies from run to run, so minimising would rarely succeed. A generator shrinks its own failures.
+	seedrun.LimitMinimising("0x")
+	played, decided := 0, 0
+	selected, all := byID(generators), byID(conformance.Instances(suite.Campaign().Cases))
+	isWorker, journal := seedrun.IsWorker(), openJournal(f)
+	defer journal.close()
+	f.Fuzz(func(t *testing.T, input []byte) {
+		id, steps, _ := bytes.Cut(input, []byte("\n"))
+		if _, ok := selected[string(id)]; !ok && isWorker {
+			return // a mutation has damaged the id. If such an input were saved, its meaning would depend on the selection.
+		}
+		generator, named := all[string(id)]
+		if !named {
+			generator, steps = p.Pick(generators, input)
+			t.Logf("this input names no generator, so it depends on Options.Only; to keep it, save it as []byte(%q)", generator.ID()+"\n"+string(steps))
+		}
+		ctx, cancel := suitetest.InputContext(t)
+		defer cancel()
+		if deadline, limited := ctx.Deadline(); limited && p.MustDecide {
+			// An adapter that hangs is waited for twice more, and its transcript must be printed before Go gives up.
+			var stop context.CancelFunc
+			ctx, stop = context.WithDeadline(ctx, deadline.Add(-2*adapter.DefaultGrace))
+			defer stop()
+		}
+		res, err := fuzzer.Play(network.With(journal.follow(ctx, generator), p.Network), generator, steps)
+		res = terms.Result(res)
+		played++
+		if res.Verdict.Decided() {
+			decided++
+		}
+		if err != nil {
+			res.Findings = nil
+			t.Fatalf("%v\n%s was last: %s", err, res.ID, suitetest.Told(res))
+		} else if res.Verdict == conformance.Fail {
+			t.Fatalf("%s: %s", res.ID, suitetest.Told(res))
+		} else if p.MustDecide && !res.Verdict.Decided() && res.Verdict != conformance.Unsupported {
+			t.Fatalf("%s could not be judged (if its last request has no reply, that call hangs): %s", res.ID, suitetest.Told(res))
+		} else if played-decided >= 50 && decided == 0 {
+			t.Fatalf("no session could be judged; the last was %s", suitetest.Told(res))
+		} else if _, ok := selected[generator.ID()]; !ok && !res.Verdict.Decided() {
+			t.Skipf("%s could not be played: %s", res.ID, suitetest.Told(res))
+		}
+	})
+	if played > 1 && decided == 0 {
+		f.Error("no session could be judged")
+	}
+}
+
+func byID(generators []conformance.Instance) map[string]conformance.Instance {
+	index := map[string]conformance.Instance{}
+	for _, in := range generators {
+		index[in.ID()] = in
+	}
+	return index
+}
+
+// savedSeed returns a file of the test's corpus that holds a uint64, the input of earlier releases; empty if there is none.
+func savedSeed(test string) string {
+	files, _ := filepath.Glob(filepath.Join("testdata", "fuzz", test, "*")) // only a malformed pattern is an error
+	for _, file := range files {
+		data, _ := os.ReadFile(file) // Go reports a file that cannot be read
+		if _, value, _ := bytes.Cut(data, []byte("\n")); bytes.HasPrefix(value, []byte("uint64(")) {
+			return file
+		}
+	}
+	return ""
+}
+
+// Quick returns the generators whose sessions do not wait for the clock, or all if there are none.
+func (p Inputs) Quick(generators []conformance.Instance) []conformance.Instance {
+	return without(generators, p.Slow)
+}
+
+// without leaves out the generators that match, unless all do.
+func without(generators []conformance.Instance, match func(conformance.Instance) bool) []conformance.Instance {
+	kept := slices.DeleteFunc(slices.Clone(generators), match)
+	if len(kept) == 0 {
+		return generators
+	}
+	return kept
+}
+
+// Pick reads the generator's id from the first line, so that a saved input keeps its meaning when others are selected.
+// Earlier releases also saved inputs with any other first line. Such an input picks by its first byte.
+func (p Inputs) Pick(generators []conformance.Instance, input []byte) (conformance.Instance, []byte) {
+	id, steps, _ := bytes.Cut(input, []byte("\n"))
+	if i := slices.IndexFunc(generators, func(in conformance.Instance) bool { return in.ID() == string(id) }); i >= 0 {
+		return generators[i], steps
+	}
+	if p.OnlyByID != nil {
+		generators = without(generators, p.OnlyByID)
+	}
+	generators = p.Quick(generators)
+	if len(input) == 0 {
+		return generators[0], input
+	}
+	return generators[int(input[0])%len(generators)], input[1:]
+}
+
+// marked returns the seeds of all generators. The fuzzer starts from those of the quick ones.
+func (p Inputs) marked(generators []conformance.Instance) (seeds []seedrun.Seed) {
+	quick := byID(p.Quick(generators))
+	for _, input := range p.Seeds(generators) {
+		id, _, _ := bytes.Cut(input, []byte("\n"))
+		_, isQuick := quick[string(id)]
+		seeds = append(seeds, seedrun.Seed{Values: []any{input}, Mutate: isQuick})
+	}
+	return seeds
+}
+
+// Seeds returns inputs for each generator.
+func (p Inputs) Seeds(generators []conformance.Instance) (seeds [][]byte) {
+	r := rand.NewChaCha8([32]byte{})
+	for _, in := range generators {
+		for range p.SeedCount(in) {
+			steps := make([]byte, p.SeedBytes)
+			_, _ = r.Read(steps) // it never fails
+			seeds = append(seeds, append([]byte(in.ID()+"\n"), steps...))
+		}
+	}
+	return seeds
+}
