@@ -76,3 +76,16 @@ func TestValue(t *testing.T) {
 		}
 	}
 }
+
+func TestTrimmingIsOneDefectWhicheverEndShowsIt(t *testing.T) {
+	for sent, got := range map[string]string{" a": "a", "a ": "a", " a ": "a", "  a": " a", "a \nb": "a\nb", " ": ""} {
+		if s := Value(Data, sent, got); s.Cause != "Trims white space from the data" {
+			t.Errorf("%q as %q: %+v", sent, got, s)
+		}
+	}
+	for sent, got := range map[string]string{"a  b": "a b", "a": " a", "a\n": "a", "ab": "a"} {
+		if s := Value(Data, sent, got); s.Cause != "" {
+			t.Errorf("%q as %q: %+v", sent, got, s)
+		}
+	}
+}

@@ -25,12 +25,24 @@ func Value(field, sent, got string) conformance.Symptom {
 	}
 	for _, classify := range []func(sent, got string) (conformance.SymptomKind, string){ends, lines, characters} {
 		if kind, headline := classify(sent, got); kind != "" {
-			return symptom(kind, field, strings.Replace(headline, "FIELD", "the "+field, 1))
+			s := symptom(kind, field, strings.Replace(headline, "FIELD", "the "+field, 1))
+			if losesPadding(sent, got) {
+				s.Cause = "Trims white space from the " + field
+			}
+			return s
 		}
 	}
 	s := symptom(conformance.SymptomChanged, field, "Changes the "+field)
 	s.Example = suitedef.Example(sent, got)
 	return s
+}
+
+// losesPadding reports whether got is sent without some of the white space at the ends of its lines. Which ends show it depends on the
+// value that was drawn, so those symptoms are one defect.
+func losesPadding(sent, got string) bool {
+	return slices.EqualFunc(strings.Split(sent, "\n"), strings.Split(got, "\n"), func(line, kept string) bool {
+		return strings.Contains(line, kept) && strings.TrimSpace(line) == strings.TrimSpace(kept)
+	})
 }
 
 // literals are the spellings of one value in several languages.
