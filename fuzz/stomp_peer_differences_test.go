@@ -30,8 +30,8 @@ type peerDifference struct {
 // Applies tells whether the difference is allowed in a version.
 func (d peerDifference) Applies(v frame.Version) bool { return slices.Contains(d.Versions, v.String()) }
 
-// goStompDifferences lists how the reader of github.com/go-stomp/stomp/v3/frame, at v3.1.5, may differ. It knows no versions and
-// reads everything by one set of rules: both line ends, the escapes of 1.2 on every frame, and no check of what it can
+// goStompDifferences lists how the reader of github.com/go-stomp/stomp/v3/frame, at v3.2.1, may differ. It knows no versions and
+// reads everything by one set of rules: both line ends, the escapes of 1.2 outside the handshake, and no check of what it can
 // make something of. None is an error of the reference, and a difference that is not listed is one of either.
 //
 // The order matters to Makes: what is done to a line comes before what is done to its parts.
@@ -93,19 +93,13 @@ func goStompDifferences() []peerDifference {
 			Input: "SEND\nx:a\\tb\n\n\x00",
 		},
 		{
-			Law: "STOMP-ESC-007", Versions: from11,
-			Says: "unescapes the headers of CONNECT and CONNECTED as those of all other frames",
+			Law: "STOMP-ESC-010", Versions: only10,
+			Says: "unescapes the headers of 1.0, except in the handshake",
 			Makes: func(f *frame.Frame) {
-				if f.Command == frame.CONNECT || f.Command == frame.CONNECTED {
+				if f.Command != frame.CONNECT && f.Command != frame.CONNECTED {
 					unescapeAll(f)
 				}
 			},
-			Input: "CONNECT\npasscode:a\\cb\n\n\x00",
-		},
-		{
-			Law: "STOMP-ESC-010", Versions: only10,
-			Says:  "unescapes the headers of 1.0",
-			Makes: func(f *frame.Frame) { unescapeAll(f) },
 			Input: "SEND\nx:a\\cb\n\n\x00",
 		},
 		{

@@ -40,7 +40,8 @@ func TestBodyTimeout(t *testing.T) {
 		if err != nil || !strings.HasPrefix(string(answer), "HTTP/1.1 400 ") {
 			t.Errorf("%q %v, want 400 and the end", answer, err)
 		}
-		if took := time.Since(start); took != daemon.DefaultBodyTimeout {
+		// Before it closes, net/http gives the client half a second to read the answer.
+		if took := time.Since(start); took < daemon.DefaultBodyTimeout || took > daemon.DefaultBodyTimeout+time.Second/2 {
 			t.Errorf("given up after %v", took)
 		}
 	})

@@ -350,7 +350,7 @@ func TestLimitLater(t *testing.T) {
 			t.Errorf("stream 65: %d, Retry-After %q, %s, want 429, 5, %s", answer.StatusCode, answer.Header.Get("Retry-After"), body, want)
 		}
 		first.Body.Close()
-		synctest.Wait()
+		synctest.Sleep(time.Second) // net/http reads on for a moment before it closes the connection
 		if answer := site.get(t.Context(), ""); answer.StatusCode != 200 {
 			t.Errorf("after one left: status %d, want 200", answer.StatusCode)
 		}
