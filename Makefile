@@ -21,6 +21,9 @@ SESSION_FUZZTIME := $(if $(filter file,$(origin FUZZTIME)),2000x,$(FUZZTIME))
 OUT ?= assay-report
 # A suite in a module of its own.
 EXAMPLE := docs/examples/resp
+# The module for what imports software under test. It also builds the drivers in Go, which the root module only embeds.
+THIRD_PARTY := conformance/lab/thirdparty
+THIRD_PARTY_PACKAGES := ./... $(addprefix github.com/assay/assay/conformance/drivers/,franz paho)
 
 .PHONY: help
 help: ## Print this list
@@ -33,8 +36,8 @@ build: ## Build the command as ./assay
 # Half of the tests' time is spent waiting for deadlines, so six packages, with four tests each, keep two cores busy. lint runs all of vet.
 JOBS ?= 6
 
-# The tests share the build cache with go run, so they keep its compiler flags. Only NATS, which is large and which the command does not
-# import, gets its own.
+# The tests share the build cache with go run, so they keep its compiler flags. Only the NATS client, which is large and which the
+# command does not import, gets its own. The tests build nats-server themselves.
 TEST_ONLY_FLAGS ?= -gcflags='github.com/nats-io/...=-N -l -dwarf=false'
 GO_TEST := GOGC=400 go test -p $(JOBS) -parallel 4 -vet=off $(TEST_ONLY_FLAGS)
 
@@ -42,8 +45,12 @@ GO_TEST := GOGC=400 go test -p $(JOBS) -parallel 4 -vet=off $(TEST_ONLY_FLAGS)
 # packages that a command names, so each large package gets a command of its own, and what it imports still comes from the cache.
 LARGE_FLAGS ?= -gcflags='-l -dwarf=false'
 
-# Lists the packages that have tests and meet a condition. With ./..., go test would also compile the lab's drivers and their libraries.
+# Lists the packages that have tests and meet a condition. With ./..., go test would also compile the lab's programs and their libraries.
 tested = go list -find -f '{{if and (or .TestGoFiles .XTestGoFiles) ($(1))}}{{.ImportPath}}{{end}}' $(2)
+
+# The packages that end in bench have no tests, and each would link nats-server.
+THIRD_PARTY_TESTED := (cd $(THIRD_PARTY) && $(call tested,true,./...)) | grep -v 'bench$$'
+THIRD_PARTY_TEST := packages=$$( $(THIRD_PARTY_TESTED) ) && (cd $(THIRD_PARTY) && $(GO_TEST) $$packages)
 
 # impl is never among the large ones: its tests count allocations, which depend on inlining.
 LARGE_PACKAGES := $(call tested,ge (len .GoFiles) 20,./cmd/... ./conformance/... ./model/...)
@@ -53,13 +60,16 @@ test: ## Run the quick tier of every package's tests, JOBS (6) packages at a tim
 ifdef SLOW
 	$(GO_TEST) $$($(call tested,true,./...))
 	go -C $(EXAMPLE) test -vet=off .
+	$(THIRD_PARTY_TEST)
 else
 	@export ASSAY_SKIP_SLOW=1; status=0; \
 	large=$$($(LARGE_PACKAGES)); small=$$($(call tested,true,./...) | grep -vxF "$$large"); \
 	$(GO_TEST) $$small || status=1; \
 	go -C $(EXAMPLE) test -vet=off . & example=$$!; \
+	$(THIRD_PARTY_TEST) & third_party=$$!; \
 	xargs -P $(JOBS) -n 1 env $(GO_TEST) $(LARGE_FLAGS) <<<"$$large" || status=1; \
 	wait $$example || status=1; \
+	wait $$third_party || status=1; \
 	exit $$status
 endif
 
@@ -76,6 +86,7 @@ RACE_FLAGS := -race -gcflags='modernc.org/...=-d=checkptr=0 -dwarf=false'
 .PHONY: test-race
 test-race: ## Run the tests of concurrent code under the race detector; needs a C compiler
 	go test $(RACE_FLAGS) -vet=off $(CONCURRENT)
+	go -C $(THIRD_PARTY) test $(RACE_FLAGS) -vet=off ./sse
 
 .PHONY: test-references
 test-references: build ## Run every case of every suite on its reference
@@ -122,6 +133,9 @@ endif
 # The tests of STOMP's broker cases take most of an hour on two slow cores. Most others wait, and two at a time would leave a core idle.
 LONG_TEST := ASSAY_FULL=1 GOGC=400 go test -count 1 -timeout 90m $(if $(RACE),,-p 3 -parallel 4)
 
+# Most protocols have no package there, which grep reports as 1.
+LONG_THIRD_PARTY_TEST := $(THIRD_PARTY_TESTED) | { $(OWN_PATHS) || [ $$? = 1 ]; } | (cd $(THIRD_PARTY) && xargs -r env $(LONG_TEST) $(if $(RACE),$(RACE_FLAGS)))
+
 # Under the race detector the full tier of these takes hours. It has more seeds and rows than the quick tier, and runs without the detector.
 QUICK_UNDER_RACE := /model/|/stomptest/internal/server$$
 
@@ -131,11 +145,13 @@ ifndef RACE
 	status=0; \
 	$(LONG_TEST) $(PACKAGES) || status=1; \
 	$(LONG_TEST) ./fuzz -run $(FUZZ_TESTS) || status=1; \
+	$(LONG_THIRD_PARTY_TEST) || status=1; \
 	exit $$status
 else
 	status=0; \
 	$(LONG_TEST) $(RACE_FLAGS) $$(printf '%s\n' $(PACKAGES) | grep -vE '$(QUICK_UNDER_RACE)') || status=1; \
 	$(LONG_TEST) $(RACE_FLAGS) ./fuzz -run $(FUZZ_TESTS) || status=1; \
+	$(LONG_THIRD_PARTY_TEST) || status=1; \
 	printf '%s\n' $(PACKAGES) | { grep -E '$(QUICK_UNDER_RACE)' || [ $$? = 1 ]; } | xargs -r go test $(RACE_FLAGS) -timeout 40m || status=1; \
 	exit $$status
 endif
@@ -160,6 +176,7 @@ UNOPTIMISED := -gcflags='all=-N -l -dwarf=false'
 .PHONY: cross
 cross: $(SOURCE_VET) ## Build and vet for Windows and macOS
 	for os in windows darwin; do GOOS=$$os GOGC=200 $(SOURCE_VET) ./...; GOOS=$$os go build $(UNOPTIMISED) -ldflags=-w -o /dev/null ./cmd/assay; done
+	cd $(THIRD_PARTY); for os in windows darwin; do GOOS=$$os GOGC=200 $(SOURCE_VET) $(THIRD_PARTY_PACKAGES); done
 
 $(SOURCE_VET): $(wildcard .ci/vet/*)
 	go -C .ci/vet build -o $@ .
@@ -176,10 +193,10 @@ dist: ## Write static archives, wheels and npm packages of VERSION for PLATFORMS
 fuzz-smoke: ## Run each fuzz target FUZZTIME (20000x; 2000x if it runs sessions): times, or a duration such as 1h; takes P
 	@for package in $$(grep -rl --include='*_test.go' --exclude-dir=.cache '^func Fuzz' . | xargs -n1 dirname | sort -u); do \
 		if [ $$package = ./fuzz ]; then targets=$(FUZZ_TESTS); elif echo $$package | $(OWN_PATHS) -q; then targets=.; else continue; fi; \
-		go test $$package -list "$$targets" | sed -n '/^Fuzz/p' | while read -r target; do \
+		go -C $$package test -list "$$targets" | sed -n '/^Fuzz/p' | while read -r target; do \
 			echo "fuzz $$target in $$package"; \
 			case " $(SESSION_TARGETS) " in *" $$target "*) time=$(SESSION_FUZZTIME);; *) time=$(FUZZTIME);; esac; \
-			out=$$(go test $$package -run '^$$' -fuzz "^$$target$$" -fuzztime $$time -fuzzminimizetime 1x 2>&1) || { echo "$$out"; exit 1; }; \
+			out=$$(go -C $$package test -run '^$$' -fuzz "^$$target$$" -fuzztime $$time -fuzzminimizetime 1x 2>&1) || { echo "$$out"; exit 1; }; \
 			echo "$$out" | tail -n 3; \
 		done; \
 	done
@@ -204,11 +221,11 @@ bench: ## Print the speed ratios of codec, broker, client, event bus, data bus, 
 	measure ./conformance/deliverytest -run '^$$' -bench Memory -benchtime 1x; \
 	measure ./conformance/partstest -run '^$$' -bench . -benchtime 1s; \
 	measure ./conformance/lab -run '^$$' -bench PartsInStores -benchtime 1x; \
-	measure ./impl/eventbus/bench -run '^$$' -bench Ratios -benchtime 11x; \
-	measure ./impl/eventbus/bench -run '^$$' -bench Heap -benchtime 1x; \
+	measure -C $(THIRD_PARTY) ./eventbusbench -run '^$$' -bench Ratios -benchtime 11x; \
+	measure -C $(THIRD_PARTY) ./eventbusbench -run '^$$' -bench Heap -benchtime 1x; \
 	measure ./impl/databus/growth -run '^$$' -bench Growth -benchtime 1x; \
 	measure ./impl/databus/growth -run '^$$' -bench Ratios -benchtime 7x -v; \
-	measure ./impl/substrate/store/sqlite -run '^$$' -bench Ratios -benchtime 1x -v; \
+	measure -C $(THIRD_PARTY) ./substratebench -run '^$$' -bench Ratios -benchtime 1x -v; \
 	measure ./model -run '^$$' -bench . -benchtime 1x; \
 	if command -v spin >/dev/null; then measure ./model -run Spin -spin 3 -v; else echo "spin is not installed: the explorer is not measured beside it"; fi; \
 	exit $$missed
@@ -218,7 +235,9 @@ lint: $(STATICCHECK) $(GOFUMPT) ## Vet, staticcheck, shellcheck, formatting, and
 	go vet ./...
 	$(STATICCHECK) ./...
 	for module in $(EXAMPLE) .ci/vet; do (cd $$module && go vet . && $(STATICCHECK) .); done
-# This module follows the versions in go.mod, and only the long checks build it.
+	cd $(THIRD_PARTY); go vet $(THIRD_PARTY_PACKAGES); $(STATICCHECK) $(THIRD_PARTY_PACKAGES)
+# These modules follow the versions in go.mod, and only the long checks build the second.
+	go -C $(THIRD_PARTY) mod tidy -diff
 	go -C conformance/lab/parts mod tidy -diff
 	shellcheck .ci/run .ci/full .ci/compat .ci/dist .ci/platforms .ci/lab-reports .ci/lint-scripts
 	.ci/lint-scripts

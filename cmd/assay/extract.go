@@ -26,7 +26,7 @@ func (extractCommand) Help() string {
   assay test stomp-client -- python3 kit/testees/stomp.py/testee.py
   assay test delivery tcp://127.0.0.1:1883 --expect exactly-once,ordered -- node kit/drivers/mqtt.mjs
 
-Install the library under test yourself; the first lines of a driver say how. Testees and adapters in Go are commands of this module: use go install.`
+Install the library under test yourself; the first lines of a driver say how. Testees and adapters in Go are not extracted: use go install in a clone of Assay.`
 }
 
 // Run executes the command.

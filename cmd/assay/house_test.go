@@ -77,7 +77,7 @@ func mayTouch(at string) bool {
 		slices.Contains([]string{
 			"impl/farewell", "impl/internal/realpath", "impl/pipenet", "impl/stomp/client", "impl/eventbus/sse", "impl/eventbus/daemon",
 			"impl/substrate", "impl/substrate/link", "impl/substrate/journal", "impl/substrate/store/sqlite", "impl/substrate/relay/natsstream",
-			"impl/databus/host", "impl/databus/socket",
+			"impl/substrate/relay/natsstream/natstest", "impl/databus/host", "impl/databus/socket",
 		}, at)
 }
 
@@ -250,6 +250,19 @@ func TestTopLevel(t *testing.T) {
 	for _, e := range entries {
 		if name := path.Base(e.Name()); !slices.Contains(want, name) && !slices.Contains(made, name) {
 			t.Errorf("%s does not belong at the top level", name)
+		}
+	}
+}
+
+// A requirement in go.mod would raise the release that a user has pinned in order to test it, and go install refuses a module with a replace.
+func TestGoModLeavesTargetsToTheUser(t *testing.T) {
+	text, err := os.ReadFile("../../go.mod")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, name := range []string{"tmaxmax/go-sse", "r3labs/sse", "launchdarkly/eventsource", "eclipse/paho", "twmb/franz-go", "nats-io/nats-server", "=>"} {
+		if bytes.Contains(text, []byte(name)) {
+			t.Errorf("go.mod has %q, which belongs in conformance/lab/thirdparty/go.mod", name)
 		}
 	}
 }

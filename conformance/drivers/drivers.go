@@ -6,7 +6,8 @@ package drivers
 
 import "embed"
 
-// Sources are the drivers in JavaScript, Python and Go, and serve.mjs and serve.py, which they import.
+// Sources are the drivers in JavaScript, Python and Go, and serve.mjs and serve.py, which they import. Assay's go.mod ignores the
+// folders of those in Go, and so does not require their libraries. The module in conformance/lab/thirdparty builds them.
 //
 //go:embed *.mjs *.py paho/main.go franz/main.go
 var Sources embed.FS

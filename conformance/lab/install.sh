@@ -172,10 +172,13 @@ pinned_node() {
 	esac
 }
 
-# Builds a program of this repository into the lab.
+# Builds a program of this repository into the lab: go_program NAME PACKAGE [FOLDER]
 go_program() {
-	mkdir -p "$lab/bin" && (cd "$here" && CGO_ENABLED=0 bounded go build -o "$lab/bin/$1" "$2") >>"$log" 2>&1
+	mkdir -p "$lab/bin" && (cd "$here/${3:-.}" && CGO_ENABLED=0 bounded go build -o "$lab/bin/$1" "$2") >>"$log" 2>&1
 }
+
+# The same with the releases in thirdparty/go.mod.
+third_party_program() { go_program "$1" "$2" thirdparty; }
 
 # Builds a program of another module into the lab, unless that release is there: go_release NAME PACKAGE VERSION
 go_release() {
@@ -295,11 +298,11 @@ install_qwen-bus-0.24.4() { install_qwen-serve-0.24.4; }
 
 install_qwen-bus-0.21.2() { install_qwen-serve-0.21.2; }
 
-install_go-sse() { go_program adapter-go-sse ../adapters/sse-go-sse; }
+install_go-sse() { third_party_program adapter-go-sse ./adapters/sse-go-sse; }
 
-install_r3labs-sse() { go_program adapter-r3labs-sse ../adapters/sse-r3labs; }
+install_r3labs-sse() { third_party_program adapter-r3labs-sse ./adapters/sse-r3labs; }
 
-install_launchdarkly-eventsource() { go_program adapter-launchdarkly-eventsource ../adapters/sse-launchdarkly; }
+install_launchdarkly-eventsource() { third_party_program adapter-launchdarkly-eventsource ./adapters/sse-launchdarkly; }
 
 sse_npm() {
 	local node
@@ -348,7 +351,7 @@ install_fastify-sse-4.1.0() { npm_folder fastify-sse-4.1.0 "$(pinned_node)" fast
 
 install_fastify-sse-4.2.2() { npm_folder fastify-sse-4.2.2 "$(pinned_node)" fastify@5.12.10 fastify-sse-v2@4.2.2; }
 
-install_go-sse-server() { go_program gossed ./internal/gossed; }
+install_go-sse-server() { third_party_program gossed ./gossed; }
 
 install_spring-sse() { install_spring; }
 
@@ -402,13 +405,13 @@ mqttjs() { driver_npm mqtt@5.17.0; }
 
 install_mqttjs-mosquitto() { apt mosquitto && mqttjs; }
 
-install_paho-mosquitto() { apt mosquitto && go_program driver-paho ../drivers/paho; }
+install_paho-mosquitto() { apt mosquitto && third_party_program driver-paho github.com/assay/assay/conformance/drivers/paho; }
 
 install_mqttjs-aedes-1.2.0() { npm_folder aedes-1.2.0 aedes@1.2.0 && mqttjs; }
 
 install_mqttjs-aedes-0.51.3() { npm_folder aedes-0.51.3 aedes@0.51.3 && mqttjs; }
 
-install_nats-py() { pip_module nats-py nats nats-py==2.17.0 && go_program nats-server github.com/nats-io/nats-server/v2; }
+install_nats-py() { pip_module nats-py nats nats-py==2.17.0 && third_party_program nats-server github.com/nats-io/nats-server/v2; }
 
 install_nats-py-no-id() { install_nats-py; }
 
@@ -422,7 +425,7 @@ install_rx-stomp() { driver_npm @stomp/rx-stomp@2.4.0 @stomp/stompjs@7.5.0 rxjs@
 
 install_kafkajs() { maven kafka 3.9.1 && driver_npm kafkajs@2.2.4; }
 
-install_franz-go() { maven kafka 3.9.1 && go_program driver-franz ../drivers/franz; }
+install_franz-go() { maven kafka 3.9.1 && third_party_program driver-franz github.com/assay/assay/conformance/drivers/franz; }
 install_franz-go-crash() { install_franz-go; }
 
 install_amqp-connection-manager() { install_rabbitmq && driver_npm amqp-connection-manager@5.0.0 amqplib@0.10.9; }

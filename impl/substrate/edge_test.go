@@ -14,8 +14,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/nats-io/nats-server/v2/server"
-	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
 	"github.com/assay/assay/impl/pipenet"
@@ -24,6 +22,7 @@ import (
 	"github.com/assay/assay/impl/substrate/observe"
 	"github.com/assay/assay/impl/substrate/relay"
 	"github.com/assay/assay/impl/substrate/relay/natsstream"
+	"github.com/assay/assay/impl/substrate/relay/natsstream/natstest"
 )
 
 // A stream is what is behind an edge in a test.
@@ -47,21 +46,7 @@ func memoryStream(*testing.T) stream {
 
 // jetStream is a stream in a server of its own.
 func jetStream(t *testing.T) stream {
-	s, err := server.NewServer(&server.Options{JetStream: true, StoreDir: t.TempDir(), DontListen: true, NoLog: true, NoSigs: true})
-	must(t, err)
-	s.Start()
-	t.Cleanup(func() {
-		s.Shutdown()
-		s.WaitForShutdown()
-	})
-	if !s.ReadyForConnections(time.Minute) {
-		t.Fatal("the server is not ready")
-	}
-	c, err := nats.Connect("", nats.InProcessServer(s))
-	must(t, err)
-	t.Cleanup(c.Close)
-	js, err := jetstream.New(c, jetstream.WithDefaultTimeout(time.Minute))
-	must(t, err)
+	js := natstest.JetStream(t)
 	in, err := js.CreateStream(t.Context(), jetstream.StreamConfig{Name: "IN", Subjects: []string{"in.>"}, Duplicates: relay.Window})
 	must(t, err)
 	_, err = js.CreateStream(t.Context(), jetstream.StreamConfig{Name: "OUT", Subjects: []string{"out.>"}})

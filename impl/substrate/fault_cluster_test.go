@@ -4,16 +4,15 @@ import (
 	"context"
 	"flag"
 	"fmt"
-	"net/url"
 	"path/filepath"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
 
-	"github.com/nats-io/nats-server/v2/server"
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
@@ -21,6 +20,7 @@ import (
 	"github.com/assay/assay/impl/substrate/journal"
 	"github.com/assay/assay/impl/substrate/relay"
 	"github.com/assay/assay/impl/substrate/relay/natsstream"
+	"github.com/assay/assay/impl/substrate/relay/natsstream/natstest"
 	"github.com/assay/assay/spec/testtier"
 )
 
@@ -38,30 +38,32 @@ const (
 
 // A cluster is three servers with JetStream on files, and who looks after them.
 type cluster struct {
-	t       *testing.T
-	options [clusterNodes]*server.Options
-	nodes   [clusterNodes]*server.Server // nil: down
-	conn    *nats.Conn
-	js      jetstream.JetStream
+	t      *testing.T
+	stores [clusterNodes]string
+	flags  [clusterNodes][]string
+	nodes  [clusterNodes]*natstest.Server // nil: down
+	conn   *nats.Conn
+	js     jetstream.JetStream
 }
+
+func nodeName(i int) string { return fmt.Sprint("node-", i) }
 
 func newCluster(t *testing.T) *cluster {
 	t.Helper()
 	ports := unusedPorts(t, 2*clusterNodes)
-	var routes []*url.URL
-	var clients []string
+	var routes, clients []string
 	for i := range clusterNodes {
-		routes = append(routes, &url.URL{Scheme: "nats", Host: "127.0.0.1:" + strconv.Itoa(ports[clusterNodes+i])})
+		routes = append(routes, "nats://127.0.0.1:"+strconv.Itoa(ports[clusterNodes+i]))
 		clients = append(clients, "nats://127.0.0.1:"+strconv.Itoa(ports[i]))
 	}
 	c := &cluster{t: t}
 	for i := range clusterNodes {
-		c.options[i] = &server.Options{
-			ServerName: fmt.Sprint("node-", i), Host: "127.0.0.1", Port: ports[i], JetStream: true, StoreDir: t.TempDir(), NoLog: true, NoSigs: true,
-			Cluster: server.ClusterOpts{Name: "faults", Host: "127.0.0.1", Port: ports[clusterNodes+i]}, Routes: routes,
+		c.stores[i] = t.TempDir()
+		c.flags[i] = []string{
+			"--server_name", nodeName(i), "--port", strconv.Itoa(ports[i]),
+			"--cluster_name", "faults", "--cluster", routes[i], "--routes", strings.Join(routes, ","),
 		}
 	}
-	t.Cleanup(func() { c.stop(0, 1, 2) })
 	c.start(0, 1, 2)
 	c.conn, c.js = c.connect(clients)
 	return c
@@ -86,15 +88,7 @@ func (c *cluster) connect(urls []string) (*nats.Conn, jetstream.JetStream) {
 func (c *cluster) start(which ...int) {
 	c.t.Helper()
 	for _, i := range which {
-		s, err := server.NewServer(c.options[i].Clone())
-		must(c.t, err)
-		s.Start()
-		c.nodes[i] = s
-	}
-	for _, i := range which {
-		if !c.nodes[i].ReadyForConnections(time.Minute) {
-			c.t.Fatalf("node %d is not ready", i)
-		}
+		c.nodes[i] = natstest.Start(c.t, c.stores[i], c.flags[i]...)
 	}
 }
 
@@ -102,8 +96,7 @@ func (c *cluster) start(which ...int) {
 func (c *cluster) stop(which ...int) {
 	for _, i := range which {
 		if s := c.nodes[i]; s != nil {
-			s.Shutdown()
-			s.WaitForShutdown()
+			s.Stop()
 			c.nodes[i] = nil
 		}
 	}
@@ -125,8 +118,14 @@ func (c *cluster) create(config jetstream.StreamConfig) {
 
 // leader returns the node that leads a stream, -1 if none of those that are up does.
 func (c *cluster) leader(stream string) int {
-	for i, s := range c.nodes {
-		if s != nil && s.JetStreamIsStreamLeader(server.DEFAULT_GLOBAL_ACCOUNT, stream) {
+	ctx, cancel := context.WithTimeout(c.t.Context(), patience)
+	defer cancel()
+	s, err := c.js.Stream(ctx, stream)
+	if err != nil || s.CachedInfo().Cluster == nil {
+		return -1
+	}
+	for i, node := range c.nodes {
+		if node != nil && s.CachedInfo().Cluster.Leader == nodeName(i) {
 			return i
 		}
 	}
@@ -164,7 +163,7 @@ func (c *cluster) stepDown(stream string) {
 		case -1:
 			return false
 		case before:
-			_, _ = c.conn.Request(fmt.Sprintf(server.JSApiStreamLeaderStepDownT, stream), nil, patience)
+			_, _ = c.conn.Request("$JS.API.STREAM.LEADER.STEPDOWN."+stream, nil, patience)
 			return false
 		}
 		return true

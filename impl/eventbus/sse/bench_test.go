@@ -65,18 +65,6 @@ func BenchmarkDecodeEnvelope(b *testing.B) {
 	}
 }
 
-func BenchmarkParserOfOthers(b *testing.B) {
-	frame := "id: 123456\nevent: session_update\ndata: {\"id\":123456,\"v\":1,\"type\":\"session_update\",\"data\":{\"text\":\"" + strings.Repeat("x", 100) + "\"},\"_meta\":{\"serverTimestamp\":1719000000000}}\n\n"
-	stream := []byte(strings.Repeat(frame, 100))
-	b.SetBytes(int64(len(stream)))
-	b.ReportAllocs()
-	for b.Loop() {
-		if all, err := theirs(stream); len(all) != 100 || err != nil {
-			b.Fatal(len(all), err)
-		}
-	}
-}
-
 // One operation is one event of a replay, from the ring of a bus through HTTP on loopback to a client's envelope.
 func BenchmarkReplayOverHTTP(b *testing.B) {
 	const ring = 50_000

@@ -5,10 +5,7 @@ import (
 	"strconv"
 	"sync"
 	"testing"
-	"time"
 
-	"github.com/nats-io/nats-server/v2/server"
-	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
 	"github.com/assay/assay/conformance"
@@ -18,6 +15,7 @@ import (
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/impl/substrate/relay"
 	"github.com/assay/assay/impl/substrate/relay/natsstream"
+	"github.com/assay/assay/impl/substrate/relay/natsstream/natstest"
 )
 
 // A backed is a sink behind the edges of the reference, in the place of the one that the suite plays.
@@ -124,21 +122,7 @@ func jetSink(t *testing.T) (relay.Sink, func() []relay.Op) {
 			t.Fatal(err)
 		}
 	}
-	s, err := server.NewServer(&server.Options{JetStream: true, StoreDir: t.TempDir(), DontListen: true, NoLog: true, NoSigs: true})
-	must(err)
-	s.Start()
-	t.Cleanup(func() {
-		s.Shutdown()
-		s.WaitForShutdown()
-	})
-	if !s.ReadyForConnections(time.Minute) {
-		t.Fatal("the server is not ready")
-	}
-	c, err := nats.Connect("", nats.InProcessServer(s))
-	must(err)
-	t.Cleanup(c.Close)
-	js, err := jetstream.New(c)
-	must(err)
+	js := natstest.JetStream(t)
 	stream, err := js.CreateStream(t.Context(), jetstream.StreamConfig{Name: "IN", Subjects: []string{"in.>"}, Duplicates: relay.Window})
 	must(err)
 	sink, err := natsstream.NewSink(t.Context(), js, "IN", "in")

@@ -10,6 +10,7 @@ import (
 
 	"github.com/assay/assay/impl/substrate/relay"
 	"github.com/assay/assay/impl/substrate/relay/natsstream"
+	"github.com/assay/assay/impl/substrate/relay/natsstream/natstest"
 )
 
 func must(t *testing.T, err error) {
@@ -20,7 +21,7 @@ func must(t *testing.T, err error) {
 }
 
 func TestStreamsThatVoidTheGuarantee(t *testing.T) {
-	js := serve(t)
+	js := natstest.JetStream(t)
 	for _, tc := range []struct {
 		cfg             jetstream.StreamConfig
 		refused, warned string
@@ -54,7 +55,7 @@ func TestStreamsThatVoidTheGuarantee(t *testing.T) {
 }
 
 func TestPublishRefusesWhatCannotBeFed(t *testing.T) {
-	js := serve(t)
+	js := natstest.JetStream(t)
 	create(t, js, 0)
 	p := natsstream.NewPublisher(js, "GATE", "gate")
 	for cause, m := range map[string]relay.Message{
@@ -75,7 +76,7 @@ func TestPublishRefusesWhatCannotBeFed(t *testing.T) {
 }
 
 func TestMsgSurvivesAndConsumersAreDeleted(t *testing.T) {
-	js := serve(t)
+	js := natstest.JetStream(t)
 	stream := create(t, js, 0)
 	// A message as 411b4f3 stored it.
 	_, err := js.PublishMsg(t.Context(), &nats.Msg{Subject: "gate.p.a", Header: nats.Header{

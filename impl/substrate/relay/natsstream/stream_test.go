@@ -8,45 +8,18 @@ import (
 	"testing"
 	"time"
 
-	"github.com/nats-io/nats-server/v2/server"
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 	"go.uber.org/goleak"
 
 	"github.com/assay/assay/impl/substrate/relay"
 	"github.com/assay/assay/impl/substrate/relay/natsstream"
+	"github.com/assay/assay/impl/substrate/relay/natsstream/natstest"
 	"github.com/assay/assay/impl/substrate/relay/relaytest"
 )
 
 // The library's dispatcher of callbacks ends a moment after its connection.
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
-
-// serve starts a server with JetStream in this process, on files of the test.
-func serve(t *testing.T) jetstream.JetStream {
-	t.Helper()
-	s, err := server.NewServer(&server.Options{JetStream: true, StoreDir: t.TempDir(), DontListen: true, NoLog: true, NoSigs: true})
-	if err != nil {
-		t.Fatal(err)
-	}
-	s.Start()
-	t.Cleanup(func() {
-		s.Shutdown()
-		s.WaitForShutdown()
-	})
-	if !s.ReadyForConnections(time.Minute) {
-		t.Fatal("the server is not ready")
-	}
-	c, err := nats.Connect("", nats.InProcessServer(s))
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(c.Close)
-	js, err := jetstream.New(c, jetstream.WithDefaultTimeout(time.Minute))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return js
-}
 
 func create(t *testing.T, js jetstream.JetStream, window time.Duration) jetstream.Stream {
 	t.Helper()
@@ -61,7 +34,7 @@ func create(t *testing.T, js jetstream.JetStream, window time.Duration) jetstrea
 
 func TestSink(t *testing.T) {
 	relaytest.Sink(t, func(t *testing.T) (relay.Sink, func() []relay.Op) {
-		js := serve(t)
+		js := natstest.JetStream(t)
 		stream := create(t, js, relay.Window)
 		s, err := natsstream.NewSink(t.Context(), js, "GATE", "gate")
 		if err != nil {
@@ -102,7 +75,7 @@ func read(t *testing.T, s jetstream.Stream) (ops []relay.Op) {
 
 func TestFeed(t *testing.T) {
 	relaytest.Feed(t, func(t *testing.T) relaytest.Source {
-		js := serve(t)
+		js := natstest.JetStream(t)
 		stream := create(t, js, 0)
 		p := natsstream.NewPublisher(js, "GATE", "gate")
 		return relaytest.Source{
@@ -125,7 +98,7 @@ func TestFeed(t *testing.T) {
 
 // The duplicate window that a stream has by default is two minutes.
 func TestStreamThatForgetsIsRefused(t *testing.T) { // SUBSTRATE-RELAY-007
-	js := serve(t)
+	js := natstest.JetStream(t)
 	create(t, js, 0)
 	_, err := natsstream.NewSink(t.Context(), js, "GATE", "gate")
 	var forgets *relay.ForgetfulError
@@ -139,7 +112,7 @@ func TestStreamThatForgetsIsRefused(t *testing.T) { // SUBSTRATE-RELAY-007
 
 // Of an object that was trimmed whole nobody knows any more what it had. A reader who missed it is told.
 func TestEventAfterAllThatWasTrimmedIsMarked(t *testing.T) { // SUBSTRATE-FEED-006
-	js := serve(t)
+	js := natstest.JetStream(t)
 	stream := create(t, js, 0)
 	p, f := natsstream.NewPublisher(js, "GATE", "gate"), natsstream.NewFeed(js, "GATE", "gate")
 	var last uint64
@@ -173,7 +146,7 @@ func TestEventAfterAllThatWasTrimmedIsMarked(t *testing.T) { // SUBSTRATE-FEED-0
 
 // A message that somebody else put there does not say what came before it.
 func TestForeignMessageIsRefused(t *testing.T) {
-	js := serve(t)
+	js := natstest.JetStream(t)
 	create(t, js, 0)
 	for i, prev := range []string{"", "x", "1", "99"} {
 		m := nats.NewMsg(fmt.Sprintf("gate.p.o%d", i))
@@ -200,7 +173,7 @@ func TestForeignMessageIsRefused(t *testing.T) {
 
 // Who does not know whether an event is in the stream publishes it again.
 func TestEventWithAnIDIsPublishedOnce(t *testing.T) {
-	js := serve(t)
+	js := natstest.JetStream(t)
 	stream := create(t, js, 0)
 	p := natsstream.NewPublisher(js, "GATE", "gate")
 	seqs := map[string]uint64{}
@@ -235,7 +208,7 @@ func TestEventWithAnIDIsPublishedOnce(t *testing.T) {
 
 // Publishers of one object do not tear its chain.
 func TestPublishersOfOneObject(t *testing.T) { // SUBSTRATE-FEED-001
-	js := serve(t)
+	js := natstest.JetStream(t)
 	create(t, js, 0)
 	done := make(chan error)
 	// The others together are never faster as often as would end the patience of one.
