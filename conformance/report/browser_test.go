@@ -28,7 +28,7 @@ func writePage(t *testing.T, laws *spec.Catalogue, results ...*conformance.Resul
 	t.Helper()
 	var b bytes.Buffer
 	start := time.Now()
-	if err := report.HTML(&b, report.Options{Laws: laws}, results...); err != nil {
+	if err := formatNamed(t, "html").Write(&b, report.Options{Laws: laws}, results...); err != nil {
 		t.Fatal(err)
 	}
 	t.Logf("page of %d octets in %v", b.Len(), time.Since(start))

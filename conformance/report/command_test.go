@@ -11,6 +11,8 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/conformance/report/internal/markdown"
+	"github.com/assay/assay/conformance/report/internal/view"
 )
 
 // The command of a run is the one that it was started by; a profile's name is never taken for its file.
@@ -54,7 +56,7 @@ func TestReproduceIsTheRunsOwnCommand(t *testing.T) {
 			}
 		}
 		var b bytes.Buffer
-		if err := report.MatrixMarkdown(&b, report.Options{Laws: catalogue(t)}, r); err != nil {
+		if err := markdown.WriteMatrix(&b, view.Options{Laws: catalogue(t)}.Page(r), false); err != nil {
 			t.Fatal(err)
 		}
 		if strings.Contains(b.String(), "--profile demo-profile") {

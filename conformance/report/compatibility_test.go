@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/report/internal/html"
+	"github.com/assay/assay/conformance/report/internal/view"
 	"github.com/assay/assay/conformance/result"
 )
 
@@ -57,7 +59,7 @@ func TestNothingWorksOnAllThatIsUndecidedOrDefectiveOnOne(t *testing.T) {
 		return conformance.CaseResult{ID: "stomp/server/tx/" + headline, Verdict: conformance.Fail, Findings: []conformance.Finding{finding}}
 	}
 	for _, row := range Join(nil, a, b, featureRun("RabbitMQ/4.2.5", failing("a", true), failing("b", false))).Compatibility.Features {
-		if row.Standing == StandingAll || fmt.Sprint(row.Defects) != "[[] [b a]]" {
+		if row.Standing == view.StandingAll || fmt.Sprint(row.Defects) != "[[] [b a]]" {
 			t.Errorf("%s: %s, %v", row.ID, row.Standing, row.Defects)
 		}
 	}
@@ -157,9 +159,9 @@ func TestAFeatureHasOneVerdictForEachBroker(t *testing.T) {
 	a := featureRun("One/1.0", answer("durable", "a", works), answer("durable", "b", ignored), answer("browse", "a", ignored), answer("browse", "b", refused), answer("nack", "x", works))
 	b := featureRun("Two/1.0", answer("durable", "a", refused), answer("durable", "b", works), answer("browse", "a", works), answer("browse", "b", works), partly)
 	want := map[string]string{
-		"durable": fmt.Sprint(StandingSpelt, " works[a] works[b]"),
-		"browse":  fmt.Sprint(StandingDiffers, " ", StatusNone, "[] works[a b]"),
-		"nack":    fmt.Sprint(StandingDiffers, " works[] works[]"),
+		"durable": fmt.Sprint(view.StandingSpelt, " works[a] works[b]"),
+		"browse":  fmt.Sprint(view.StandingDiffers, " ", view.StatusNone, "[] works[a b]"),
+		"nack":    fmt.Sprint(view.StandingDiffers, " works[] works[]"),
 	}
 	for _, row := range Join(nil, a, b).Compatibility.Features {
 		got := string(row.Standing)
@@ -192,7 +194,7 @@ func TestWhatAPlayOfARecordingComesTo(t *testing.T) {
 			Support: &result.Support{Status: works, Played: &c.played},
 		})
 		var text, page bytes.Buffer
-		if err := errors.Join(Terminal(&text, Options{}, run), HTML(&page, Options{}, run)); err != nil {
+		if err := errors.Join(Terminal(&text, Options{}, run), html.Write(&page, view.Options{}.Page(run))); err != nil {
 			t.Fatal(err)
 		}
 		if exit := Join(nil, run).Exit(); exit != c.exit || !strings.Contains(text.String(), want) || !strings.Contains(page.String(), want) {

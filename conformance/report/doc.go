@@ -3,7 +3,7 @@
 //
 // This package is for programs that run a suite themselves and want the reports that the assay command writes.
 //
-// Start at [Formats], which names each format and the files it makes, or call a format directly: each is a
+// Start at [Formats], which names each format and the files it makes, or at [WriteFiles]. Each format is a
 // pure function of an [Options] value and one or several results. Results of the same target (shards, or
 // repeated runs) are joined first; see [Join].
 //

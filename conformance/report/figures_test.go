@@ -12,6 +12,8 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/conformance/report/internal/markdown"
+	"github.com/assay/assay/conformance/report/internal/view"
 	"github.com/assay/assay/spec"
 )
 
@@ -40,7 +42,7 @@ func TestHeadOfThePageAddsUp(t *testing.T) {
 	laws, big := large(t, 3, 400)
 	for _, results := range [][]*conformance.Result{{mixed("Alpha"), mixed("Beta")}, big[:2], big} {
 		var b bytes.Buffer
-		if err := report.HTML(&b, report.Options{Laws: laws}, results...); err != nil {
+		if err := formatNamed(t, "html").Write(&b, report.Options{Laws: laws}, results...); err != nil {
 			t.Fatal(err)
 		}
 		line := regexp.MustCompile(`(?s)<p class="stats">(.*?)</p>`).FindStringSubmatch(b.String())[1]
@@ -61,7 +63,7 @@ func TestHeadOfThePageAddsUp(t *testing.T) {
 
 func TestPageOfOneTargetLeadsWithDefectsAndWhatWasNotTested(t *testing.T) {
 	var b bytes.Buffer
-	if err := report.HTML(&b, report.Options{}, mixed("Alpha")); err != nil {
+	if err := formatNamed(t, "html").Write(&b, report.Options{}, mixed("Alpha")); err != nil {
 		t.Fatal(err)
 	}
 	order := regexp.MustCompile(`(?s)<p class="stats"><b>\d+ defects.*Not tested: \d+ cases.*</header>.*id="deviations".*<ul class="counts">`)
@@ -85,10 +87,10 @@ func TestLawsForOthersAreToldApart(t *testing.T) {
 	r := result(header("Alpha"), plainCase("a/x", conformance.Pass, "DEMO-ACK-001", "DEMO-ACK-003"))
 	const want = "2 laws covered by these runs; no case covers 1 more that apply to such a target"
 	var page, matrix bytes.Buffer
-	if err := report.HTML(&page, report.Options{Laws: laws}, r); err != nil {
+	if err := formatNamed(t, "html").Write(&page, report.Options{Laws: laws}, r); err != nil {
 		t.Fatal(err)
 	}
-	if err := report.MatrixMarkdown(&matrix, report.Options{Laws: laws}, r); err != nil {
+	if err := markdown.WriteMatrix(&matrix, view.Options{Laws: laws}.Page(r), false); err != nil {
 		t.Fatal(err)
 	}
 	for name, out := range map[string]string{"html": page.String(), "md": matrix.String()} {
@@ -195,7 +197,7 @@ func TestCasesAboutTheReferenceAreNotCountedAsUntested(t *testing.T) {
 		lacking("a/y", "our own limit", "STOMP-LIMIT-001"), lacking("a/z", "our own limit", "STOMP-LIMIT-003"),
 	)
 	var page bytes.Buffer
-	if err := report.HTML(&page, report.Options{Laws: laws}, r); err != nil {
+	if err := formatNamed(t, "html").Write(&page, report.Options{Laws: laws}, r); err != nil {
 		t.Fatal(err)
 	}
 	if want := "Not tested: 1 case (it has no ACK)."; !strings.Contains(page.String(), want) {

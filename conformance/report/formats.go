@@ -2,6 +2,7 @@ package report
 
 import (
 	"bytes"
+	"encoding/json"
 	"fmt"
 	"io"
 	"path/filepath"
@@ -9,13 +10,17 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/files/outdir"
+	"github.com/assay/assay/conformance/report/internal/badge"
+	"github.com/assay/assay/conformance/report/internal/html"
+	"github.com/assay/assay/conformance/report/internal/junit"
+	"github.com/assay/assay/conformance/report/internal/markdown"
+	"github.com/assay/assay/conformance/report/internal/sarif"
+	"github.com/assay/assay/conformance/report/internal/terminal"
+	"github.com/assay/assay/conformance/report/internal/view"
 )
 
-// A File is one file of a report. Name is relative to the report's folder, with slashes.
-type File struct {
-	Name string
-	Data []byte
-}
+// A File is one file of a report. Its field Name is relative to the report's folder, with slashes, and Data is its content.
+type File = view.File
 
 // A Format is one form of a report.
 type Format struct {
@@ -41,21 +46,47 @@ func Formats() []Format {
 	return []Format{
 		{Name: "terminal", File: "result.txt", Title: "a summary for people", Write: Terminal},
 		{Name: "md", File: "result.md", Title: "Markdown: a step summary, or a matrix of several targets", Write: anyMarkdown},
-		{Name: "junit", File: "junit.xml", Title: "JUnit XML for test viewers", Write: JUnit},
-		{Name: "sarif", File: "result.sarif", Title: "SARIF 2.1.0 for code-scanning views", Write: SARIF},
-		{Name: "html", File: "result.html", Title: "one page with everything, no network needed", Write: HTML},
-		{Name: "badge", File: "badge.json", Title: "badge endpoints, overall and for each group of laws", Write: Badge, more: func(m *Matrix) []File { return m.badges()[1:] }},
+		{Name: "junit", File: "junit.xml", Title: "JUnit XML for test viewers", Write: fromMatrix(view.Options.Join, junit.Write)},
+		{Name: "sarif", File: "result.sarif", Title: "SARIF 2.1.0 for code-scanning views", Write: fromMatrix(view.Options.Join, sarif.Write)},
+		{Name: "html", File: "result.html", Title: "one page with everything, no network needed", Write: fromMatrix(view.Options.Page, html.Write)},
+		{Name: "badge", File: "badge.json", Title: "badge endpoints, overall and for each group of laws", Write: fromMatrix(view.Options.Join, badge.Write), more: badge.Groups},
 		{Name: "json", File: "summary.json", Title: "the outcome for machines", Write: JSON},
-		{Name: "comment", File: "comment.md", Title: "Markdown under 60 KB, for a pull request comment", Write: Comment},
+		{Name: "comment", File: "comment.md", Title: "Markdown under 60 KB, for a pull request comment", Write: fromMatrix(view.Options.ForPeople, markdown.WriteComment)},
 	}
+}
+
+// fromMatrix returns the Write of a format that needs nothing but the matrix.
+func fromMatrix(join func(view.Options, ...*conformance.Result) *Matrix, write func(io.Writer, *Matrix) error) func(io.Writer, Options, ...*conformance.Result) error {
+	return func(w io.Writer, o Options, results ...*conformance.Result) error {
+		return write(w, join(o.view(), results...))
+	}
+}
+
+// Terminal writes what a person at a terminal or in a CI log wants to know of each target: what was
+// judged, counts by group, every deviation as a block that stands alone, and last the totals.
+func Terminal(w io.Writer, o Options, results ...*conformance.Result) error {
+	return terminal.Write(w, o.view().Page(results...), o.terminal())
+}
+
+// ApplicationText writes what the plays of an application's recordings have shown, as terminal text. It is for the time before the table of
+// features is ready; see [Options.Answered].
+func ApplicationText(w io.Writer, o Options, results ...*conformance.Result) error {
+	return terminal.WriteApplication(w, o.view().Page(results...), o.terminal())
+}
+
+// JSON writes the outcome for machines, without transcripts.
+func JSON(w io.Writer, o Options, results ...*conformance.Result) error {
+	out := json.NewEncoder(w)
+	out.SetIndent("", "  ")
+	return out.Encode(o.view().Summarize(results...))
 }
 
 // anyMarkdown chooses between the two Markdown forms by the number of targets.
 func anyMarkdown(w io.Writer, o Options, results ...*conformance.Result) error {
-	if m := o.join(results...); len(m.Targets) > 1 || m.Compatibility != nil {
-		return MatrixMarkdown(w, o, results...)
+	if m := o.view().Join(results...); len(m.Targets) > 1 || m.Compatibility != nil {
+		return markdown.WriteMatrix(w, o.view().Page(results...), o.Brief)
 	}
-	return Markdown(w, o, results...)
+	return markdown.Write(w, o.view().ForPeople(results...))
 }
 
 // FormatByName returns the form of that name. An error names the known ones.
@@ -79,7 +110,7 @@ func (f Format) Files(o Options, results ...*conformance.Result) ([]File, error)
 	}
 	files := []File{{Name: f.File, Data: b.Bytes()}}
 	if f.more != nil {
-		files = append(files, f.more(o.join(results...))...)
+		files = append(files, f.more(o.view().Join(results...))...)
 	}
 	return files, nil
 }
@@ -101,7 +132,7 @@ func WriteFiles(dir string, names []string, o Options, results ...*conformance.R
 		}
 		files = append(files, made...)
 	}
-	files = append(files, o.forPeople(results...).scripts()...)
+	files = append(files, o.view().ForPeople(results...).Scripts()...)
 	release, err := Lock(dir)
 	if err != nil {
 		return nil, err

@@ -21,14 +21,19 @@ import (
 	"github.com/assay/assay/spec/testtier"
 )
 
-func write(t *testing.T, name string, results ...*conformance.Result) string {
+func formatNamed(t *testing.T, name string) report.Format {
 	t.Helper()
 	f, err := report.FormatByName(name)
 	if err != nil {
 		t.Fatal(err)
 	}
+	return f
+}
+
+func write(t *testing.T, name string, results ...*conformance.Result) string {
+	t.Helper()
 	var b bytes.Buffer
-	if err := f.Write(&b, report.Options{Laws: catalogue(t)}, results...); err != nil {
+	if err := formatNamed(t, name).Write(&b, report.Options{Laws: catalogue(t)}, results...); err != nil {
 		t.Fatal(err)
 	}
 	return b.String()

@@ -11,6 +11,8 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/conformance/report/internal/markdown"
+	"github.com/assay/assay/conformance/report/internal/view"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden files")
@@ -78,7 +80,7 @@ func TestGoldenColour(t *testing.T) {
 
 func TestGoldenMatrixOfOne(t *testing.T) {
 	var b bytes.Buffer
-	if err := report.MatrixMarkdown(&b, report.Options{Laws: catalogue(t)}, mixed("Alpha")); err != nil {
+	if err := markdown.WriteMatrix(&b, view.Options{Laws: catalogue(t)}.Page(mixed("Alpha")), false); err != nil {
 		t.Fatal(err)
 	}
 	golden(t, "matrix-of-one.md", b.Bytes())

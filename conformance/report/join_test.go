@@ -8,10 +8,12 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/conformance/report/internal/markdown"
+	"github.com/assay/assay/conformance/report/internal/view"
 )
 
 // verdicts returns the verdict of each case of a target, by id without its protocol and role.
-func verdicts(t *report.Target) map[string]conformance.Verdict {
+func verdicts(t *view.Target) map[string]conformance.Verdict {
 	out := map[string]conformance.Verdict{}
 	for _, c := range t.Cases {
 		out[strings.TrimPrefix(c.ID, "demo/server/")] = c.Verdict
@@ -58,7 +60,7 @@ func TestWorseVerdictStaysAndVaries(t *testing.T) {
 		t.Errorf("cell %+v, want a fail that varies", cell)
 	}
 	var b strings.Builder
-	if err := report.MatrixMarkdown(&b, report.Options{Laws: catalogue(t)}, runs...); err != nil {
+	if err := markdown.WriteMatrix(&b, view.Options{Laws: catalogue(t)}.Page(runs...), false); err != nil {
 		t.Fatal(err)
 	}
 	if !strings.Contains(b.String(), "✗ fail ±") || !strings.Contains(b.String(), "runs disagree: fail, inconclusive, pass") {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/conformance/report/internal/view"
 )
 
 // What the cases of a law say together, and what they must never say.
@@ -99,7 +100,7 @@ func TestChoicesStandSideBySide(t *testing.T) {
 	if len(list) != 2 || list[0].Law != "DEMO-ACK-002" || list[1].Key != "largest body" {
 		t.Fatalf("choices %+v, want the finding and then the note", list)
 	}
-	want := [][]report.Answer{{{Text: "ERROR of Alpha", Versions: []string{"1.2"}}}, {{Text: "ERROR of Beta", Versions: []string{"1.2"}}}}
+	want := [][]view.Answer{{{Text: "ERROR of Alpha", Versions: []string{"1.2"}}}, {{Text: "ERROR of Beta", Versions: []string{"1.2"}}}}
 	if d := cmp.Diff(want, list[0].Answers); d != "" {
 		t.Errorf("answers (-want +got):\n%s", d)
 	}

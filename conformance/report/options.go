@@ -1,6 +1,10 @@
 package report
 
-import "github.com/assay/assay/spec"
+import (
+	"github.com/assay/assay/conformance/report/internal/terminal"
+	"github.com/assay/assay/conformance/report/internal/view"
+	"github.com/assay/assay/spec"
+)
 
 // Options are what the forms of a report share. The zero value works.
 type Options struct {
@@ -23,9 +27,10 @@ type Options struct {
 	Width int
 }
 
-func (o Options) width() int {
-	if o.Width == 0 {
-		return 100
-	}
-	return max(40, o.Width)
+func (o Options) view() view.Options {
+	return view.Options{Laws: o.Laws, Dir: o.Dir, Part: o.Part, Comparison: (*view.Comparison)(o.Comparison)}
+}
+
+func (o Options) terminal() terminal.Options {
+	return terminal.Options{Brief: o.Brief, Color: o.Color, Answered: o.Answered, Width: o.Width}
 }

@@ -9,31 +9,16 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/defect/repro"
+	"github.com/assay/assay/conformance/report/internal/markdown"
+	"github.com/assay/assay/conformance/report/internal/sample"
+	"github.com/assay/assay/conformance/report/internal/view"
 )
 
-func failingWith(id, headline string, program *conformance.Repro) conformance.CaseResult {
-	return conformance.CaseResult{
-		ID: id, Verdict: conformance.Fail, Laws: []string{"STOMP-SEND-004"}, Repros: map[string]*conformance.Repro{headline: program},
-		Findings:   []conformance.Finding{{Law: "STOMP-SEND-004", Verdict: conformance.Fail, Symptom: conformance.Symptom{Headline: headline}}},
-		Transcript: []conformance.Record{{Conn: "a", Dir: ">", Text: `SEND\nx:a\\cb\n\n` + strings.Repeat("body ", 70) + `\0`}},
-	}
-}
-
-func shortestProgram() *conformance.Repro {
-	return &conformance.Repro{
-		Protocol: repro.STOMP, Scheme: "tcp", Steps: []repro.Step{{Conn: "a", Do: repro.Open}}, Expect: repro.Expectation{Conn: "a", Closes: true},
-	}
-}
-
-func resultWith(cases ...conformance.CaseResult) *conformance.Result {
-	return &conformance.Result{Header: conformance.Header{Suite: "stomp", Target: "tcp://127.0.0.1:1", Software: "Broker/2"}, Cases: cases}
-}
-
 func TestADefectHasItsScriptOrAReason(t *testing.T) {
-	program := shortestProgram()
-	res := resultWith(
-		failingWith("a", "Loses a message", nil), failingWith("b", "Loses a message", program), failingWith("c", "Loses the message", program),
-		failingWith("d", "../../Escapes", program), failingWith("e", "Beats late", &conformance.Repro{None: "it is timing"}), failingWith("f", "Other", nil),
+	program := sample.ShortestProgram()
+	res := sample.ResultWith(
+		sample.FailingWith("a", "Loses a message", nil), sample.FailingWith("b", "Loses a message", program), sample.FailingWith("c", "Loses the message", program),
+		sample.FailingWith("d", "../../Escapes", program), sample.FailingWith("e", "Beats late", &conformance.Repro{None: "it is timing"}), sample.FailingWith("f", "Other", nil),
 	)
 	dir := t.TempDir()
 	if _, err := WriteFiles(dir, []string{"html"}, Options{}, res); err != nil {
@@ -41,7 +26,7 @@ func TestADefectHasItsScriptOrAReason(t *testing.T) {
 	}
 	want := map[string]string{
 		"Loses a message": "repro/loses-message.py", "Loses the message": "repro/loses-message_2.py", "../../Escapes": "repro/escapes.py",
-		"Beats late": "it is timing", "Other": errNoProgram.Error(),
+		"Beats late": "it is timing", "Other": "this kind of finding has none",
 	}
 	m := Join(nil, res)
 	for _, d := range m.Defects(m.Targets[0]) {
@@ -52,19 +37,19 @@ func TestADefectHasItsScriptOrAReason(t *testing.T) {
 			continue
 		}
 		script, err := os.ReadFile(filepath.Join(dir, d.Repro))
-		if err != nil || !strings.Contains(string(script), d.Headline) || !strings.Contains(bugReport(m.Targets[0], d), string(script)) {
+		if err != nil || !strings.Contains(string(script), d.Headline) || !strings.Contains(markdown.BugReport(m.Targets[0], d), string(script)) {
 			t.Errorf("%s: the file or the bug report lacks the script: %v", d.Headline, err)
 		}
 	}
 }
 
 func TestAMatrixNamesOnlyScriptsThatAreWritten(t *testing.T) {
-	program := shortestProgram()
-	one, other := resultWith(failingWith("a", "Loses a message", program)), resultWith()
+	program := sample.ShortestProgram()
+	one, other := sample.ResultWith(sample.FailingWith("a", "Loses a message", program)), sample.ResultWith()
 	other.Header.Target = "tcp://127.0.0.1:2"
 	for dir, want := range map[string]bool{"": false, "out": true} {
 		var text strings.Builder
-		if err := Markdown(&text, Options{Dir: dir}, one, other); err != nil {
+		if err := markdown.Write(&text, view.Options{Dir: dir}.ForPeople(one, other)); err != nil {
 			t.Fatal(err)
 		}
 		if got := strings.Contains(text.String(), "loses-message.py"); got != want {
@@ -73,23 +58,13 @@ func TestAMatrixNamesOnlyScriptsThatAreWritten(t *testing.T) {
 	}
 }
 
-func TestWireTextIsShownAsItIs(t *testing.T) {
-	for escaped, want := range map[string]string{
-		`x:a\\cb\\r`: `x:a\cb\r`, `a\rb\0`: "a^Mb^@", `\xc3\xa9\xff`: "é<ff>", `\x1b[2J\xe2\x80\xae`: "^[[2J<e2><80><ae>", `a … \\`: `a … \`,
-	} {
-		if got := wireText(escaped); got != want {
-			t.Errorf("%s: %q, want %q", escaped, got, want)
-		}
-	}
-}
-
 func TestACommentFitsAndNamesTheProduct(t *testing.T) {
-	res := resultWith()
+	res := sample.ResultWith()
 	for i := range 300 {
-		res.Cases = append(res.Cases, failingWith(fmt.Sprint("case-", i), fmt.Sprint("Fault ", i), nil))
+		res.Cases = append(res.Cases, sample.FailingWith(fmt.Sprint("case-", i), fmt.Sprint("Fault ", i), nil))
 	}
 	var b strings.Builder
-	if err := Comment(&b, Options{}, res); err != nil {
+	if err := markdown.WriteComment(&b, view.Options{}.ForPeople(res)); err != nil {
 		t.Fatal(err)
 	}
 	for _, want := range []string{"### stomp: Broker/2\n", "Fault 299", `x:a\cb`, "Not everything fits"} {
@@ -103,29 +78,13 @@ func TestACommentFitsAndNamesTheProduct(t *testing.T) {
 }
 
 func TestTheTerminalNamesTheVariablesOfAScript(t *testing.T) {
-	program := shortestProgram()
+	program := sample.ShortestProgram()
 	program.Names = []repro.Name{{Token: "LOGIN", Text: "login", Variable: "STOMP_LOGIN"}}
 	var out strings.Builder
-	if err := Terminal(&out, Options{Brief: true, Dir: "out"}, resultWith(failingWith("a", "Loses a message", program))); err != nil {
+	if err := Terminal(&out, Options{Brief: true, Dir: "out"}, sample.ResultWith(sample.FailingWith("a", "Loses a message", program))); err != nil {
 		t.Fatal(err)
 	}
 	if !strings.Contains(out.String(), "set STOMP_LOGIN") {
 		t.Error(out.String())
-	}
-}
-
-func TestTheMarkIsOnTheFrameThatLacksAHeader(t *testing.T) {
-	program := shortestProgram()
-	program.Expect = repro.Expectation{Conn: "a", Match: repro.Matching("MESSAGE", "\x00")}
-	program.Expect.Match.Lacks = repro.TextOf("\ncontent-length:")
-	c := failingWith("a", "Sends no length", program)
-	c.Findings[0].Evidence = "MESSAGE"
-	c.Minimal = map[string][]conformance.Record{"Sends no length": {
-		{Conn: "a", Dir: "<", Text: `MESSAGE\n\na\0`},
-		{Conn: "a", Dir: "<", Text: `MESSAGE\ncontent-length:1\n\nb\0`},
-	}}
-	m := Join(nil, resultWith(c))
-	if steps := m.Defects(m.Targets[0])[0].Exchange; steps[0].Mark == "" || steps[1].Mark != "" {
-		t.Errorf("%+v", steps)
 	}
 }

@@ -15,6 +15,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/connection/transport"
+	"github.com/assay/assay/conformance/report/internal/sample"
 	"github.com/assay/assay/spec/testtier"
 )
 
@@ -23,12 +24,12 @@ func serving(t *testing.T, suite string, records ...[3]string) (address string, 
 	if _, err := exec.LookPath("python3"); err != nil {
 		t.Skip("needs python3")
 	}
-	c := failingWith("a", "Loses a message", nil)
+	c := sample.FailingWith("a", "Loses a message", nil)
 	c.Version, c.Findings[0].Expected, c.Transcript = "1.2", "the message", nil
 	for _, r := range records {
 		c.Transcript = append(c.Transcript, conformance.Record{Conn: r[0], Dir: r[1], Text: conformance.Escape([]byte(r[2]))})
 	}
-	res, dir := resultWith(c), t.TempDir()
+	res, dir := sample.ResultWith(c), t.TempDir()
 	res.Header.Suite = suite
 	if _, err := WriteFiles(dir, nil, Options{}, res); err != nil {
 		t.Fatal(err)
@@ -128,20 +129,6 @@ func TestAScriptServesAnEventStream(t *testing.T) {
 	}
 	if got := output(); !strings.Contains(got, "Played to the end.") {
 		t.Error(got)
-	}
-}
-
-func TestAnExcerptHasNoChunkSizes(t *testing.T) {
-	var records []conformance.Record
-	for _, text := range []string{`HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n1\r\na\r\n`, `1\r\nb\r\n1\r\nc\r\n`, `5\r\nbroken\r\n`, `0\r\n\r\n`} {
-		records = append(records, conformance.Record{Conn: "a", Dir: ">", Text: text})
-	}
-	var got []string
-	for _, r := range withoutChunkSizes(records) {
-		got = append(got, r.Text)
-	}
-	if want := `HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\na|bc|5\r\nbroken\r\n|end of the body`; strings.Join(got, "|") != want {
-		t.Errorf("%q, want %s", got, want)
 	}
 }
 
