@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/dustin/go-humanize/english"
+
 	"github.com/assay/assay/cmd/assay/internal/exit"
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/baseline"
@@ -133,9 +135,9 @@ func (c *runFlags) concludeWithBaseline(s streams, cfg conformance.Config, res *
 	if err != nil {
 		return err
 	}
-	excused := fmt.Sprint(len(known.Entries), " cases")
+	excused := english.Plural(len(known.Entries), "case", "")
 	if cfg.For > 0 {
-		excused = fmt.Sprint(len(known.Defects), " defects")
+		excused = english.Plural(len(known.Defects), "defect", "")
 	}
 	for _, d := range defectsOf(res) {
 		fmt.Fprintf(s.err, "excused: %-4s %s\n", d.Verdict, d.Headline)

@@ -33,7 +33,9 @@ type serveStompCommand struct {
 
 // Help is shown below the flags.
 func (serveStompCommand) Help() string {
-	return `Examples:
+	return `The broker is strict, and keeps its messages in memory. It answers a body over 1 MiB with ERROR.
+
+Examples:
   assay serve stomp
   assay serve stomp --listen 127.0.0.1:0 --login me --passcode secret -v
 

@@ -89,9 +89,9 @@
 
 - name: cumulative-individual
   file: model/stompmodel/brokerack.go
-  find: 'cumulative := named.mode == "client" && b.version(s.sessions[si].conn) != V10'
+  find: 'cumulative := named.mode == "client" && b.version(s.sessions[si].conn) != stompcodec.V10'
   replace: |-
-    cumulative := named.mode == "client" && b.version(s.sessions[si].conn) != V10
+    cumulative := named.mode == "client" && b.version(s.sessions[si].conn) != stompcodec.V10
     	cumulative = true
 
 - name: nack-too-far

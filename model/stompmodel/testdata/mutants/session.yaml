@@ -61,7 +61,7 @@
     		if s.key(other) != s.key(d) {
     			continue
     		}
-    		if s.version == V12 {
+    		if s.version == stompcodec.V12 {
     			return because(DeliveryDuplicate, "STOMP-SUBSCRIBE-015")
     		}
     		return because(DeliveryDuplicate, "STOMP-ACK-010")
@@ -76,7 +76,7 @@
     	}
     	ack, _ := s.value(f, "ack")
     	d := clientDelivery{sub: sub.id, messageID: id, ack: ack, mode: sub.mode}
-    	if s.version == V12 && ack == "" {
+    	if s.version == stompcodec.V12 && ack == "" {
     		return because(MessageAck, "STOMP-SUBSCRIBE-015")
     	}
   replace: |-
@@ -307,7 +307,7 @@
   find: 's.phase, s.offered, s.can, s.want = SessionConnecting, offered, can, want'
   replace: |-
     s.phase, s.offered, s.can, s.want = SessionConnecting, offered, can, want
-    	s.phase, s.connected, s.version = SessionActive, true, V12
+    	s.phase, s.connected, s.version = SessionActive, true, stompcodec.V12
 
 - name: disconnect-stays
   file: model/stompmodel/sessionsend.go
@@ -471,13 +471,13 @@
 - name: any-version
   file: model/stompmodel/sessionreceive.go
   find: |-
-    if version != V12 {
+    if version != stompcodec.V12 {
     			return because(VersionStrict, "STOMP-NEGOTIATE-007")
     		}
     	} else {
     		// STOMP-NEGOTIATE-008: a missing version counts as 1.0.
     		if !ok {
-    			version = V10
+    			version = stompcodec.V10
     		}
     		if !slices.Contains(s.offered, version) {
     			return because(VersionOffered, "STOMP-NEGOTIATE-008")
@@ -485,11 +485,11 @@
     } else {
     		// STOMP-NEGOTIATE-008: a missing version counts as 1.0.
     		if !ok {
-    			version = V10
+    			version = stompcodec.V10
 
 - name: beats-in-10
   file: model/stompmodel/sessionreceive.go
-  find: 'if !ok || version == V10 {'
+  find: 'if !ok || version == stompcodec.V10 {'
   replace: 'if !ok {'
 
 - name: beat-disconnecting
