@@ -5,6 +5,7 @@ import (
 	"bufio"
 	"context"
 	"io"
+	"maps"
 	"sync"
 	"testing"
 	"time"
@@ -36,11 +37,16 @@ type table struct {
 	prefix  string
 	mu      sync.Mutex
 	claimed map[[2]string]time.Time
+	swept   time.Time
 }
 
 func (t *table) Claim(peer, id string) (first bool, err error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+	if time.Since(t.swept) > time.Second {
+		maps.DeleteFunc(t.claimed, func(_ [2]string, at time.Time) bool { return time.Since(at) > time.Second })
+		t.swept = time.Now()
+	}
 	key := [2]string{t.prefix + peer, id}
 	if at, seen := t.claimed[key]; seen && time.Since(at) <= time.Second {
 		return false, nil
