@@ -6,7 +6,6 @@ import (
 	"github.com/assay/assay/conformance/internal/runner/caseglob"
 	"github.com/assay/assay/conformance/internal/runner/plan"
 	"github.com/assay/assay/conformance/internal/runner/schedule"
-	"github.com/assay/assay/spec"
 )
 
 // A caseList is every instance of a suite, and which of them a run has selected. Plan and schedule know an instance by its index.
@@ -81,9 +80,7 @@ func (e *environment) scheduleRules() schedule.Rules {
 }
 
 func (e *environment) isListed(id string) bool {
-	return e.cfg.Baseline != nil && slices.ContainsFunc(e.cfg.Baseline.Entries, func(entry BaselineEntry) bool {
-		return entry.Case == id || entry.Case == spec.Display(id)
-	})
+	return e.cfg.Baseline != nil && slices.ContainsFunc(e.cfg.Baseline.Entries, func(entry BaselineEntry) bool { return entry.Case == id })
 }
 
 func blank(in Instance, v Verdict, reason string) CaseResult {

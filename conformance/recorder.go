@@ -200,7 +200,7 @@ func (r *recorder) foundBefore(toCome []Instance) (e casecontext.Earlier) {
 	defer r.mu.Unlock()
 	apart := func(id string) bool {
 		name, _, _ := strings.Cut(id, "@")
-		return slices.ContainsFunc(r.suite.Cases, func(c Case) bool { return c.Apart && (c.ID == name || spec.Display(c.ID) == name) })
+		return slices.ContainsFunc(r.suite.Cases, func(c Case) bool { return c.Apart && c.ID == name })
 	}
 	for _, c := range r.result.Cases {
 		if !c.Verdict.Deviation() || apart(c.ID) {
@@ -215,9 +215,8 @@ func (r *recorder) foundBefore(toCome []Instance) (e casecontext.Earlier) {
 	}
 	if b := r.cfg.Baseline; b != nil {
 		for _, entry := range b.Entries {
-			named := func(id string) bool { return id == entry.Case || spec.Display(id) == entry.Case }
-			ran := slices.ContainsFunc(r.result.Cases, func(c CaseResult) bool { return c.Verdict != NotRun && named(c.ID) })
-			if !ran && !apart(entry.Case) && !slices.ContainsFunc(toCome, func(in Instance) bool { return named(in.ID()) }) {
+			ran := slices.ContainsFunc(r.result.Cases, func(c CaseResult) bool { return c.Verdict != NotRun && c.ID == entry.Case })
+			if !ran && !apart(entry.Case) && !slices.ContainsFunc(toCome, func(in Instance) bool { return in.ID() == entry.Case }) {
 				e.Cases, e.Laws = append(e.Cases, entry.Case), append(e.Laws, entry.ListedLaws()...)
 			}
 		}

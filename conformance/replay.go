@@ -1,6 +1,7 @@
 package conformance
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"path"
@@ -8,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/assay/assay/conformance/internal/files/oldid"
 	"github.com/assay/assay/conformance/internal/files/userkey"
 
 	"github.com/assay/assay/conformance/internal/files/input"
@@ -46,6 +48,8 @@ type Replay struct {
 	ProfileB string `json:"profile_b,omitempty"`
 	// Start is the command that started the target, masked. It is for people to read: like Target, it must not be run unasked.
 	Start string `json:"start,omitempty"`
+
+	storedCase string // Case as the file has it, which is what Origin authenticates
 }
 
 // ReadReplay reads a replay file.
@@ -61,7 +65,20 @@ func ReadReplay(file string) (*Replay, error) {
 	if r.Type != "replay" || r.Format != ReplayVersion {
 		return nil, fmt.Errorf("%s is no replay file: type %q format %d, this program reads replays of format %d", file, r.Type, r.Format, ReplayVersion)
 	}
+	r.updateIDs()
 	return &r, nil
+}
+
+// updateIDs gives a replay that was read the ids of today.
+func (r *Replay) updateIDs() {
+	if oldid.Current(r.Case) != r.Case {
+		r.storedCase = r.Case
+	}
+	oldid.Update(&r.Case, &r.Reason)
+	oldid.UpdateAll(r.Laws)
+	for i := range r.Findings {
+		oldid.Update(&r.Findings[i].Law, &r.Findings[i].Checked)
+	}
 }
 
 // Configure returns cfg with the seed, the case and the steps that repeat the finding. The target stays that of cfg.
@@ -97,6 +114,7 @@ func (r Replay) Save(cfg Config, id string) (string, error) {
 	if l := cfg.launched; l != nil {
 		r.Start = l.String()
 	}
+	r.storedCase = ""
 	r.seal(cfg.Target.Spec, cfg.Setup)
 	data, err := json.MarshalIndent(r, "", "  ")
 	if err != nil {
@@ -146,6 +164,7 @@ func (r *Replay) seal(target string, setup []byte) {
 
 // instructions is all that a replay makes Assay do.
 func (r *Replay) instructions() []byte {
-	data, _ := json.Marshal([]any{r.Suite, r.Case, r.Target, r.Profile, r.Seed, r.Steps}) // Steps was valid JSON when it was set
+	// Steps was valid JSON when it was set.
+	data, _ := json.Marshal([]any{r.Suite, cmp.Or(r.storedCase, r.Case), r.Target, r.Profile, r.Seed, r.Steps})
 	return data
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/internal/connection/transcript"
+	"github.com/assay/assay/conformance/internal/files/oldid"
 
 	"github.com/assay/assay/conformance/internal/runner/confirm"
 	"github.com/assay/assay/conformance/internal/suite/casecontext"
@@ -40,7 +41,7 @@ type T struct {
 
 func newT(ctx context.Context, env *environment, a attempt) *T {
 	inst := a.in
-	var source rand.Source = rand.NewPCG(env.cfg.Seed, hash64(inst.ID()))
+	var source rand.Source = rand.NewPCG(env.cfg.Seed, streamOf(env.suite, inst))
 	if input := inst.Case.input; input != nil {
 		source = &inputSource{input: input}
 	}
@@ -70,6 +71,14 @@ func newT(ctx context.Context, env *environment, a attempt) *T {
 	t.server.ctx = t.ctx
 	t.connections = connections{env: env, of: inst.Case, ctx: t.ctx, pace: &t.pace, record: t.record}
 	return t
+}
+
+// streamOf gives each case its own random numbers. A stored seed has to draw what it drew under the case's former id.
+func streamOf(s *Suite, inst Instance) uint64 {
+	if s.Protocol == "eventbus" {
+		return hash64(oldid.Former(inst.ID()))
+	}
+	return hash64(inst.ID())
 }
 
 func hash64(s string) uint64 {

@@ -14,7 +14,7 @@ import (
 // goodStreams are vectors that load, one of each op.
 const goodStreams = `# head
 - name: one
-  laws: [EVENTBUS-SSE-015, EVENTBUS-WHATWG-003]
+  laws: [EVENTBUS-SSE-015, SSE-WHATWG-003]
   op: parse
   versions: [later]
   note: why
@@ -82,7 +82,7 @@ func TestLoadEventbusVectors(t *testing.T) {
 	)
 	want := []corpus.EventbusVector{
 		{
-			Citation: cited("one", 2, []string{"later"}, "EVENTBUS-SSE-015", "EVENTBUS-WHATWG-003"),
+			Citation: cited("one", 2, []string{"later"}, "EVENTBUS-SSE-015", "SSE-WHATWG-003"),
 			Op:       corpus.ParseStream, Note: "why", Limit: &limit,
 			Feeds: []corpus.Text{corpus.Text("data: a\r"), corpus.Text("\r" + strings.Repeat("x", 18))},
 			Want: corpus.EventbusWant{
@@ -274,5 +274,5 @@ func ExampleEventbusVectors() {
 	i := slices.IndexFunc(vectors, func(v corpus.EventbusVector) bool { return v.Name == "bom-double" })
 	v := vectors[i]
 	fmt.Println(v.Laws, v.Versions, corpus.Quote(v.Stream()), len(v.Want.Events), v.Want.Retry)
-	// Output: [EVENTBUS-WHATWG-002 EVENTBUS-WHATWG-008] [seed later] \xef\xbb\xbf\xef\xbb\xbfdata: a\n\ndata: b\n\n 1 none
+	// Output: [SSE-WHATWG-002 SSE-WHATWG-008] [seed later] \xef\xbb\xbf\xef\xbb\xbfdata: a\n\ndata: b\n\n 1 none
 }

@@ -45,7 +45,7 @@ func TestStompVectorsInEveryChunking(t *testing.T) {
 // cutOnce is the longest body that is cut in every single place.
 const cutOnce = 400
 
-// EVENTBUS-WHATWG-004, EVENTBUS-SSE-010: a short body comes to the same in every way to cut it.
+// SSE-WHATWG-004, EVENTBUS-SSE-010: a short body comes to the same in every way to cut it.
 func TestEventbusVectorsInEveryChunking(t *testing.T) {
 	testtier.Slow(t)
 	seen := map[string]bool{}

@@ -34,11 +34,11 @@ func eventbusOracles() []Oracle {
 			Says: "The reference parser, fed with any octets in any chunks, and the machine, which reads them whole, find the same messages, last event id and " +
 				"reconnection time, and make the same envelope of each message, or none.",
 			Laws: []string{
-				"EVENTBUS-SSE-010", "EVENTBUS-SSE-011", "EVENTBUS-SSE-012", "EVENTBUS-SSE-013", "EVENTBUS-WHATWG-001", "EVENTBUS-WHATWG-002",
-				"EVENTBUS-WHATWG-003", "EVENTBUS-WHATWG-004", "EVENTBUS-WHATWG-005", "EVENTBUS-WHATWG-006", "EVENTBUS-WHATWG-007", "EVENTBUS-WHATWG-008",
-				"EVENTBUS-WHATWG-009", "EVENTBUS-WHATWG-011", "EVENTBUS-WHATWG-012", "EVENTBUS-WHATWG-013", "EVENTBUS-WHATWG-014", "EVENTBUS-WHATWG-015",
-				"EVENTBUS-WHATWG-016", "EVENTBUS-WHATWG-017", "EVENTBUS-WHATWG-018", "EVENTBUS-WHATWG-019", "EVENTBUS-WHATWG-020", "EVENTBUS-WHATWG-021",
-				"EVENTBUS-WHATWG-022", "EVENTBUS-WHATWG-023", "EVENTBUS-WHATWG-024",
+				"EVENTBUS-SSE-010", "EVENTBUS-SSE-011", "EVENTBUS-SSE-012", "EVENTBUS-SSE-013", "SSE-WHATWG-001", "SSE-WHATWG-002",
+				"SSE-WHATWG-003", "SSE-WHATWG-004", "SSE-WHATWG-005", "SSE-WHATWG-006", "SSE-WHATWG-007", "SSE-WHATWG-008",
+				"SSE-WHATWG-009", "SSE-WHATWG-011", "SSE-WHATWG-012", "SSE-WHATWG-013", "SSE-WHATWG-014", "SSE-WHATWG-015",
+				"SSE-WHATWG-016", "SSE-WHATWG-017", "SSE-WHATWG-018", "SSE-WHATWG-019", "SSE-WHATWG-020", "SSE-WHATWG-021",
+				"SSE-WHATWG-022", "SSE-WHATWG-023", "SSE-WHATWG-024",
 			},
 		},
 		{
@@ -53,8 +53,8 @@ func eventbusOracles() []Oracle {
 			Says: "What the reference writes as a message is read back as that message, with LF for each line ending of its data, by its own parser in any " +
 				"chunks and by the machine, with comments between; what no stream can carry is refused and leaves no octet.",
 			Laws: []string{
-				"EVENTBUS-SSE-010", "EVENTBUS-SSE-012", "EVENTBUS-WHATWG-003", "EVENTBUS-WHATWG-004", "EVENTBUS-WHATWG-005", "EVENTBUS-WHATWG-006",
-				"EVENTBUS-WHATWG-011", "EVENTBUS-WHATWG-014", "EVENTBUS-WHATWG-017", "EVENTBUS-WHATWG-018",
+				"EVENTBUS-SSE-010", "EVENTBUS-SSE-012", "SSE-WHATWG-003", "SSE-WHATWG-004", "SSE-WHATWG-005", "SSE-WHATWG-006",
+				"SSE-WHATWG-011", "SSE-WHATWG-014", "SSE-WHATWG-017", "SSE-WHATWG-018",
 			},
 		},
 		{

@@ -92,9 +92,13 @@ func (c *Catalogue) With(laws ...Law) (*Catalogue, error) {
 			return nil, fmt.Errorf("law %s has no title", l.ID)
 		}
 		l.Protocol, l.Group = strings.ToLower(prefix), parts.group
-		if known, ok := c.index[l.ID]; !ok {
+		known, ok := c.index[l.ID]
+		if !ok {
 			added = append(added, l)
-		} else if !reflect.DeepEqual(known, l) && hashLaws([]Law{known}) != hashLaws([]Law{l}) {
+			continue
+		}
+		l.Protocol = known.Protocol // that of the SSE laws is not in their ids
+		if !reflect.DeepEqual(known, l) && hashLaws([]Law{known}) != hashLaws([]Law{l}) {
 			return nil, fmt.Errorf("law %s is already defined, with another text", l.ID)
 		}
 	}

@@ -134,7 +134,8 @@ func TestReferencesBetweenLawsResolve(t *testing.T) {
 			n++
 			_, full := c.Law(word)
 			_, short := c.Law(strings.ToUpper(l.Protocol) + "-" + word)
-			if !full && !short {
+			_, ofSSE := c.Law("SSE-" + word)
+			if !full && !short && (!ofSSE || l.Protocol != "eventbus") {
 				t.Errorf("%s refers to %s, which is no law", l.ID, word)
 			}
 		}

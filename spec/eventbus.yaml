@@ -1702,7 +1702,7 @@
   source: 'EventBus document: Обязанности'
   check: 'One stalled, one active, 10000 publishes: publish returns without blocking, the active one gets all, the
     stalled one is evicted.'
-- id: EVENTBUS-WHATWG-001
+- id: SSE-WHATWG-001
   role: sse-client
   level: MUST
   basis: stated
@@ -1716,7 +1716,7 @@
     the same text, and U+FFFD in its place; the next event still comes.'
   notes: 'The standard allows the parameter no other value than utf-8, so that a client which refuses a stream with another is loose
     and not wrong; one that decodes by it is wrong.'
-- id: EVENTBUS-WHATWG-002
+- id: SSE-WHATWG-002
   role: sse-client
   level: MUST
   basis: stated
@@ -1729,7 +1729,7 @@
   check: 'BOM and a data line: the event comes. Two BOMs and a data line: the first line is an unknown field, so that
     only the second event comes. A BOM inside a value stays.'
   notes: 'The seed''s own client decodes with a decoder that drops one BOM as well.'
-- id: EVENTBUS-WHATWG-003
+- id: SSE-WHATWG-003
   role: sse-client
   level: MUST
   basis: stated
@@ -1742,7 +1742,7 @@
   check: 'The same events with each ending, with the endings mixed, and with CR and LF in different packets: equal
     event lists without extra dispatches.'
   notes: 'The seed''s own client knows LF LF and CR LF CR LF only (SSE-010) and ignores a lone CR (SSE-014).'
-- id: EVENTBUS-WHATWG-004
+- id: SSE-WHATWG-004
   role: sse-client
   level: MUST
   basis: derived
@@ -1753,7 +1753,7 @@
     fields, characters and line endings may be parted anywhere.'
   source: 'HTML standard: 9.2.5 Parsing an event stream; HTML standard: 9.2.6 Interpreting an event stream'
   check: 'The same body in one chunk, in chunks of one byte, and with each character cut in two: equal event lists.'
-- id: EVENTBUS-WHATWG-005
+- id: SSE-WHATWG-005
   role: sse-client
   level: MUST
   basis: stated
@@ -1765,7 +1765,7 @@
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
   check: 'Comments before, inside and behind a block, one of them looking like a field: exactly the event of the other
     lines.'
-- id: EVENTBUS-WHATWG-006
+- id: SSE-WHATWG-006
   role: sse-client
   level: MUST
   basis: stated
@@ -1777,7 +1777,7 @@
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
   check: 'data:x, data: x, data:  x, data:<tab>x, data: x<space>, data:a:b: values x, x, <space>x, <tab>x, x<space>
     and a:b.'
-- id: EVENTBUS-WHATWG-007
+- id: SSE-WHATWG-007
   role: sse-client
   level: MUST
   basis: stated
@@ -1789,7 +1789,7 @@
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
   check: 'The line data alone gives an event with empty data; the line id alone resets the id; the line event alone
     the type.'
-- id: EVENTBUS-WHATWG-008
+- id: SSE-WHATWG-008
   role: sse-client
   level: MUST
   basis: stated
@@ -1801,7 +1801,7 @@
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
   check: 'Data:, DATA:, <space>data:, data<space>:, datum:, dat: in a block with a good data line: the event has the
     good line only.'
-- id: EVENTBUS-WHATWG-009
+- id: SSE-WHATWG-009
   role: sse-client
   level: MUST
   basis: stated
@@ -1812,7 +1812,7 @@
     yield nothing.'
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
   check: 'Three blocks parted by one, two and five blank lines: three events, in order.'
-- id: EVENTBUS-WHATWG-010
+- id: SSE-WHATWG-010
   role: sse-client
   level: SHOULD
   basis: derived
@@ -1826,7 +1826,7 @@
     silent.'
   notes: 'The standard speaks of suitable buffering. A lone CR may be half of a CR LF: a client need not wait for the
     other half, since a LF behind it can be skipped later.'
-- id: EVENTBUS-WHATWG-011
+- id: SSE-WHATWG-011
   role: sse-client
   level: MUST
   basis: derived
@@ -1838,7 +1838,7 @@
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
   check: 'data: a, data:, data: b gives a LF LF b; data:, data: gives LF; data: a, data: gives a LF.'
   notes: "The standard prescribes the steps of a dispatch for browsers; Assay holds other clients to them too."
-- id: EVENTBUS-WHATWG-012
+- id: SSE-WHATWG-012
   role: sse-client
   level: MUST
   basis: derived
@@ -1851,7 +1851,7 @@
   check: 'A block with event alone, one with id alone, one with retry alone, a comment alone, then data: x: one event,
     of type message.'
   notes: "The standard prescribes the steps of a dispatch for browsers; Assay holds other clients to them too."
-- id: EVENTBUS-WHATWG-013
+- id: SSE-WHATWG-013
   role: sse-client
   level: MUST
   basis: derived
@@ -1863,7 +1863,7 @@
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
   check: 'data:, data: with one space, and data alone, each a block: three events with empty data.'
   notes: "The example of the standard has it, too. The standard prescribes the steps of a dispatch for browsers; Assay holds other clients to them too."
-- id: EVENTBUS-WHATWG-014
+- id: SSE-WHATWG-014
   role: sse-client
   level: MUST
   basis: derived
@@ -1876,7 +1876,7 @@
   check: 'event: update; two event fields; event: with an empty value; none: types update, the second, message,
     message.'
   notes: "The standard prescribes the steps of a dispatch for browsers; Assay holds other clients to them too."
-- id: EVENTBUS-WHATWG-015
+- id: SSE-WHATWG-015
   role: sse-client
   level: MUST
   basis: stated
@@ -1887,7 +1887,7 @@
     whatever came before.'
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
   check: 'event: update with data, then data alone: types update and message.'
-- id: EVENTBUS-WHATWG-016
+- id: SSE-WHATWG-016
   role: sse-client
   level: MUST
   basis: stated
@@ -1900,7 +1900,7 @@
   check: 'data: a, blank, data: b, LF, end; and data: b cut inside the line: only a comes. The next connection sends
     data: c: c, not b LF c.'
   notes: 'The seed''s own client parses a last block that has no blank line (SSE-014).'
-- id: EVENTBUS-WHATWG-017
+- id: SSE-WHATWG-017
   role: sse-client
   level: MUST
   basis: derived
@@ -1912,7 +1912,7 @@
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
   check: 'id: 1 with data, data alone, id: 2 with data: ids 1, 1 and 2.'
   notes: "The seed's own client ignores id lines: the JSON is authoritative (SSE-011). The standard prescribes the steps of a dispatch for browsers; Assay holds other clients to them too."
-- id: EVENTBUS-WHATWG-018
+- id: SSE-WHATWG-018
   role: sse-client
   level: MUST
   basis: stated
@@ -1922,7 +1922,7 @@
   statement: 'An id field whose value contains U+0000 changes nothing: the last event id stays what it was.'
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
   check: 'id: 1 with data, then id: 2<NUL>3 with data: both events carry 1, and so does the next request.'
-- id: EVENTBUS-WHATWG-019
+- id: SSE-WHATWG-019
   role: sse-client
   level: MUST
   basis: stated
@@ -1933,7 +1933,7 @@
     then carries no Last-Event-ID.'
   source: 'HTML standard: 9.2.6 Interpreting an event stream; HTML standard: 9.2.3 Processing model'
   check: 'id: 1 with data, id: with data, the end: the second event has no id, the next request no Last-Event-ID.'
-- id: EVENTBUS-WHATWG-020
+- id: SSE-WHATWG-020
   role: sse-client
   level: MUST
   basis: derived
@@ -1945,7 +1945,7 @@
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
   check: 'id: 1 with data, blank, id: 2, data: x, LF, end: the next request carries 1.'
   notes: "The standard prescribes the steps of a dispatch for browsers; Assay holds other clients to them too."
-- id: EVENTBUS-WHATWG-021
+- id: SSE-WHATWG-021
   role: sse-client
   level: MUST
   basis: derived
@@ -1957,7 +1957,7 @@
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
   check: 'id: 1 with data, then id: 7 alone, the end: the next request carries 7.'
   notes: "HTTP-011 has the cursor follow the events of the JSON instead. The standard prescribes the steps of a dispatch for browsers; Assay holds other clients to them too."
-- id: EVENTBUS-WHATWG-022
+- id: SSE-WHATWG-022
   role: sse-client
   level: MUST
   basis: stated
@@ -1972,7 +1972,7 @@
     same bytes. ids 9, 5: it carries 5.'
   notes: 'The seed''s cursor is the largest id seen (HTTP-011). The standard leaves the space of header values open;
     spaces at an end of the value do not survive HTTP and are not tested.'
-- id: EVENTBUS-WHATWG-023
+- id: SSE-WHATWG-023
   role: sse-client
   level: MUST
   basis: stated
@@ -1985,7 +1985,7 @@
   check: 'retry: 2500 and the end: the next request does not come sooner than 2.5 s after it. retry: 1 after that:
     sooner.'
   notes: 'The client may wait longer (9.2.3), so that only the lower bound binds.'
-- id: EVENTBUS-WHATWG-024
+- id: SSE-WHATWG-024
   role: sse-client
   level: MUST
   basis: stated
@@ -1999,7 +1999,7 @@
     after the end.'
   notes: 'Whether the empty value consists of digits only is open; browsers return to their default there, others
     ignore it. Not tested.'
-- id: EVENTBUS-WHATWG-025
+- id: SSE-WHATWG-025
   role: sse-client
   level: MUST
   basis: stated
@@ -2011,7 +2011,7 @@
   source: 'HTML standard: 9.2.3 Processing model'
   check: 'End the body three times: three further requests with the same method and target; events of all connections
     are delivered.'
-- id: EVENTBUS-WHATWG-026
+- id: SSE-WHATWG-026
   role: sse-client
   level: SHOULD
   basis: derived
@@ -2025,7 +2025,7 @@
     comes in each case.'
   notes: 'The standard reestablishes after a network error and after the end of a body; of an error inside a body it
     does not speak, and every browser reconnects.'
-- id: EVENTBUS-WHATWG-027
+- id: SSE-WHATWG-027
   role: sse-client
   level: MUST
   basis: stated
@@ -2039,7 +2039,7 @@
     again.'
   notes: 'The buffer of ids begins empty with each stream, read to the letter: an event without id on the second
     connection would then reset it. Browsers keep it; the choice is recorded, not judged.'
-- id: EVENTBUS-WHATWG-028
+- id: SSE-WHATWG-028
   role: sse-client
   level: MUST
   basis: stated
@@ -2051,7 +2051,7 @@
   source: 'HTML standard: 9.2.3 Processing model'
   check: 'The first request, and the second after events without id: no Last-Event-ID.'
   notes: 'A client that was given a starting id by its user is not meant.'
-- id: EVENTBUS-WHATWG-029
+- id: SSE-WHATWG-029
   role: sse-client
   level: SHOULD
   basis: derived
@@ -2065,7 +2065,7 @@
     comes, with the last event id.'
   notes: 'A client that knows that trying is futile may give up, so that it is a SHOULD here. What becomes of the very
     first attempt is recorded only.'
-- id: EVENTBUS-WHATWG-030
+- id: SSE-WHATWG-030
   role: sse-client
   level: MUST
   basis: stated
@@ -2078,7 +2078,7 @@
   check: '201, 205, 400, 404, 500 and 503 with the right type and an event in the body: no event is delivered and no
     further request comes.'
   notes: 'Many clients retry after 5xx on purpose; the standard does not.'
-- id: EVENTBUS-WHATWG-031
+- id: SSE-WHATWG-031
   role: sse-client
   level: MUST
   basis: stated
@@ -2089,7 +2089,7 @@
   source: "HTML standard: 9.2.2 The EventSource interface; HTML standard: 9.2.1 Introduction"
   check: 'One good connection, its end, then 204: no further request.'
   notes: 'It follows from the rule about statuses; the standard names it as the way to stop clients.'
-- id: EVENTBUS-WHATWG-032
+- id: SSE-WHATWG-032
   role: sse-client
   level: MUST
   basis: derived
@@ -2101,7 +2101,7 @@
   source: "HTML standard: 9.2.2 The EventSource interface; HTML standard: 9.2.3 Processing model"
   check: 'text/plain, application/json, text/event-stream-x and no type: no event, no further request.
     Text/Event-Stream; charset=utf-8; x=y: the event is delivered.'
-- id: EVENTBUS-WHATWG-033
+- id: SSE-WHATWG-033
   role: sse-client
   level: MUST
   basis: derived
@@ -2115,7 +2115,7 @@
     read.'
   notes: 'The text names 301 and 307; the others follow from fetching. Whether the next reconnect goes to the first or
     to the last address is left open and recorded.'
-- id: EVENTBUS-WHATWG-034
+- id: SSE-WHATWG-034
   role: sse-client
   level: MAY
   basis: stated
@@ -2125,7 +2125,7 @@
   statement: 'A client may say Accept: text/event-stream; some servers answer with a stream only then.'
   source: 'HTML standard: 9.2.2 The EventSource interface'
   check: 'Look at the first request''s Accept header; only report.'
-- id: EVENTBUS-WHATWG-035
+- id: SSE-WHATWG-035
   role: sse-client
   level: SHOULD
   basis: derived
@@ -2136,7 +2136,7 @@
   source: 'HTML standard: 9.2.2 The EventSource interface'
   check: 'Look at the first request''s Cache-Control header.'
   notes: 'The standard sets the request''s cache mode; in HTTP/1.1 that shows as Cache-Control: no-cache.'
-- id: EVENTBUS-WHATWG-036
+- id: SSE-WHATWG-036
   role: sse-client
   level: MUST
   basis: stated
@@ -2148,7 +2148,7 @@
   source: 'HTML standard: 9.2.3 Processing model'
   check: 'Send the head only: the state becomes open. End the body under a long reconnection time: connecting. 404:
     closed.'
-- id: EVENTBUS-WHATWG-037
+- id: SSE-WHATWG-037
   role: sse-client
   level: MUST
   basis: stated
@@ -2160,7 +2160,7 @@
   source: 'HTML standard: 9.2.2 The EventSource interface'
   check: 'Close during an open stream: the connection is given up, and no further request comes. Close while it waits
     to reconnect: no further request comes.'
-- id: EVENTBUS-WHATWG-038
+- id: SSE-WHATWG-038
   role: sse-client
   level: MAY
   basis: derived
@@ -2174,7 +2174,7 @@
     A shortened one breaks the law of the data lines. A limit that the user of a parser states has to be exact, and to
     hold before the rest of the event has come.'
   notes: 'Section numbers are those of 2025; SSE-015 bounds the seed''s own client at 16 Mi units.'
-- id: EVENTBUS-WHATWG-039
+- id: SSE-WHATWG-039
   role: sse-client
   level: SHOULD
   basis: derived
@@ -2186,7 +2186,7 @@
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
   check: 'Close the client inside an event and start it again, twice: each new stream yields exactly its own events.'
   notes: 'The standard parses each stream with empty buffers. Its own EventSource cannot be started again, hence SHOULD.'
-- id: EVENTBUS-STREAM-001
+- id: SSE-STREAM-001
   role: stream-server
   level: MUST
   basis: derived
@@ -2197,7 +2197,7 @@
   source: "HTML standard: 9.2.2 The EventSource interface"
   check: "Read the status. Refusals and redirects are not judged."
   notes: "The standard binds the client, which refuses any other status."
-- id: EVENTBUS-STREAM-002
+- id: SSE-STREAM-002
   role: stream-server
   level: MUST
   basis: stated
@@ -2207,7 +2207,7 @@
   statement: "A response that carries events has the media type text/event-stream."
   source: "HTML standard: 9.2.2 The EventSource interface"
   check: "Read Content-Type of a response whose body parses as events."
-- id: EVENTBUS-STREAM-003
+- id: SSE-STREAM-003
   role: stream-server
   level: MUST
   basis: stated
@@ -2217,7 +2217,7 @@
   statement: "Every line of an event stream is valid UTF-8."
   source: "HTML standard: 9.2.5 Parsing an event stream"
   check: "Read a stream, with non-ASCII text where it can be published. U+FFFD is recorded."
-- id: EVENTBUS-STREAM-004
+- id: SSE-STREAM-004
   role: stream-server
   level: SHOULD
   basis: assay
@@ -2227,7 +2227,7 @@
   statement: "Each line is a comment or a data, event, id or retry field. An id has no NUL and a retry has only digits."
   source: "decision; background: HTML standard: 9.2.6 Interpreting an event stream"
   check: "Read a stream. Other lines are grammatical, but usually data that has lost its prefix."
-- id: EVENTBUS-STREAM-005
+- id: SSE-STREAM-005
   role: stream-server
   level: MUST
   basis: derived
@@ -2237,7 +2237,7 @@
   statement: "The body is framed as its headers say, and a response that ends in order ends its last event with a blank line."
   source: "HTML standard: 9.2.5 Parsing an event stream; RFC 9112: section 6"
   check: "Read a stream to its end, if it has one."
-- id: EVENTBUS-STREAM-006
+- id: SSE-STREAM-006
   role: stream-server
   level: MUST
   basis: assay
@@ -2248,7 +2248,7 @@
   source: "decision; background: HTML standard: 9.2.5 Parsing an event stream"
   check: "Publish one event, small or large. It counts as held back only if it stays away and then arrives as soon as more follow. Where nothing can be published, events that arrive over time pass, and events that arrive at once after a silence are inconclusive."
   notes: "The standard asks suitable buffering of clients only."
-- id: EVENTBUS-STREAM-007
+- id: SSE-STREAM-007
   role: stream-server
   level: MUST
   basis: assay
@@ -2258,7 +2258,7 @@
   statement: "A client that accepts gzip, as browsers do, gets events as one does that does not."
   source: "decision; background: HTML standard: 9.2.5 Parsing an event stream; RFC 9110: section 8.4"
   check: "Compare a stream asked for with Accept-Encoding gzip with an uncompressed control. It passes only if its events are seen to arrive promptly."
-- id: EVENTBUS-STREAM-008
+- id: SSE-STREAM-008
   role: stream-server
   level: SHOULD
   basis: assay
@@ -2269,7 +2269,7 @@
   source: "decision; background: HTML standard: 9.2.7 Authoring notes"
   check: "Publish nothing and wait for two keep-alives. One that is only a little late is inconclusive."
   notes: "The standard suggests a comment every 15 seconds or so against proxies that drop idle connections, and does not require it."
-- id: EVENTBUS-STREAM-009
+- id: SSE-STREAM-009
   role: stream-server
   level: MUST
   basis: assay
@@ -2279,7 +2279,7 @@
   statement: "A stream of OpenAI chat completions, Anthropic messages or OpenAI Responses has the events and fields that the stream helpers of the Python and JavaScript SDKs need, in the order that they need."
   source: "decision; background: the stream readers of the openai and anthropic SDKs"
   check: "Read a whole answer with the model of its format. A stream that tells of an error is judged up to there."
-- id: EVENTBUS-STREAM-010
+- id: SSE-STREAM-010
   role: stream-server
   level: SHOULD
   basis: assay
@@ -2289,7 +2289,7 @@
   statement: "A streamed answer also has the events and fields that its format documents and the SDKs can do without, such as ids, sequence numbers, the end of each block and the usage that was asked for."
   source: "decision; background: the API references of OpenAI and Anthropic, and the Open Responses specification"
   check: "Read a whole answer with the model of its format. Fields that only repeat the request, or would be null, are recorded."
-- id: EVENTBUS-STREAM-011
+- id: SSE-STREAM-011
   role: stream-server
   level: MUST
   basis: assay
@@ -2299,7 +2299,7 @@
   statement: "An answer that the request's limit of output tokens has cut ends with the format's reason for that: length, max_tokens, or the status incomplete."
   source: "decision; background: the API references of OpenAI and Anthropic"
   check: "Ask with a small limit. An answer that does not say that it is cut must not use up that limit and the next two."
-- id: EVENTBUS-DELIVERY-001
+- id: SSE-DELIVERY-001
   role: stream-server
   level: MUST
   basis: assay
@@ -2310,7 +2310,7 @@
   source: "decision; background: HTML standard: 9.2.6 Interpreting an event stream"
   check: "Publish line ends, leading spaces, non-ASCII and large text, and values that look like numbers, JSON or escapes. Compare live, second and resumed streams: a change on only one of them fails in any format. A lost final line feed is lax; refusing and escaping are recorded. Inside a format of the application only a stretch that is lost or overwritten, broken characters and new line breaks fail."
   notes: "The standard says how a stream is read, and nothing of publishing."
-- id: EVENTBUS-DELIVERY-002
+- id: SSE-DELIVERY-002
   role: stream-server
   level: MUST
   basis: assay
@@ -2320,7 +2320,7 @@
   statement: "No published text sets the id or type of an event, or starts another event."
   source: "decision; background: HTML standard: 9.2.6 Interpreting an event stream"
   check: "Publish text that holds field lines and a blank line, and a type and an id that hold a line end."
-- id: EVENTBUS-DELIVERY-003
+- id: SSE-DELIVERY-003
   role: stream-server
   level: MUST
   basis: assay
@@ -2331,7 +2331,7 @@
   source: "decision; background: EventBus document: Обязанности"
   check: "Publish numbered events one after another, or record those of the feed on one stream, and compare each stream with that order."
   notes: "The standard promises no delivery. The rule is that of the EventBus document, applied to any server."
-- id: EVENTBUS-DELIVERY-004
+- id: SSE-DELIVERY-004
   role: stream-server
   level: MUST
   basis: assay
@@ -2342,7 +2342,7 @@
   source: "decision; background: HTML standard: 9.2.4 The Last-Event-ID header; EventBus document: Обязанности"
   check: "Resume after missing events, after a cut, and during publishing; compare with the order of publishing, or with a stream that stayed open."
   notes: "The standard defines the header, and not what a server does with it."
-- id: EVENTBUS-DELIVERY-005
+- id: SSE-DELIVERY-005
   role: stream-server
   level: SHOULD
   basis: assay
@@ -2352,7 +2352,7 @@
   statement: "A server that gives its events ids replays what a client missed after one."
   source: "decision; background: HTML standard: 9.2.4 The Last-Event-ID header"
   check: "Miss events and resume. The standard does not require replay, so a profile can declare it unsupported."
-- id: EVENTBUS-DELIVERY-006
+- id: SSE-DELIVERY-006
   role: stream-server
   level: SHOULD
   basis: assay
@@ -2362,7 +2362,7 @@
   statement: "A client that stops reading delays neither publishing nor other streams."
   source: "decision; background: EventBus document: Обязанности"
   check: "Stop reading one of two streams and publish 16 MB. It passes only if large events are accepted and arrive in full."
-- id: EVENTBUS-DELIVERY-007
+- id: SSE-DELIVERY-007
   role: stream-server
   level: MUST
   basis: assay
@@ -2372,7 +2372,7 @@
   statement: "A client that falls behind gets every event, an event that tells it of the gap, or the end of its stream."
   source: "decision; background: EventBus document: Обязанности"
   check: "Stop reading, publish 16 MB and then small events up to a limit, and read on. It passes only if the queue was seen to overflow."
-- id: EVENTBUS-DELIVERY-008
+- id: SSE-DELIVERY-008
   role: stream-server
   level: SHOULD
   basis: assay
@@ -2382,7 +2382,7 @@
   statement: "A server that cannot replay all events after Last-Event-ID says so with an event, refuses the request, or ends the stream."
   source: "decision; background: HTML standard: 9.2.3 Processing model"
   check: "Resume from ids at and beyond the end of the replay buffer, and from before a restart. It is a fail if the profile says how gaps are announced."
-- id: EVENTBUS-DELIVERY-009
+- id: SSE-DELIVERY-009
   role: stream-server
   level: MUST
   basis: assay
@@ -2392,7 +2392,7 @@
   statement: "A server goes on serving new streams, however many clients have come and gone."
   source: "decision; background: HTML standard: 9.2.3 Processing model"
   check: "Open and close streams one after another, and after a refusal wait for a slot to be freed. Leave a stream and publish nothing for a while."
-- id: EVENTBUS-DELIVERY-010
+- id: SSE-DELIVERY-010
   role: stream-server
   level: MUST
   basis: assay
@@ -2402,7 +2402,7 @@
   statement: "Where a profile names two users with events of their own, no stream of one brings an event of the other."
   source: "decision; background: HTML standard: 9.2.3 Processing model"
   check: "Publish as both. Read live, in a replay, and with the other user's Last-Event-ID."
-- id: EVENTBUS-DELIVERY-011
+- id: SSE-DELIVERY-011
   role: stream-server
   level: SHOULD
   basis: assay
@@ -2412,7 +2412,7 @@
   statement: "Within a bounded time, a server releases what it has held for a client, however that client has left."
   source: "decision; background: the event bus's rule that a subscriber which is evicted or aborts is disposed of"
   check: "Let clients come and leave in rounds of growing size, and read the server's gauges. It is a fail if the user has named the gauge or stated the time."
-- id: EVENTBUS-DELIVERY-012
+- id: SSE-DELIVERY-012
   role: stream-server
   level: SHOULD
   basis: assay
@@ -2422,7 +2422,7 @@
   statement: "A server bounds what it keeps for a reader that has stopped reading, or ends that reader's stream within a bounded time."
   source: "decision; background: the event bus's rule that a subscriber whose queue is full is evicted"
   check: "Stall a reader, publish in rounds of growing size, and read the server's gauges. It is a fail if the user has named the gauge or stated the time."
-- id: EVENTBUS-PROXY-001
+- id: SSE-PROXY-001
   role: stream-proxy
   level: MUST
   basis: derived
@@ -2432,7 +2432,7 @@
   statement: "A client parses from the relayed stream the events that it would parse from the upstream's, with the same data, type and last event id, once and in order. Framing may change, and the relay may add comments and events of its own types. It may end the stream of a client that falls behind, but leaves no silent gap."
   source: "HTML standard: 9.2.6 Interpreting an event stream"
   check: "Play upstream and client. Vary line ends, fields, sizes, compression and the boundaries of writes, and compare what a browser would parse."
-- id: EVENTBUS-PROXY-002
+- id: SSE-PROXY-002
   role: stream-proxy
   level: SHOULD
   basis: assay
@@ -2442,7 +2442,7 @@
   statement: "An event reaches the client without the upstream having to send more or to end the stream."
   source: "decision; background: HTML standard: 9.2.7 Authoring notes"
   check: "Send nothing more until the client has the event, for every pair of line end, size, compression and payload format. If it stays away, see what releases it."
-- id: EVENTBUS-PROXY-003
+- id: SSE-PROXY-003
   role: stream-proxy
   level: SHOULD
   basis: assay
@@ -2452,7 +2452,7 @@
   statement: "Status and headers reach the client before the first event has been sent."
   source: "decision; background: HTML standard: 9.2.2 The EventSource interface"
   check: "Send only the head, and wait for it at the client."
-- id: EVENTBUS-PROXY-004
+- id: SSE-PROXY-004
   role: stream-proxy
   level: SHOULD
   basis: assay
@@ -2462,7 +2462,7 @@
   statement: "Comments reach the client promptly, since they keep an idle connection open, and so does the reconnection time of a retry field."
   source: "decision; background: HTML standard: 9.2.7 Authoring notes"
   check: "Send a comment and wait for one at the client. Send a retry field and parse the relayed stream."
-- id: EVENTBUS-PROXY-005
+- id: SSE-PROXY-005
   role: stream-proxy
   level: MUST
   basis: derived
@@ -2472,7 +2472,7 @@
   statement: "An event whose blank line the upstream never sent is not dispatched at the client."
   source: "HTML standard: 9.2.6 Interpreting an event stream"
   check: "Break or end the upstream's response inside a line and after a line."
-- id: EVENTBUS-PROXY-006
+- id: SSE-PROXY-006
   role: stream-proxy
   level: SHOULD
   basis: assay
@@ -2482,7 +2482,7 @@
   statement: "The client's response ends when the upstream's does. If the upstream's broke, the client's breaks too, or an event says so."
   source: "decision; background: RFC 9112: section 8"
   check: "End the upstream's response in order, and break it, and read the client's to its end."
-- id: EVENTBUS-PROXY-007
+- id: SSE-PROXY-007
   role: stream-proxy
   level: SHOULD
   basis: assay
@@ -2492,7 +2492,7 @@
   statement: "When the client closes its connection the upstream request is closed, whether or not events are flowing."
   source: "decision"
   check: "Close the client's connection, and wait for the upstream's to close."
-- id: EVENTBUS-PROXY-008
+- id: SSE-PROXY-008
   role: stream-proxy
   level: SHOULD
   basis: assay
@@ -2502,7 +2502,7 @@
   statement: "The upstream's status reaches the client, 429 with a Retry-After, and the client's Last-Event-ID reaches the upstream. Status 204 is what stops a browser from reconnecting."
   source: "decision; background: HTML standard: 9.2.3 Processing model"
   check: "Answer with 204 and 429. Send the header, and look for it in the upstream request."
-- id: EVENTBUS-PROXY-009
+- id: SSE-PROXY-009
   role: stream-proxy
   level: MUST
   basis: derived
@@ -2513,7 +2513,7 @@
   source: "RFC 9110: section 7.5"
   notes: "RFC 9111, section 3, forbids a shared cache to store a response that is marked private or no-store."
   check: "Play several streams at once, with their writes interleaved inside events. Send one request twice, and answer with Cache-Control: private, no-store."
-- id: EVENTBUS-PROXY-010
+- id: SSE-PROXY-010
   role: stream-proxy
   level: SHOULD
   basis: assay
@@ -2523,7 +2523,7 @@
   statement: "A stream that is open, or whose client has stopped reading, does not keep the relay from serving another."
   source: "decision"
   check: "Open several streams. Stop reading one, fill it, and play another."
-- id: EVENTBUS-PROXY-011
+- id: SSE-PROXY-011
   role: stream-proxy
   level: MUST
   basis: assay
@@ -2533,7 +2533,7 @@
   statement: "What the official SDKs assemble from a relayed stream of OpenAI chat completions, Anthropic messages or OpenAI Responses has the upstream's text, reasoning, refusal, tool calls, usage and reason for ending. An error is passed on, and an answer that broke off does not get a reason for ending."
   source: "decision; background: the stream readers of the openai and anthropic SDKs"
   check: "Play valid answers and ones that fail, and read both sides with the model of their format. What only the documentation asks for is lax, and what a translation cannot express is recorded. Chunks may be merged, split or translated."
-- id: EVENTBUS-PROXY-012
+- id: SSE-PROXY-012
   role: stream-proxy
   level: SHOULD
   basis: assay

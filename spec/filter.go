@@ -83,7 +83,7 @@ func (f Filter) check(scope []Law) error {
 		}
 	}
 	for _, g := range f.Globs {
-		if !slices.ContainsFunc(scope, func(l Law) bool { return names(g, l.ID) }) {
+		if !slices.ContainsFunc(scope, func(l Law) bool { return matchGlob(g, l.ID) }) {
 			what := "glob"
 			if g != "" && !strings.Contains(g, "*") {
 				what = "law"
@@ -103,7 +103,7 @@ func (f Filter) matches(l Law) bool {
 		chosen(f.Versions, versionsOf(l)...) &&
 		chosen(f.Kinds, l.Kind) &&
 		chosen(f.Sinces, l.Since) &&
-		(len(f.Globs) == 0 || slices.ContainsFunc(f.Globs, func(g string) bool { return names(g, l.ID) }))
+		(len(f.Globs) == 0 || slices.ContainsFunc(f.Globs, func(g string) bool { return matchGlob(g, l.ID) }))
 }
 
 // versionsOf returns those in which a law holds; none of a protocol that has none.

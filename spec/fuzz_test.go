@@ -4,6 +4,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -71,7 +72,7 @@ func checkParse(t *testing.T, protocol string, data []byte) {
 				t.Fatalf("%s holds the text %q", l.ID, text)
 			}
 		}
-		if l.Protocol != protocol || !strings.HasPrefix(l.ID, strings.ToUpper(protocol)+"-"+l.Group+"-") || l.Line < 1 {
+		if l.Protocol != protocol || !regexp.MustCompile("^("+strings.ToUpper(protocol)+"|SSE)-"+l.Group+"-").MatchString(l.ID) || l.Line < 1 {
 			t.Fatalf("law in the wrong place: %+v", l)
 		}
 		if found, err := c.Select(spec.Filter{Globs: []string{l.ID}, Withdrawn: true}); err != nil || len(found) != 1 {

@@ -2,12 +2,6 @@ package spec
 
 import "strings"
 
-// names reports whether a pattern matches a law id. Only one that begins with SSE- is held against the spelling of [Display], or one
-// such as *SSE* would select more than it does in a release.
-func names(pattern, id string) bool {
-	return matchGlob(pattern, id) || matchGlob("SSE-*", pattern) && matchGlob(pattern, Display(id))
-}
-
 // matchGlob reports whether a whole id matches a pattern in which * stands for any text, the empty one included. Letter
 // case does not matter. It takes time linear in the id for each star, whatever the pattern.
 func matchGlob(pattern, id string) bool {

@@ -113,7 +113,11 @@ func (r *reader) readID(law *Law, kv *ast.MappingValueNode) {
 		r.blurred = true
 		return
 	}
-	parts, err := parseID(text, r.dialect.prefix)
+	prefix := r.dialect.prefix
+	if second := r.dialect.secondPrefix; second != "" && strings.HasPrefix(text, second+"-") {
+		prefix = second
+	}
+	parts, err := parseID(text, prefix)
 	if err != nil {
 		r.blurred = true
 		r.fault(kv.Value, "%v", err)

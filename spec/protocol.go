@@ -7,13 +7,14 @@ import (
 
 // A dialect is what the law file of one protocol may say.
 type dialect struct {
-	name     string
-	prefix   string   // first part of every law id
-	roles    []string // legal values of role
-	versions []string // legal values of versions, ascending; nil when the protocol has none
-	required []string // keys that every law must have, in the order of the files
-	optional []string // keys that a law may have
-	custom   bool     // any role and version is legal, and a text may have several lines
+	name         string
+	prefix       string   // first part of a law id
+	secondPrefix string   // that of the laws of a standard that the protocol builds on
+	roles        []string // legal values of role
+	versions     []string // legal values of versions, ascending; nil when the protocol has none
+	required     []string // keys that every law must have, in the order of the files
+	optional     []string // keys that a law may have
+	custom       bool     // any role and version is legal, and a text may have several lines
 }
 
 func customDialect(protocol string) dialect {
@@ -35,7 +36,7 @@ func dialects() []dialect {
 			optional: []string{"basis", "kind", "notes", "withdrawn"},
 		},
 		{
-			name: "eventbus", prefix: "EVENTBUS",
+			name: "eventbus", prefix: "EVENTBUS", secondPrefix: "SSE",
 			roles:    []string{"bus", "sse-server", "sse-client", "reducer", "stream-server", "stream-proxy"},
 			versions: []string{"seed", "later", "bounded"},
 			required: []string{"id", "role", "level", "versions", "since", "title", "statement", "source", "check"},

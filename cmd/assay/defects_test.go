@@ -37,7 +37,7 @@ func TestFromADefectToItsFix(t *testing.T) {
 	expect(conformance.ExitHeld, []string{"Decided 1 of 1", stray}, test("one", "--only", "known field")...)
 	expect(conformance.ExitUsage, []string{"with those words"}, test("one", "--only", "no such defect")...)
 
-	worse := writeFile(t, "entries: [{case: eventbus/sse/stream/no-ignored-lines, verdict: fail, reason: Loses all}]")
+	worse := writeFile(t, "entries: [{case: sse/server/stream/no-ignored-lines, verdict: fail, reason: Loses all}]")
 	expect(conformance.ExitBroken, []string{"from fail (Loses all) to lax (" + stray + ")"}, test("one", both, "--baseline", worse)...)
 
 	stream.Store("data: \xff\n\n")

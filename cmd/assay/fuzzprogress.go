@@ -8,7 +8,6 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/report"
-	"github.com/assay/assay/spec"
 )
 
 // campaignState is what the progress of a campaign shows.
@@ -27,7 +26,7 @@ func (s campaignState) String() string {
 	case s.phase == conformance.Searching:
 		text += ": " + report.Explored(s.search)
 	case s.running != "":
-		text += ": " + spec.Display(s.running)
+		text += ": " + s.running
 	}
 	return fmt.Sprintf("%s; fail %d, lax %d", text, s.counts[conformance.Fail], s.counts[conformance.Lax])
 }

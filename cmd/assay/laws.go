@@ -121,7 +121,7 @@ func (c *lawsCommand) unmet(s streams, open []spec.Law, total int, lack string, 
 		}
 	} else {
 		for _, l := range open {
-			fmt.Fprintf(s.out, "%s  %s  %s  %s  %s\n", spec.Display(l.ID), l.Role, l.Level, l.Basis, l.Title)
+			fmt.Fprintf(s.out, "%s  %s  %s  %s  %s\n", l.ID, l.Role, l.Level, l.Basis, l.Title)
 		}
 	}
 	fmt.Fprintf(s.err, "%d of %d laws are MUST or REFERENCE and %s\n", len(open), total, lack)

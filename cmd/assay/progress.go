@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/spec"
 )
 
 // logEvery is how often progress is printed where a line cannot be replaced, so that a log shows that the run goes on.
@@ -63,7 +62,7 @@ func (p *progress) showRunning(ids []string) {
 func (p *progress) showState() {
 	text := cmp.Or(p.counts, "no case has ended yet")
 	if len(p.running) > 0 {
-		text += "  running " + spec.Display(p.running[0])
+		text += "  running " + p.running[0]
 	}
 	p.replace(text)
 }

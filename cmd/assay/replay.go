@@ -126,7 +126,7 @@ func (c *replayCommand) Run(ctx context.Context, s streams, kctx *kong.Context) 
 		if got.Verdict == conformance.NotRun {
 			continue
 		}
-		fmt.Fprintf(s.out, "%s\n  recorded: %s: %s\n  now:      %s: %s\n\n", spec.Display(got.ID), report.Line(string(r.Verdict)), report.Line(r.Reason), got.Verdict, report.Line(got.Reason))
+		fmt.Fprintf(s.out, "%s\n  recorded: %s: %s\n  now:      %s: %s\n\n", got.ID, report.Line(string(r.Verdict)), report.Line(r.Reason), got.Verdict, report.Line(got.Reason))
 	}
 	if err := report.Terminal(s.out, report.Options{Laws: laws, Color: s.color}, res); err != nil {
 		return err

@@ -79,7 +79,7 @@ func TestAReplayThatSkipsAStepIsUndecided(t *testing.T) {
 			server := httptest.NewServer(&memoryFeed{published: make(chan struct{})})
 			t.Cleanup(server.Close)
 			replay, err := json.Marshal(conformance.Replay{
-				Type: "replay", Format: 1, Suite: "sse-server", Case: "eventbus/sse/" + row.id, Steps: json.RawMessage(row.steps), Start: row.start,
+				Type: "replay", Format: 1, Suite: "sse-server", Case: "sse/server/" + row.id, Steps: json.RawMessage(row.steps), Start: row.start,
 			})
 			if err != nil {
 				t.Fatal(err)

@@ -14,7 +14,6 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/suites"
-	"github.com/assay/assay/spec"
 )
 
 // runFlags describe one run of a suite. They are the flags of test and fuzz; other commands fill in those that they have.
@@ -188,24 +187,20 @@ func (c *runFlags) list(suite *conformance.Suite, cfg conformance.Config, s stre
 	if err != nil {
 		return exit.Usage(err)
 	}
-	// A program that reads the list looks its ids up in results.
-	w, spelled := s.out, func(id string) string { return id }
-	if s.onScreen {
-		spelled = spec.Display
-	}
+	w := s.out
 	n := 0
 	for i, in := range instances {
 		if !selected[i] {
 			continue
 		}
 		n++
-		fmt.Fprintf(w, "%s\n    %s\n", spelled(in.ID()), in.Case.Title)
+		fmt.Fprintf(w, "%s\n    %s\n", in.ID(), in.Case.Title)
 		if needs := in.Case.Needs.Options; len(needs) > 0 {
 			fmt.Fprintf(w, "    needs %s\n", strings.Join(needs, ", "))
 		}
 		for _, id := range in.Case.Laws {
 			law, _ := laws.Law(id)
-			fmt.Fprintf(w, "    %s  %s  %s\n", spelled(id), law.Level, law.Title)
+			fmt.Fprintf(w, "    %s  %s  %s\n", id, law.Level, law.Title)
 		}
 	}
 	fmt.Fprintf(w, "%d of %d\n", n, len(instances))

@@ -149,7 +149,7 @@ http:
   open: {method: POST, `+open+`}`)
 }
 
-const mediaTypeLaw = "EVENTBUS-STREAM-002"
+const mediaTypeLaw = "SSE-STREAM-002"
 
 func TestGeneratedSecretsOfALogin(t *testing.T) {
 	testtier.Slow(t)

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/result"
-	"github.com/assay/assay/spec"
 
 	"github.com/assay/assay/conformance/internal/files/input"
 )
@@ -69,6 +68,7 @@ func ParseBaseline(data []byte) (*Baseline, error) {
 	if err := input.Decode(data, &b); err != nil {
 		return nil, err
 	}
+	b.updateIDs()
 	if err := validateHeld(b.Held); err != nil {
 		return nil, err
 	}
@@ -83,7 +83,7 @@ func ParseBaseline(data []byte) (*Baseline, error) {
 		switch {
 		case e.Case == "":
 			return nil, fmt.Errorf("entry %d names no case", i+1)
-		case seen[spec.Display(e.Case)]:
+		case seen[e.Case]:
 			return nil, fmt.Errorf("case %s is listed twice", e.Case)
 		case !e.Verdict.Deviation():
 			return nil, fmt.Errorf("case %s: verdict %q is not a deviation", e.Case, e.Verdict)
@@ -95,7 +95,7 @@ func ParseBaseline(data []byte) (*Baseline, error) {
 				return nil, fmt.Errorf("case %s: expires is %q, and not a date such as 2027-03-31", e.Case, e.Expires)
 			}
 		}
-		seen[spec.Display(e.Case)] = true
+		seen[e.Case] = true
 	}
 	return &b, nil
 }
@@ -106,7 +106,7 @@ func ParseBaseline(data []byte) (*Baseline, error) {
 // defect, and so is a case that a listed one blocks. A case has changed if it has measured a lower limit, or if it held or is listed and is
 // now unsupported. One that ran out of time is neither new, changed nor fixed.
 func (b *Baseline) Compare(cases []result.CaseResult, today time.Time, endedEarly bool) *result.BaselineDelta {
-	b = b.spelledAs(cases)
+	b = b.withCrashKeysOf(cases)
 	entries := map[string]BaselineEntry{}
 	for _, e := range b.Entries {
 		entries[e.Case] = e
@@ -149,7 +149,7 @@ func (b *Baseline) Compare(cases []result.CaseResult, today time.Time, endedEarl
 		case c.Verdict == result.Unsupported && (listed || b.Holds(c.ID)):
 			d.Changed = append(d.Changed, c.ID)
 		case b.hasShrunk(c):
-			_, was := b.listedLimit(c)
+			was := b.Limits[c.ID]
 			d.Changed, d.Listed = append(d.Changed, c.ID), append(d.Listed, result.Excuse{Case: c.ID, Reason: fmt.Sprint(was), Limit: was})
 		case !listed, !deviates && c.Sweeps != nil && e.showsInGroup(cases), !deviates && defects.crashShows(e, cases):
 		case !deviates && !e.absentFrom(c):
@@ -187,7 +187,7 @@ func (b *Baseline) Contradicts(c result.CaseResult) bool {
 		return true
 	}
 	for _, e := range b.Entries {
-		if e.Case == c.ID || e.Case == spec.Display(c.ID) {
+		if e.Case == c.ID {
 			return !e.matches(c) && !e.absentFrom(c) && !e.untestedBy(c)
 		}
 	}
@@ -197,25 +197,12 @@ func (b *Baseline) Contradicts(c result.CaseResult) bool {
 // unknown reports whether a run says nothing about a case.
 func unknown(c result.CaseResult) bool { return c.Verdict == result.NotRun || c.OutOfTime }
 
-// spelledAs returns b with the ids that the cases have, where somebody has typed those that reports show, and with their keys of crashes.
-func (b *Baseline) spelledAs(cases []result.CaseResult) *Baseline {
-	shown := map[string]result.CaseResult{}
-	for _, c := range cases {
-		shown[spec.Display(c.ID)] = c
-	}
+// withCrashKeysOf returns b with the keys that the cases have for its crashes.
+func (b *Baseline) withCrashKeysOf(cases []result.CaseResult) *Baseline {
 	out := *b
 	out.Entries = slices.Clone(b.Entries)
 	for i := range out.Entries {
-		e := &out.Entries[i]
-		e.Crash = crashAs(e.Crash, cases)
-		c, ok := shown[spec.Display(e.Case)]
-		if !ok {
-			continue
-		}
-		e.Case = c.ID
-		for _, f := range c.Findings {
-			e.Checks = strings.ReplaceAll(e.Checks, spec.Display(f.Law), f.Law)
-		}
+		out.Entries[i].Crash = crashAs(out.Entries[i].Crash, cases)
 	}
 	return &out
 }
@@ -234,7 +221,7 @@ func (e BaselineEntry) absentFrom(c result.CaseResult) bool {
 // and expiry date, stale entries are dropped, and new entries take the headline of their finding as their reason. Intermittent entries
 // are kept, and so is what it says of cases that did not run, or ran out of time.
 func (b *Baseline) Update(target string, cases []result.CaseResult) *Baseline {
-	b = b.spelledAs(cases)
+	b = b.withCrashKeysOf(cases)
 	old := map[string]BaselineEntry{}
 	for _, e := range b.Entries {
 		old[e.Case] = e

@@ -117,9 +117,9 @@ func TestWhatHeldMustStayTestable(t *testing.T) {
 }
 
 func TestIDsMayBeSpelledAsReportsShowThem(t *testing.T) {
-	known := deviating("eventbus/proxy/end/break", result.Lax)
-	known.Findings[0].Law = "EVENTBUS-PROXY-006"
-	held := deviating("eventbus/proxy/intact/ids", result.Pass)
+	known := deviating("sse/proxy/end/break", result.Lax)
+	known.Findings[0].Law = "SSE-PROXY-006"
+	held := deviating("sse/proxy/intact/ids", result.Pass)
 	written := new(Baseline).Update("t", []result.CaseResult{known, held})
 	e := written.Entries[0]
 	e.Case, e.Checks, e.Fingerprint = "sse/proxy/end/break", strings.Replace(e.Checks, "EVENTBUS", "SSE", 1), ""

@@ -4,7 +4,6 @@ import (
 	"maps"
 
 	"github.com/assay/assay/conformance/result"
-	"github.com/assay/assay/spec"
 )
 
 // limitOf returns nil for a rough limit, to which no run can be held.
@@ -28,19 +27,9 @@ func leastOf(c result.CaseResult, listed int) int {
 	return listed
 }
 
-// listedLimit returns the limit that b has for a case, under its id or the one that reports show.
-func (b *Baseline) listedLimit(c result.CaseResult) (key string, limit int) {
-	for _, key := range []string{c.ID, spec.Display(c.ID)} {
-		if limit, listed := b.Limits[key]; listed {
-			return key, limit
-		}
-	}
-	return c.ID, 0
-}
-
 // hasShrunk reports whether a case has met a limit well below the listed one. One that has stopped short of any limit has shown nothing.
 func (b *Baseline) hasShrunk(c result.CaseResult) bool {
-	_, listed := b.listedLimit(c)
+	listed := b.Limits[c.ID]
 	limit := limitOf(c)
 	return limit != nil && limit.Fails > 0 && limit.Fails <= leastOf(c, listed)
 }
@@ -50,15 +39,15 @@ func (b *Baseline) limitsAfter(cases []result.CaseResult) map[string]int {
 	limits := map[string]int{}
 	maps.Copy(limits, b.Limits)
 	for _, c := range cases {
-		key, listed := b.listedLimit(c)
+		listed := b.Limits[c.ID]
 		switch limit := limitOf(c); {
 		case c.Verdict == result.Unsupported:
-			delete(limits, key)
+			delete(limits, c.ID)
 		case limit == nil || limit.Works < 1:
 		case limit.Fails == 0:
-			limits[key] = max(listed, limit.Works)
+			limits[c.ID] = max(listed, limit.Works)
 		default:
-			limits[key] = limit.Works
+			limits[c.ID] = limit.Works
 		}
 	}
 	if len(limits) == 0 {

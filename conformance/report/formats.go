@@ -51,7 +51,7 @@ func Formats() []Format {
 		{Name: "html", File: "result.html", Title: "one page with everything, no network needed", Write: fromMatrix(view.Options.Page, html.Write)},
 		{Name: "badge", File: "badge.json", Title: "badge endpoints, overall and for each group of laws", Write: fromMatrix(view.Options.Join, badge.Write), more: badge.Groups},
 		{Name: "json", File: "summary.json", Title: "the outcome for machines", Write: JSON},
-		{Name: "comment", File: "comment.md", Title: "Markdown under 60 KB, for a pull request comment", Write: fromMatrix(view.Options.ForPeople, markdown.WriteComment)},
+		{Name: "comment", File: "comment.md", Title: "Markdown under 60 KB, for a pull request comment", Write: fromMatrix(view.Options.JoinLaws, markdown.WriteComment)},
 	}
 }
 
@@ -86,7 +86,7 @@ func anyMarkdown(w io.Writer, o Options, results ...*conformance.Result) error {
 	if m := o.view().Join(results...); len(m.Targets) > 1 || m.Compatibility != nil {
 		return markdown.WriteMatrix(w, o.view().Page(results...), o.Brief)
 	}
-	return markdown.Write(w, o.view().ForPeople(results...))
+	return markdown.Write(w, o.view().JoinLaws(results...))
 }
 
 // FormatByName returns the form of that name. An error names the known ones.
@@ -132,7 +132,7 @@ func WriteFiles(dir string, names []string, o Options, results ...*conformance.R
 		}
 		files = append(files, made...)
 	}
-	files = append(files, o.view().ForPeople(results...).Scripts()...)
+	files = append(files, o.view().JoinLaws(results...).Scripts()...)
 	release, err := Lock(dir)
 	if err != nil {
 		return nil, err

@@ -49,7 +49,7 @@ func TestAMatrixNamesOnlyScriptsThatAreWritten(t *testing.T) {
 	other.Header.Target = "tcp://127.0.0.1:2"
 	for dir, want := range map[string]bool{"": false, "out": true} {
 		var text strings.Builder
-		if err := markdown.Write(&text, view.Options{Dir: dir}.ForPeople(one, other)); err != nil {
+		if err := markdown.Write(&text, view.Options{Dir: dir}.JoinLaws(one, other)); err != nil {
 			t.Fatal(err)
 		}
 		if got := strings.Contains(text.String(), "loses-message.py"); got != want {
@@ -64,7 +64,7 @@ func TestACommentFitsAndNamesTheProduct(t *testing.T) {
 		res.Cases = append(res.Cases, sample.FailingWith(fmt.Sprint("case-", i), fmt.Sprint("Fault ", i), nil))
 	}
 	var b strings.Builder
-	if err := markdown.WriteComment(&b, view.Options{}.ForPeople(res)); err != nil {
+	if err := markdown.WriteComment(&b, view.Options{}.JoinLaws(res)); err != nil {
 		t.Fatal(err)
 	}
 	for _, want := range []string{"### stomp: Broker/2\n", "Fault 299", `x:a\cb`, "Not everything fits"} {

@@ -114,6 +114,7 @@ func read(r io.Reader, budget *input.Budget) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
+	res.updateIDs()
 	return &res, nil
 }
 

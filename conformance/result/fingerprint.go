@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/assay/assay/conformance/internal/files/oldid"
 	"github.com/assay/assay/conformance/internal/files/oldwording"
 )
 
@@ -19,7 +20,8 @@ func (c CaseResult) Fingerprint() string {
 	var lines []string
 	for _, f := range c.Findings {
 		if f.Verdict.Deviation() {
-			lines = append(lines, cmp.Or(f.Checked, f.Law)+"\x00"+string(f.Verdict)+"\x00"+oldwording.Original(f.Reason))
+			law := oldid.Former(cmp.Or(f.Checked, f.Law))
+			lines = append(lines, law+"\x00"+string(f.Verdict)+"\x00"+oldwording.Original(f.Reason))
 		}
 	}
 	slices.Sort(lines)

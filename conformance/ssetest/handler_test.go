@@ -36,6 +36,6 @@ func TestAHandler(t *testing.T) {
 	handler, profile := newServer(t)
 	ssetest.TestServer(t, handler, "/events", suitetest.Options{
 		Profile: profile,
-		Only:    testtier.Pick([]string{"eventbus/sse/{stream,delivery,resume}/*"}, nil),
+		Only:    testtier.Pick([]string{"sse/server/{stream,delivery,resume}/*"}, nil),
 	})
 }

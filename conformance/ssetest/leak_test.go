@@ -140,7 +140,7 @@ func TestEachCycleOfAFeedReachesItsSituation(t *testing.T) {
 			cfg := leakConfig(t, address)
 			cfg.Profile.Leak.Metrics = "http://" + address + "/stats"
 			cfg.Profile.Sections = []conformance.Section{ssetest.Section{HTTP: ssetest.HTTP{Publish: ssetest.Request{Method: "POST", Path: "/publish", Body: "{text}"}}}}
-			res := suitetest.One(t, sseserver.Suite(), cfg, "eventbus/sse/leak/departures")
+			res := suitetest.One(t, sseserver.Suite(), cfg, "sse/server/leak/departures")
 			requireLeak(t, res, strings.TrimPrefix(keeps, history))
 			if keeps != "" && strings.Contains(fmt.Sprint(res), "k7Qz9XwP2mLr8Vb4") {
 				t.Error("a label's token is in the result")
@@ -168,6 +168,6 @@ func TestGoroutinesOfAProxyInThisProcess(t *testing.T) {
 		t.Cleanup(proxy.Stop)
 		cfg := leakConfig(t, proxy.Address)
 		cfg.InProcess = true
-		requireLeak(t, suitetest.One(t, sseproxy.Suite(proxy.Upstream), cfg, "eventbus/proxy/leak/departures"), cycle)
+		requireLeak(t, suitetest.One(t, sseproxy.Suite(proxy.Upstream), cfg, "sse/proxy/leak/departures"), cycle)
 	}
 }

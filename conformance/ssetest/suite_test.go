@@ -17,14 +17,14 @@ func TestCatalogues(t *testing.T) {
 		suitetest.Catalogue
 	}{
 		"sse-server": {sseserver.Suite(), suitetest.Catalogue{
-			Paths: []string{"eventbus/sse"}, Least: 30, Roles: []string{"stream-server"}, Whole: true,
+			Paths: []string{"sse/server"}, Least: 30, Roles: []string{"stream-server"}, Whole: true,
 			Options: []string{"events", "publish", "burst", "fan-out", "lossless", "other", "replicas", "ids", "replay", "ring", "keep-alive", "publish-type", "publish-id", "answers", "witness"},
 			Groups:  []string{"stream", "data", "delivery", "resume", "stall"},
 		}},
 		"client": {client.Suite(), suitetest.Catalogue{
-			Paths: []string{"eventbus/client"}, Least: 180, Roles: []string{"sse-client"}, Whole: true,
+			Paths: []string{"sse/client"}, Least: 180, Roles: []string{"sse-client"}, Whole: true,
 			Options: client.Options,
-			Hidden:  map[string]string{"EVENTBUS-WHATWG-039": "only a generator decides it"},
+			Hidden:  map[string]string{"SSE-WHATWG-039": "only a generator decides it"},
 			Groups:  []string{"parse", "field", "id", "retry", "reconnect", "status", "limit", "deviant"},
 		}},
 	} {
@@ -39,5 +39,5 @@ func TestCatalogues(t *testing.T) {
 func TestClientOfAUser(t *testing.T) {
 	t.Parallel()
 	library := sseclient.Library{Software: "mine", Absent: map[string]string{sseclient.Envelope: "reads any stream"}, Run: client.RunReference}
-	TestClient(t, library, suitetest.Options{Only: []string{"eventbus/client/field/*"}})
+	TestClient(t, library, suitetest.Options{Only: []string{"sse/client/field/*"}})
 }

@@ -2,12 +2,12 @@ target: pocketbase
 version: 0.36.8
 entries: []
 held:
-- eventbus/sse/age/basic-laws
-- eventbus/sse/crossed/{escapes,field-syntax,json,literals,numbers,templates,unicode}
-- eventbus/sse/data/{blank-line,cannot-forge-with-cr,cannot-forge-with-lf,cannot-forge-with-separators,carriage-return,control-separators,crlf,final-line-feed,large,large-non-ascii,leading-spaces,line-feed,long-non-ascii,non-ascii,punctuation,unicode-separators}
-- eventbus/sse/delivery/{after-another-leaves,every-subscriber,in-order}
-- eventbus/sse/departure/{churn,then-silence,together}
-- eventbus/sse/deployment/workers
-- eventbus/sse/session/mixed
-- eventbus/sse/stall/holds-up-nobody
-- eventbus/sse/stream/{complete,events-arrive,events-arrive-with-gzip,large-events-arrive,media-type,no-ignored-lines,status,utf-8}
+- sse/server/age/basic-laws
+- sse/server/crossed/{escapes,field-syntax,json,literals,numbers,templates,unicode}
+- sse/server/data/{blank-line,cannot-forge-with-cr,cannot-forge-with-lf,cannot-forge-with-separators,carriage-return,control-separators,crlf,final-line-feed,large,large-non-ascii,leading-spaces,line-feed,long-non-ascii,non-ascii,punctuation,unicode-separators}
+- sse/server/delivery/{after-another-leaves,every-subscriber,in-order}
+- sse/server/departure/{churn,then-silence,together}
+- sse/server/deployment/workers
+- sse/server/session/mixed
+- sse/server/stall/holds-up-nobody
+- sse/server/stream/{complete,events-arrive,events-arrive-with-gzip,large-events-arrive,media-type,no-ignored-lines,status,utf-8}

@@ -1,141 +1,141 @@
 target: portkey-1.15.2
 version: 1.15.2
 entries:
-- case: eventbus/proxy/crossed/escapes
+- case: sse/proxy/crossed/escapes
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#missing"
+  checks: "SSE-PROXY-001#missing"
   reason: events must arrive unchanged, once and in order
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/crossed/field-syntax
+  link: SSE-PROXY-001
+- case: sse/proxy/crossed/field-syntax
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#missing"
+  checks: "SSE-PROXY-001#missing"
   reason: events must arrive unchanged, once and in order
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/crossed/json
+  link: SSE-PROXY-001
+- case: sse/proxy/crossed/json
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#missing"
+  checks: "SSE-PROXY-001#missing"
   reason: events must arrive unchanged, once and in order
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/crossed/literals
+  link: SSE-PROXY-001
+- case: sse/proxy/crossed/literals
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#missing"
+  checks: "SSE-PROXY-001#missing"
   reason: events must arrive unchanged, once and in order
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/crossed/numbers
+  link: SSE-PROXY-001
+- case: sse/proxy/crossed/numbers
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#missing"
+  checks: "SSE-PROXY-001#missing"
   reason: events must arrive unchanged, once and in order
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/crossed/prompt-cr-40kb-identity
+  link: SSE-PROXY-001
+- case: sse/proxy/crossed/prompt-cr-40kb-identity
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#missing"
+  checks: "SSE-PROXY-001#missing"
   reason: events must arrive unchanged, once and in order
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/crossed/prompt-cr-5kb-gzip-upstream
+  link: SSE-PROXY-001
+- case: sse/proxy/crossed/prompt-cr-5kb-gzip-upstream
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#missing"
+  checks: "SSE-PROXY-001#missing"
   reason: events must arrive unchanged, once and in order
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/crossed/prompt-cr-small-accepts-gzip
+  link: SSE-PROXY-001
+- case: sse/proxy/crossed/prompt-cr-small-accepts-gzip
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#missing"
+  checks: "SSE-PROXY-001#missing"
   reason: events must arrive unchanged, once and in order
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/crossed/prompt-crlf-40kb-gzip-upstream
+  link: SSE-PROXY-001
+- case: sse/proxy/crossed/prompt-crlf-40kb-gzip-upstream
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#missing"
+  checks: "SSE-PROXY-001#missing"
   reason: events must arrive unchanged, once and in order
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/crossed/prompt-crlf-5kb-accepts-gzip
+  link: SSE-PROXY-001
+- case: sse/proxy/crossed/prompt-crlf-5kb-accepts-gzip
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#missing"
+  checks: "SSE-PROXY-001#missing"
   reason: events must arrive unchanged, once and in order
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/crossed/prompt-crlf-small-identity
+  link: SSE-PROXY-001
+- case: sse/proxy/crossed/prompt-crlf-small-identity
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#missing"
+  checks: "SSE-PROXY-001#missing"
   reason: events must arrive unchanged, once and in order
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/crossed/templates
+  link: SSE-PROXY-001
+- case: sse/proxy/crossed/templates
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#missing"
+  checks: "SSE-PROXY-001#missing"
   reason: events must arrive unchanged, once and in order
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/crossed/unicode
+  link: SSE-PROXY-001
+- case: sse/proxy/crossed/unicode
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#missing"
+  checks: "SSE-PROXY-001#missing"
   reason: events must arrive unchanged, once and in order
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/end/broken-upstream
+  link: SSE-PROXY-001
+- case: sse/proxy/end/broken-upstream
   verdict: lax
-  checks: "EVENTBUS-PROXY-006#changed:ending"
+  checks: "SSE-PROXY-006#changed:ending"
   reason: a broken stream must not look complete
-  link: EVENTBUS-PROXY-006
-- case: eventbus/proxy/end/client-leaves
+  link: SSE-PROXY-006
+- case: sse/proxy/end/client-leaves
   verdict: lax
-  checks: "EVENTBUS-PROXY-007#stays-open:upstream"
+  checks: "SSE-PROXY-007#stays-open:upstream"
   reason: the upstream request is closed when the client leaves
-  link: EVENTBUS-PROXY-007
-- case: eventbus/proxy/end/client-leaves-while-idle
+  link: SSE-PROXY-007
+- case: sse/proxy/end/client-leaves-while-idle
   verdict: lax
-  checks: "EVENTBUS-PROXY-007#stays-open:idle-upstream"
+  checks: "SSE-PROXY-007#stays-open:idle-upstream"
   reason: the upstream request is closed when the client leaves
-  link: EVENTBUS-PROXY-007
-- case: eventbus/proxy/intact/comments
+  link: SSE-PROXY-007
+- case: sse/proxy/intact/comments
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#missing"
+  checks: "SSE-PROXY-001#missing"
   reason: events must arrive unchanged, once and in order
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/intact/cr
+  link: SSE-PROXY-001
+- case: sse/proxy/intact/cr
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#missing"
+  checks: "SSE-PROXY-001#missing"
   reason: events must arrive unchanged, once and in order
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/intact/crlf
+  link: SSE-PROXY-001
+- case: sse/proxy/intact/crlf
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#missing"
+  checks: "SSE-PROXY-001#missing"
   reason: events must arrive unchanged, once and in order
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/intact/no-space
+  link: SSE-PROXY-001
+- case: sse/proxy/intact/no-space
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#missing"
+  checks: "SSE-PROXY-001#missing"
   reason: events must arrive unchanged, once and in order
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/intact/split-crlf
+  link: SSE-PROXY-001
+- case: sse/proxy/intact/split-crlf
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#missing"
+  checks: "SSE-PROXY-001#missing"
   reason: events must arrive unchanged, once and in order
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/leak/departures
+  link: SSE-PROXY-001
+- case: sse/proxy/leak/departures
   verdict: lax
-  checks: "EVENTBUS-PROXY-012#unread"
+  checks: "SSE-PROXY-012#unread"
   reason: Keeps something of each client that leaves with unread events
-  link: EVENTBUS-PROXY-012
-- case: eventbus/proxy/llm/openai/cached-tokens
+  link: SSE-PROXY-012
+- case: sse/proxy/llm/openai/cached-tokens
   verdict: fail
-  checks: "EVENTBUS-PROXY-011#changed:usage"
+  checks: "SSE-PROXY-011#changed:usage"
   reason: Leaves cached tokens out of the input tokens in usage
-  link: EVENTBUS-PROXY-011
-- case: eventbus/proxy/llm/openai/split-arguments
+  link: SSE-PROXY-011
+- case: sse/proxy/llm/openai/split-arguments
   verdict: lax
-  checks: "EVENTBUS-PROXY-011#changed:tool-call"
+  checks: "SSE-PROXY-011#changed:tool-call"
   reason: the answer must arrive as the upstream gave it
-  link: EVENTBUS-PROXY-011
-- case: eventbus/proxy/prompt/comment
+  link: SSE-PROXY-011
+- case: sse/proxy/prompt/comment
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#missing"
+  checks: "SSE-PROXY-001#missing"
   reason: events must arrive unchanged, once and in order
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/prompt/head
+  link: SSE-PROXY-001
+- case: sse/proxy/prompt/head
   verdict: lax
-  checks: "EVENTBUS-PROXY-003#delayed:head"
+  checks: "SSE-PROXY-003#delayed:head"
   reason: the response head arrives before any event
-  link: EVENTBUS-PROXY-003
+  link: SSE-PROXY-003
 held:
-- eventbus/proxy/crossed/{prompt-lf-40kb-accepts-gzip,prompt-lf-5kb-identity,prompt-lf-small-gzip-upstream}
-- eventbus/proxy/end/{broken-inside-a-line,in-order}
-- eventbus/proxy/forward/status-429
-- eventbus/proxy/intact/{field-like-data,gzip,large,large-multi-byte,many-in-a-chunk,media-type,multi-byte,multi-line,plain,separators,spaces,split-character,split-event}
-- eventbus/proxy/isolation/{concurrent-streams,other-request,same-request,stalled-client}
-- eventbus/proxy/llm/openai/{broken-off,ended-early,endings,error,length,pings,reasoning,refusal,text,tool-calls,usage}
-- eventbus/proxy/prompt/{client-accepts-gzip,event,gzip-upstream,large-event}
+- sse/proxy/crossed/{prompt-lf-40kb-accepts-gzip,prompt-lf-5kb-identity,prompt-lf-small-gzip-upstream}
+- sse/proxy/end/{broken-inside-a-line,in-order}
+- sse/proxy/forward/status-429
+- sse/proxy/intact/{field-like-data,gzip,large,large-multi-byte,many-in-a-chunk,media-type,multi-byte,multi-line,plain,separators,spaces,split-character,split-event}
+- sse/proxy/isolation/{concurrent-streams,other-request,same-request,stalled-client}
+- sse/proxy/llm/openai/{broken-off,ended-early,endings,error,length,pings,reasoning,refusal,text,tool-calls,usage}
+- sse/proxy/prompt/{client-accepts-gzip,event,gzip-upstream,large-event}

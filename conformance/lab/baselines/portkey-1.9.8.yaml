@@ -1,186 +1,186 @@
 target: portkey-1.9.8
 version: 1.9.8
 entries:
-- case: eventbus/proxy/crossed/escapes
+- case: sse/proxy/crossed/escapes
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#serves-others"
+  checks: "SSE-PROXY-001#serves-others"
   reason: the target must go on serving new connections whatever one client does
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/crossed/field-syntax
+  link: SSE-PROXY-001
+- case: sse/proxy/crossed/field-syntax
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#serves-others"
+  checks: "SSE-PROXY-001#serves-others"
   reason: the target must go on serving new connections whatever one client does
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/crossed/json
+  link: SSE-PROXY-001
+- case: sse/proxy/crossed/json
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#serves-others"
+  checks: "SSE-PROXY-001#serves-others"
   reason: the target must go on serving new connections whatever one client does
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/crossed/literals
+  link: SSE-PROXY-001
+- case: sse/proxy/crossed/literals
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#serves-others"
+  checks: "SSE-PROXY-001#serves-others"
   reason: the target must go on serving new connections whatever one client does
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/crossed/numbers
+  link: SSE-PROXY-001
+- case: sse/proxy/crossed/numbers
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#serves-others"
+  checks: "SSE-PROXY-001#serves-others"
   reason: the target must go on serving new connections whatever one client does
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/crossed/prompt-cr-40kb-identity
+  link: SSE-PROXY-001
+- case: sse/proxy/crossed/prompt-cr-40kb-identity
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#serves-others"
+  checks: "SSE-PROXY-001#serves-others"
   reason: the target must go on serving new connections whatever one client does
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/crossed/prompt-cr-5kb-gzip-upstream
+  link: SSE-PROXY-001
+- case: sse/proxy/crossed/prompt-cr-5kb-gzip-upstream
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#serves-others"
+  checks: "SSE-PROXY-001#serves-others"
   reason: the target must go on serving new connections whatever one client does
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/crossed/prompt-cr-small-accepts-gzip
+  link: SSE-PROXY-001
+- case: sse/proxy/crossed/prompt-cr-small-accepts-gzip
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#serves-others"
+  checks: "SSE-PROXY-001#serves-others"
   reason: the target must go on serving new connections whatever one client does
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/crossed/prompt-crlf-40kb-gzip-upstream
+  link: SSE-PROXY-001
+- case: sse/proxy/crossed/prompt-crlf-40kb-gzip-upstream
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#serves-others"
+  checks: "SSE-PROXY-001#serves-others"
   reason: the target must go on serving new connections whatever one client does
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/crossed/prompt-crlf-5kb-accepts-gzip
+  link: SSE-PROXY-001
+- case: sse/proxy/crossed/prompt-crlf-5kb-accepts-gzip
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#serves-others"
+  checks: "SSE-PROXY-001#serves-others"
   reason: the target must go on serving new connections whatever one client does
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/crossed/prompt-crlf-small-identity
+  link: SSE-PROXY-001
+- case: sse/proxy/crossed/prompt-crlf-small-identity
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#serves-others"
+  checks: "SSE-PROXY-001#serves-others"
   reason: the target must go on serving new connections whatever one client does
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/crossed/templates
+  link: SSE-PROXY-001
+- case: sse/proxy/crossed/templates
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#serves-others"
+  checks: "SSE-PROXY-001#serves-others"
   reason: the target must go on serving new connections whatever one client does
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/crossed/unicode
+  link: SSE-PROXY-001
+- case: sse/proxy/crossed/unicode
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#serves-others"
+  checks: "SSE-PROXY-001#serves-others"
   reason: the target must go on serving new connections whatever one client does
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/end/broken-inside-a-line
+  link: SSE-PROXY-001
+- case: sse/proxy/end/broken-inside-a-line
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#serves-others"
+  checks: "SSE-PROXY-001#serves-others"
   reason: the target must go on serving new connections whatever one client does
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/end/broken-upstream
+  link: SSE-PROXY-001
+- case: sse/proxy/end/broken-upstream
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#serves-others"
+  checks: "SSE-PROXY-001#serves-others"
   reason: the target must go on serving new connections whatever one client does
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/end/client-leaves
+  link: SSE-PROXY-001
+- case: sse/proxy/end/client-leaves
   verdict: lax
-  checks: "EVENTBUS-PROXY-007#stays-open:upstream"
+  checks: "SSE-PROXY-007#stays-open:upstream"
   reason: the upstream request is closed when the client leaves
-  link: EVENTBUS-PROXY-007
-- case: eventbus/proxy/end/client-leaves-while-idle
+  link: SSE-PROXY-007
+- case: sse/proxy/end/client-leaves-while-idle
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#serves-others"
+  checks: "SSE-PROXY-001#serves-others"
   reason: the target must go on serving new connections whatever one client does
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/intact/comments
+  link: SSE-PROXY-001
+- case: sse/proxy/intact/comments
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#serves-others"
+  checks: "SSE-PROXY-001#serves-others"
   reason: the target must go on serving new connections whatever one client does
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/intact/cr
+  link: SSE-PROXY-001
+- case: sse/proxy/intact/cr
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#serves-others"
+  checks: "SSE-PROXY-001#serves-others"
   reason: the target must go on serving new connections whatever one client does
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/intact/crlf
+  link: SSE-PROXY-001
+- case: sse/proxy/intact/crlf
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#serves-others"
+  checks: "SSE-PROXY-001#serves-others"
   reason: the target must go on serving new connections whatever one client does
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/intact/no-space
+  link: SSE-PROXY-001
+- case: sse/proxy/intact/no-space
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#serves-others"
+  checks: "SSE-PROXY-001#serves-others"
   reason: the target must go on serving new connections whatever one client does
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/intact/split-crlf
+  link: SSE-PROXY-001
+- case: sse/proxy/intact/split-crlf
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#serves-others"
+  checks: "SSE-PROXY-001#serves-others"
   reason: the target must go on serving new connections whatever one client does
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/llm/openai/broken-off
+  link: SSE-PROXY-001
+- case: sse/proxy/llm/openai/broken-off
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#serves-others"
+  checks: "SSE-PROXY-001#serves-others"
   reason: the target must go on serving new connections whatever one client does
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/llm/openai/cached-tokens
+  link: SSE-PROXY-001
+- case: sse/proxy/llm/openai/cached-tokens
   verdict: fail
-  checks: "EVENTBUS-PROXY-011#changed:choices[].finish_reason EVENTBUS-PROXY-011#changed:usage EVENTBUS-PROXY-011#missing:choices[].delta.role"
+  checks: "SSE-PROXY-011#changed:choices[].finish_reason SSE-PROXY-011#changed:usage SSE-PROXY-011#missing:choices[].delta.role"
   reason: the answer must arrive as the upstream gave it
-  link: EVENTBUS-PROXY-011
-- case: eventbus/proxy/llm/openai/endings
+  link: SSE-PROXY-011
+- case: sse/proxy/llm/openai/endings
   verdict: fail
-  checks: "EVENTBUS-PROXY-011#changed:choices[].finish_reason/lax EVENTBUS-PROXY-011#missing:choices[].delta.role"
+  checks: "SSE-PROXY-011#changed:choices[].finish_reason/lax SSE-PROXY-011#missing:choices[].delta.role"
   reason: the answer must arrive as the upstream gave it
-  link: EVENTBUS-PROXY-011
-- case: eventbus/proxy/llm/openai/length
+  link: SSE-PROXY-011
+- case: sse/proxy/llm/openai/length
   verdict: fail
-  checks: "EVENTBUS-PROXY-011#changed:choices[].finish_reason EVENTBUS-PROXY-011#missing:choices[].delta.role"
+  checks: "SSE-PROXY-011#changed:choices[].finish_reason SSE-PROXY-011#missing:choices[].delta.role"
   reason: the answer must arrive as the upstream gave it
-  link: EVENTBUS-PROXY-011
-- case: eventbus/proxy/llm/openai/pings
+  link: SSE-PROXY-011
+- case: sse/proxy/llm/openai/pings
   verdict: fail
-  checks: "EVENTBUS-PROXY-011#changed:choices[].finish_reason EVENTBUS-PROXY-011#missing:choices[].delta.role"
+  checks: "SSE-PROXY-011#changed:choices[].finish_reason SSE-PROXY-011#missing:choices[].delta.role"
   reason: the answer must arrive as the upstream gave it
-  link: EVENTBUS-PROXY-011
-- case: eventbus/proxy/llm/openai/reasoning
+  link: SSE-PROXY-011
+- case: sse/proxy/llm/openai/reasoning
   verdict: fail
-  checks: "EVENTBUS-PROXY-011#changed:choices[].finish_reason EVENTBUS-PROXY-011#missing:choices[].delta.role"
+  checks: "SSE-PROXY-011#changed:choices[].finish_reason SSE-PROXY-011#missing:choices[].delta.role"
   reason: the answer must arrive as the upstream gave it
-  link: EVENTBUS-PROXY-011
-- case: eventbus/proxy/llm/openai/refusal
+  link: SSE-PROXY-011
+- case: sse/proxy/llm/openai/refusal
   verdict: fail
-  checks: "EVENTBUS-PROXY-011#changed:choices[].finish_reason/lax EVENTBUS-PROXY-011#missing:choices[].delta.role"
+  checks: "SSE-PROXY-011#changed:choices[].finish_reason/lax SSE-PROXY-011#missing:choices[].delta.role"
   reason: the answer must arrive as the upstream gave it
-  link: EVENTBUS-PROXY-011
-- case: eventbus/proxy/llm/openai/split-arguments
+  link: SSE-PROXY-011
+- case: sse/proxy/llm/openai/split-arguments
   verdict: fail
-  checks: "EVENTBUS-PROXY-011#changed:choices[].finish_reason EVENTBUS-PROXY-011#missing:choices[].delta.role"
+  checks: "SSE-PROXY-011#changed:choices[].finish_reason SSE-PROXY-011#missing:choices[].delta.role"
   reason: the answer must arrive as the upstream gave it
-  link: EVENTBUS-PROXY-011
-- case: eventbus/proxy/llm/openai/text
+  link: SSE-PROXY-011
+- case: sse/proxy/llm/openai/text
   verdict: fail
-  checks: "EVENTBUS-PROXY-011#changed:choices[].finish_reason EVENTBUS-PROXY-011#missing:choices[].delta.role"
+  checks: "SSE-PROXY-011#changed:choices[].finish_reason SSE-PROXY-011#missing:choices[].delta.role"
   reason: the answer must arrive as the upstream gave it
-  link: EVENTBUS-PROXY-011
-- case: eventbus/proxy/llm/openai/tool-calls
+  link: SSE-PROXY-011
+- case: sse/proxy/llm/openai/tool-calls
   verdict: fail
-  checks: "EVENTBUS-PROXY-011#changed:choices[].finish_reason EVENTBUS-PROXY-011#missing:choices[].delta.role"
+  checks: "SSE-PROXY-011#changed:choices[].finish_reason SSE-PROXY-011#missing:choices[].delta.role"
   reason: the answer must arrive as the upstream gave it
-  link: EVENTBUS-PROXY-011
-- case: eventbus/proxy/llm/openai/usage
+  link: SSE-PROXY-011
+- case: sse/proxy/llm/openai/usage
   verdict: fail
-  checks: "EVENTBUS-PROXY-011#changed:choices[].finish_reason EVENTBUS-PROXY-011#missing:choices[].delta.role"
+  checks: "SSE-PROXY-011#changed:choices[].finish_reason SSE-PROXY-011#missing:choices[].delta.role"
   reason: the answer must arrive as the upstream gave it
-  link: EVENTBUS-PROXY-011
-- case: eventbus/proxy/prompt/comment
+  link: SSE-PROXY-011
+- case: sse/proxy/prompt/comment
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#serves-others"
+  checks: "SSE-PROXY-001#serves-others"
   reason: the target must go on serving new connections whatever one client does
-  link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/prompt/head
+  link: SSE-PROXY-001
+- case: sse/proxy/prompt/head
   verdict: fail
-  checks: "EVENTBUS-PROXY-001#serves-others"
+  checks: "SSE-PROXY-001#serves-others"
   reason: the target must go on serving new connections whatever one client does
-  link: EVENTBUS-PROXY-001
+  link: SSE-PROXY-001
 held:
-- eventbus/proxy/crossed/{prompt-lf-40kb-accepts-gzip,prompt-lf-5kb-identity,prompt-lf-small-gzip-upstream}
-- eventbus/proxy/end/in-order
-- eventbus/proxy/forward/status-429
-- eventbus/proxy/intact/{field-like-data,gzip,large,large-multi-byte,many-in-a-chunk,media-type,multi-byte,multi-line,plain,separators,spaces,split-character,split-event}
-- eventbus/proxy/isolation/{concurrent-streams,other-request,same-request,stalled-client}
-- eventbus/proxy/llm/openai/{ended-early,error}
-- eventbus/proxy/prompt/{client-accepts-gzip,event,gzip-upstream,large-event}
+- sse/proxy/crossed/{prompt-lf-40kb-accepts-gzip,prompt-lf-5kb-identity,prompt-lf-small-gzip-upstream}
+- sse/proxy/end/in-order
+- sse/proxy/forward/status-429
+- sse/proxy/intact/{field-like-data,gzip,large,large-multi-byte,many-in-a-chunk,media-type,multi-byte,multi-line,plain,separators,spaces,split-character,split-event}
+- sse/proxy/isolation/{concurrent-streams,other-request,same-request,stalled-client}
+- sse/proxy/llm/openai/{ended-early,error}
+- sse/proxy/prompt/{client-accepts-gzip,event,gzip-upstream,large-event}

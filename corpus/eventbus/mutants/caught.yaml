@@ -48,16 +48,16 @@
   by: case eventbus/bus/ring/age-is-by-the-clock-of-the-bus@bounded
 - mutant: answer-begins-without-its-role
   hash: 426c9c5c58cc
-  law: EVENTBUS-STREAM-009
-  by: case eventbus/sse/llm/readable
+  law: SSE-STREAM-009
+  by: case sse/server/llm/readable
 - mutant: answer-cut-at-the-limit-ends-as-usual
   hash: 7fd3d9e8e217
-  law: EVENTBUS-STREAM-011
-  by: case eventbus/sse/llm/limit
+  law: SSE-STREAM-011
+  by: case sse/server/llm/limit
 - mutant: answer-is-not-closed-by-done
   hash: 7b70a2ed5483
-  law: EVENTBUS-STREAM-010
-  by: case eventbus/sse/llm/documented
+  law: SSE-STREAM-010
+  by: case sse/server/llm/documented
 - mutant: app-has-no-fallback
   hash: ccc061ebec82
   law: EVENTBUS-QUEUE-012
@@ -81,27 +81,27 @@
 - mutant: client-asks-for-max-queued-of-anybody
   hash: f201ba6cc6c5
   law: EVENTBUS-HTTP-013
-  by: case eventbus/client/reconnect/asks-for-max-queued
+  by: case sse/client/reconnect/asks-for-max-queued
 - mutant: client-cursor-goes-back
   hash: daaab0611095
   law: EVENTBUS-HTTP-011
-  by: case eventbus/client/id/cursor-of-a-smaller-id
+  by: case sse/client/id/cursor-of-a-smaller-id
 - mutant: client-cursor-moves-before-the-event-is-consumed
   hash: 1b5ec1727c97
   law: EVENTBUS-HTTP-012
-  by: case eventbus/client/id/cursor-of-an-event-in-work
+  by: case sse/client/id/cursor-of-an-event-in-work
 - mutant: client-resumes-behind-what-it-got
   hash: 06712cce9c94
   law: EVENTBUS-HTTP-011
-  by: case eventbus/client/id/cursor
+  by: case sse/client/id/cursor
 - mutant: client-sends-the-epoch-without-a-cursor
   hash: a142879e927a
   law: EVENTBUS-HTTP-012
-  by: case eventbus/client/id/no-epoch-without-a-cursor
+  by: case sse/client/id/no-epoch-without-a-cursor
 - mutant: client-synthetic-frames-reset-the-cursor
   hash: a1b056d67cd3
   law: EVENTBUS-HTTP-011
-  by: case eventbus/client/id/cursor
+  by: case sse/client/id/cursor
 - mutant: close-adds-a-frame
   hash: 2f3a2ba139d1
   law: EVENTBUS-CLOSE-001
@@ -572,52 +572,52 @@
   by: case parts/queues/generated
 - mutant: proxy-changes-the-finish-reason
   hash: 4c875c0065c1
-  law: EVENTBUS-PROXY-011
-  by: case eventbus/proxy/llm/openai/compact
+  law: SSE-PROXY-011
+  by: case sse/proxy/llm/openai/compact
 - mutant: proxy-destroys-non-ascii-and-ends-the-last-event
   hash: 10e7a10a7fbf
-  law: EVENTBUS-PROXY-001
-  by: case eventbus/proxy/crossed/unicode
+  law: SSE-PROXY-001
+  by: case sse/proxy/crossed/unicode
 - mutant: proxy-destroys-non-ascii-and-ends-the-last-event
   hash: 10e7a10a7fbf
-  law: EVENTBUS-PROXY-005
-  by: case eventbus/proxy/end/broken-before-the-blank-line
+  law: SSE-PROXY-005
+  by: case sse/proxy/end/broken-before-the-blank-line
 - mutant: proxy-drops-last-event-id-and-serves-one-at-a-time
   hash: eb01c8e09981
-  law: EVENTBUS-PROXY-008
-  by: case eventbus/proxy/forward/last-event-id
+  law: SSE-PROXY-008
+  by: case sse/proxy/forward/last-event-id
 - mutant: proxy-drops-last-event-id-and-serves-one-at-a-time
   hash: eb01c8e09981
-  law: EVENTBUS-PROXY-010
-  by: case eventbus/proxy/isolation/concurrent-streams
+  law: SSE-PROXY-010
+  by: case sse/proxy/isolation/concurrent-streams
 - mutant: proxy-keeps-reading-after-the-client-has-left
   hash: 2a063c78aef5
-  law: EVENTBUS-PROXY-007
-  by: case eventbus/proxy/end/client-leaves-while-idle
+  law: SSE-PROXY-007
+  by: case sse/proxy/end/client-leaves-while-idle
 - mutant: proxy-looks-for-two-line-feeds
   hash: d84418a434c0
-  law: EVENTBUS-PROXY-002
-  by: case eventbus/proxy/crossed/prompt-cr-40kb-identity
+  law: SSE-PROXY-002
+  by: case sse/proxy/crossed/prompt-cr-40kb-identity
 - mutant: proxy-reads-the-whole-response-first
   hash: 1c5ac734ec51
-  law: EVENTBUS-PROXY-002
-  by: case eventbus/proxy/crossed/prompt-cr-40kb-identity
+  law: SSE-PROXY-002
+  by: case sse/proxy/crossed/prompt-cr-40kb-identity
 - mutant: proxy-reads-the-whole-response-first
   hash: 1c5ac734ec51
-  law: EVENTBUS-PROXY-003
-  by: case eventbus/proxy/prompt/head
+  law: SSE-PROXY-003
+  by: case sse/proxy/prompt/head
 - mutant: proxy-reads-the-whole-response-first
   hash: 1c5ac734ec51
-  law: EVENTBUS-PROXY-004
-  by: case eventbus/proxy/prompt/comment
+  law: SSE-PROXY-004
+  by: case sse/proxy/prompt/comment
 - mutant: proxy-reads-the-whole-response-first
   hash: 1c5ac734ec51
-  law: EVENTBUS-PROXY-006
-  by: case eventbus/proxy/end/broken-upstream
+  law: SSE-PROXY-006
+  by: case sse/proxy/end/broken-upstream
 - mutant: proxy-repeats-the-last-read-of-any-stream
   hash: fe2089f9c418
-  law: EVENTBUS-PROXY-009
-  by: case eventbus/proxy/isolation/concurrent-streams
+  law: SSE-PROXY-009
+  by: case sse/proxy/isolation/concurrent-streams
 - mutant: publish-always-writes-an-originator
   hash: 16fc8ecfb043
   law: EVENTBUS-PUBLISH-005
@@ -1256,7 +1256,7 @@
   by: case eventbus/parser/frame/lines-beside-data@later
 - mutant: sse-comment-hides-its-block
   hash: db2ecba8a96e
-  law: EVENTBUS-WHATWG-005
+  law: SSE-WHATWG-005
   by: vector field-comment-inside-a-block
 - mutant: sse-cr-lf-is-two-ends
   hash: 4d25546cb06f
@@ -1264,7 +1264,7 @@
   by: vector chunk-of-frames-with-crlf
 - mutant: sse-cr-lf-is-two-ends
   hash: 4d25546cb06f
-  law: EVENTBUS-WHATWG-003
+  law: SSE-WHATWG-003
   by: vector dispatch-incomplete-with-crlf
 - mutant: sse-data-is-the-payload
   hash: e3064c825361
@@ -1276,7 +1276,7 @@
   by: vector dispatch-lines-joined
 - mutant: sse-data-lines-join-without-lf
   hash: 388fb9014f79
-  law: EVENTBUS-WHATWG-011
+  law: SSE-WHATWG-011
   by: vector dispatch-lines-joined
 - mutant: sse-event-line-comes-first
   hash: bf6e922c2873
@@ -1456,76 +1456,76 @@
   by: case eventbus/bus/subscribe/live-only-behind-history@later
 - mutant: text-stream-announces-no-gap
   hash: 6bd96c3e4bac
-  law: EVENTBUS-DELIVERY-008
-  by: case eventbus/sse/session/evicted-id
+  law: SSE-DELIVERY-008
+  by: case sse/server/session/evicted-id
 - mutant: text-stream-drops-every-17th
   hash: cf1f3dfe4fa2
-  law: EVENTBUS-DELIVERY-003
-  by: case eventbus/sse/delivery/after-another-leaves
+  law: SSE-DELIVERY-003
+  by: case sse/server/delivery/after-another-leaves
 - mutant: text-stream-ends-inside-an-event
   hash: "175392013227"
-  law: EVENTBUS-STREAM-005
-  by: case eventbus/sse/stream/complete
+  law: SSE-STREAM-005
+  by: case sse/server/stream/complete
 - mutant: text-stream-goes-on-after-eviction
   hash: 115ff4003a18
-  law: EVENTBUS-DELIVERY-007
-  by: case eventbus/sse/stall/no-silent-gap
+  law: SSE-DELIVERY-007
+  by: case sse/server/stall/no-silent-gap
 - mutant: text-stream-gzip-sends-only-its-header
   hash: 5d21305ca036
-  law: EVENTBUS-STREAM-007
-  by: case eventbus/sse/stream/events-arrive-with-gzip
+  law: SSE-STREAM-007
+  by: case sse/server/stream/events-arrive-with-gzip
 - mutant: text-stream-ignores-last-event-id
   hash: e3ff955e5f60
-  law: EVENTBUS-DELIVERY-005
-  by: case eventbus/sse/resume/ids-are-honoured
+  law: SSE-DELIVERY-005
+  by: case sse/server/resume/ids-are-honoured
 - mutant: text-stream-keeps-the-slots-of-clients-that-left
   hash: c2a6baf96682
-  law: EVENTBUS-DELIVERY-009
-  by: case eventbus/sse/departure/churn
+  law: SSE-DELIVERY-009
+  by: case sse/server/departure/churn
 - mutant: text-stream-latin-1
   hash: 1e8eb0c681b7
-  law: EVENTBUS-STREAM-003
-  by: case eventbus/sse/stream/utf-8
+  law: SSE-STREAM-003
+  by: case sse/server/stream/utf-8
 - mutant: text-stream-never-flushes
   hash: a616331b285e
-  law: EVENTBUS-STREAM-006
-  by: case eventbus/sse/stream/events-arrive
+  law: SSE-STREAM-006
+  by: case sse/server/stream/events-arrive
 - mutant: text-stream-one-data-prefix
   hash: 97f06c122901
-  law: EVENTBUS-DELIVERY-002
-  by: case eventbus/sse/data/cannot-forge-with-cr
+  law: SSE-DELIVERY-002
+  by: case sse/server/data/cannot-forge-with-cr
 - mutant: text-stream-plain-type
   hash: bf7b08089246
-  law: EVENTBUS-STREAM-002
-  by: case eventbus/sse/stream/media-type
+  law: SSE-STREAM-002
+  by: case sse/server/stream/media-type
 - mutant: text-stream-replays-one-too-many
   hash: 478f37750db4
-  law: EVENTBUS-DELIVERY-004
-  by: case eventbus/sse/resume/after-a-cut
+  law: SSE-DELIVERY-004
+  by: case sse/server/resume/after-a-cut
 - mutant: text-stream-retry-with-a-unit
   hash: 59cee369d9ec
-  law: EVENTBUS-STREAM-004
-  by: case eventbus/sse/stream/no-ignored-lines
+  law: SSE-STREAM-004
+  by: case sse/server/stream/no-ignored-lines
 - mutant: text-stream-status-201
   hash: baf41e2e3efa
-  law: EVENTBUS-STREAM-001
-  by: case eventbus/sse/stream/status
+  law: SSE-STREAM-001
+  by: case sse/server/stream/status
 - mutant: text-stream-trims
   hash: 996489fe8159
-  law: EVENTBUS-DELIVERY-001
-  by: case eventbus/sse/data/leading-spaces
+  law: SSE-DELIVERY-001
+  by: case sse/server/data/leading-spaces
 - mutant: text-stream-writes-numbers-anew
   hash: e3a3d4b1699e
-  law: EVENTBUS-DELIVERY-001
-  by: case eventbus/sse/crossed/numbers
+  law: SSE-DELIVERY-001
+  by: case sse/server/crossed/numbers
 - mutant: text-stream-writes-under-one-lock
   hash: eaac000943c2
-  law: EVENTBUS-DELIVERY-006
-  by: case eventbus/sse/stall/holds-up-nobody
+  law: SSE-DELIVERY-006
+  by: case sse/server/stall/holds-up-nobody
 - mutant: text-streams-of-two-users-share-a-bus
   hash: d713b33d1756
-  law: EVENTBUS-DELIVERY-010
-  by: case eventbus/sse/deployment/two-users
+  law: SSE-DELIVERY-010
+  by: case sse/server/deployment/two-users
 - mutant: warn-0.75-is-rounded-down
   hash: d5a6f4da5455
   law: EVENTBUS-WARN-001
@@ -1644,257 +1644,257 @@
   by: case eventbus/bus/queue/oversized-on-an-empty-queue@later
 - mutant: whatwg-201-is-a-stream
   hash: 7aa76f05828a
-  law: EVENTBUS-WHATWG-030
-  by: case eventbus/client/status/201
+  law: SSE-WHATWG-030
+  by: case sse/client/status/201
 - mutant: whatwg-204-is-tried-again
   hash: 4ce8a3735a1c
-  law: EVENTBUS-WHATWG-031
-  by: case eventbus/client/status/204-on-reconnect
+  law: SSE-WHATWG-031
+  by: case sse/client/status/204-on-reconnect
 - mutant: whatwg-500-is-tried-again
   hash: 0c25c8ed7a5b
-  law: EVENTBUS-WHATWG-030
-  by: case eventbus/client/status/500-on-reconnect
+  law: SSE-WHATWG-030
+  by: case sse/client/status/500-on-reconnect
 - mutant: whatwg-all-spaces-are-dropped
   hash: 67b4cf20cc04
-  law: EVENTBUS-WHATWG-006
+  law: SSE-WHATWG-006
   by: vector dispatch-type-is-any-text
 - mutant: whatwg-block-with-a-type-is-an-event
   hash: 58e98eca573a
-  law: EVENTBUS-WHATWG-012
+  law: SSE-WHATWG-012
   by: vector dispatch-nothing-without-data
 - mutant: whatwg-bom-is-dropped-from-each-line
   hash: b66c3c97a0c1
-  law: EVENTBUS-WHATWG-002
+  law: SSE-WHATWG-002
   by: vector bom-on-the-second-line
 - mutant: whatwg-bom-stays
   hash: f69f09e6214d
-  law: EVENTBUS-WHATWG-002
+  law: SSE-WHATWG-002
   by: vector bom-at-start
 - mutant: whatwg-broken-body-is-the-end
   hash: 396356ed58a0
-  law: EVENTBUS-WHATWG-026
-  by: case eventbus/client/deviant/bad-chunk
+  law: SSE-WHATWG-026
+  by: case sse/client/deviant/bad-chunk
 - mutant: whatwg-caches-may-answer
   hash: e7ab105239c6
-  law: EVENTBUS-WHATWG-035
-  by: case eventbus/client/reconnect/no-caches
+  law: SSE-WHATWG-035
+  by: case sse/client/reconnect/no-caches
 - mutant: whatwg-closing-cuts-the-waiting-short
   hash: a024f6f53a08
-  law: EVENTBUS-WHATWG-037
-  by: case eventbus/client/reconnect/shut-while-waiting
+  law: SSE-WHATWG-037
+  by: case sse/client/reconnect/shut-while-waiting
 - mutant: whatwg-closing-is-seen-after-one-more-connection
   hash: 78ca9f9bcfcf
-  law: EVENTBUS-WHATWG-037
-  by: case eventbus/client/reconnect/shut-while-open
+  law: SSE-WHATWG-037
+  by: case sse/client/reconnect/shut-while-open
 - mutant: whatwg-comes-back-once-only
   hash: 3aab427a5f2d
-  law: EVENTBUS-WHATWG-025
-  by: case eventbus/client/reconnect/empty-body
+  law: SSE-WHATWG-025
+  by: case sse/client/reconnect/empty-body
 - mutant: whatwg-comment-resets-the-type
   hash: 29a625ba95f6
-  law: EVENTBUS-WHATWG-005
+  law: SSE-WHATWG-005
   by: vector field-comment-inside-a-block
 - mutant: whatwg-cr-waits-for-its-lf
   hash: 929aa7c78d2d
-  law: EVENTBUS-WHATWG-010
-  by: case eventbus/client/parse/prompt-cr
+  law: SSE-WHATWG-010
+  by: case sse/client/parse/prompt-cr
 - mutant: whatwg-empty-data-is-none
   hash: 352268c479a6
-  law: EVENTBUS-WHATWG-013
+  law: SSE-WHATWG-013
   by: vector dispatch-data-without-a-colon-behind-several-lines
 - mutant: whatwg-empty-data-lines-do-not-count
   hash: bd0bc249624d
-  law: EVENTBUS-WHATWG-011
+  law: SSE-WHATWG-011
   by: vector dispatch-empty-lines-between
 - mutant: whatwg-empty-id-is-ignored
   hash: 6ef57e2efe61
-  law: EVENTBUS-WHATWG-019
+  law: SSE-WHATWG-019
   by: vector id-empty-resets
 - mutant: whatwg-end-of-the-body-is-the-end
   hash: 0cfc0832637d
-  law: EVENTBUS-WHATWG-025
-  by: case eventbus/client/reconnect/after-the-end
+  law: SSE-WHATWG-025
+  by: case sse/client/reconnect/after-the-end
 - mutant: whatwg-error-status-is-tried-again
   hash: b9e5c09e99db
-  law: EVENTBUS-WHATWG-030
-  by: case eventbus/client/status/404-on-reconnect
+  law: SSE-WHATWG-030
+  by: case sse/client/status/404-on-reconnect
 - mutant: whatwg-failed-connection-is-the-end
   hash: 3ab88315ef33
-  law: EVENTBUS-WHATWG-029
-  by: case eventbus/client/reconnect/cut-head
+  law: SSE-WHATWG-029
+  by: case sse/client/reconnect/cut-head
 - mutant: whatwg-first-type-counts
   hash: 619a356486d3
-  law: EVENTBUS-WHATWG-014
+  law: SSE-WHATWG-014
   by: vector dispatch-last-type-wins
 - mutant: whatwg-further-blank-lines-yield-it-again
   hash: 516375e2290b
-  law: EVENTBUS-WHATWG-009
+  law: SSE-WHATWG-009
   by: vector dispatch-data-does-not-leak
 - mutant: whatwg-id-ends-at-a-nul
   hash: 1597fadbb3ac
-  law: EVENTBUS-WHATWG-018
+  law: SSE-WHATWG-018
   by: vector id-with-nul
 - mutant: whatwg-id-holds-for-one-event
   hash: 5332fcb2fe94
-  law: EVENTBUS-WHATWG-017
+  law: SSE-WHATWG-017
   by: vector id-persists
 - mutant: whatwg-id-is-a-number
   hash: 188a582ba6a6
-  law: EVENTBUS-WHATWG-022
+  law: SSE-WHATWG-022
   by: vector id-is-text
 - mutant: whatwg-id-is-escaped-in-the-header
   hash: 668e44b53f54
-  law: EVENTBUS-WHATWG-022
-  by: case eventbus/client/deviant/split-header-injection
+  law: SSE-WHATWG-022
+  by: case sse/client/deviant/split-header-injection
 - mutant: whatwg-id-is-forgotten-on-a-silent-connection
   hash: 402be1552017
-  law: EVENTBUS-WHATWG-027
-  by: case eventbus/client/reconnect/keeps-the-id
+  law: SSE-WHATWG-027
+  by: case sse/client/reconnect/keeps-the-id
 - mutant: whatwg-id-may-hold-a-nul
   hash: 859132de262d
-  law: EVENTBUS-WHATWG-018
+  law: SSE-WHATWG-018
   by: vector id-with-nul
 - mutant: whatwg-id-takes-effect-at-once
   hash: a9ed53f14146
-  law: EVENTBUS-WHATWG-020
+  law: SSE-WHATWG-020
   by: vector id-of-a-block-cut-off
 - mutant: whatwg-id-without-data-is-ignored
   hash: 2bb7107b17eb
-  law: EVENTBUS-WHATWG-021
+  law: SSE-WHATWG-021
   by: vector bom-before-id-and-retry
 - mutant: whatwg-last-block-needs-no-blank-line
   hash: b3a360b60f66
-  law: EVENTBUS-WHATWG-016
+  law: SSE-WHATWG-016
   by: vector chunk-behind-the-body
 - mutant: whatwg-last-colon-parts
   hash: 5ba4d10c9489
-  law: EVENTBUS-WHATWG-006
+  law: SSE-WHATWG-006
   by: vector dispatch-type-is-any-text
 - mutant: whatwg-last-lf-of-the-data-stays
   hash: 28344f4599ff
-  law: EVENTBUS-WHATWG-011
+  law: SSE-WHATWG-011
   by: vector dispatch-lines-joined
 - mutant: whatwg-line-that-is-not-utf-8-is-ignored
   hash: ff6e826fbc37
-  law: EVENTBUS-WHATWG-001
+  law: SSE-WHATWG-001
   by: vector envelopes-octets-that-are-not-utf-8
 - mutant: whatwg-line-without-colon-is-ignored
   hash: 840e90b223e3
-  law: EVENTBUS-WHATWG-007
+  law: SSE-WHATWG-007
   by: vector dispatch-data-without-a-colon-behind-several-lines
 - mutant: whatwg-lone-cr-is-no-end
   hash: 6afd293bca9c
-  law: EVENTBUS-WHATWG-003
+  law: SSE-WHATWG-003
   by: vector line-cr
 - mutant: whatwg-names-are-read-in-any-case
   hash: 85341d01b40a
-  law: EVENTBUS-WHATWG-008
+  law: SSE-WHATWG-008
   by: vector field-names-in-capitals
 - mutant: whatwg-names-are-trimmed
   hash: e2c91b17adb5
-  law: EVENTBUS-WHATWG-008
+  law: SSE-WHATWG-008
   by: vector field-names-with-spaces
 - mutant: whatwg-no-id-is-sent-as-0
   hash: 7c4ea6d6cce3
-  law: EVENTBUS-WHATWG-028
-  by: case eventbus/client/reconnect/no-id-at-first
+  law: SSE-WHATWG-028
+  by: case sse/client/reconnect/no-id-at-first
 - mutant: whatwg-no-space-is-dropped
   hash: 6f04107667f7
-  law: EVENTBUS-WHATWG-006
+  law: SSE-WHATWG-006
   by: vector bom-at-the-start-of-a-value
 - mutant: whatwg-octets-that-are-not-utf-8-are-dropped
   hash: 87f914f3f922
-  law: EVENTBUS-WHATWG-001
+  law: SSE-WHATWG-001
   by: vector bom-cut-short
 - mutant: whatwg-open-is-not-announced
   hash: 295739e48d65
-  law: EVENTBUS-WHATWG-036
-  by: case eventbus/client/reconnect/state-connecting
+  law: SSE-WHATWG-036
+  by: case sse/client/reconnect/state-connecting
 - mutant: whatwg-open-stays-while-it-waits
   hash: d69999ae68ec
-  law: EVENTBUS-WHATWG-036
-  by: case eventbus/client/reconnect/state-connecting
+  law: SSE-WHATWG-036
+  by: case sse/client/reconnect/state-connecting
 - mutant: whatwg-parted-cr-lf-is-two-ends
   hash: 57369bcefc96
-  law: EVENTBUS-WHATWG-003
+  law: SSE-WHATWG-003
   by: vector dispatch-incomplete-with-crlf
 - mutant: whatwg-parted-cr-lf-is-two-ends
   hash: 57369bcefc96
-  law: EVENTBUS-WHATWG-004
+  law: SSE-WHATWG-004
   by: vector chunk-whole
 - mutant: whatwg-parted-line-loses-its-start
   hash: 20b504ae4c44
-  law: EVENTBUS-WHATWG-004
+  law: SSE-WHATWG-004
   by: vector bom-split-in-single-octets
 - mutant: whatwg-reconnects-without-its-id
   hash: 1466cf9260a0
-  law: EVENTBUS-WHATWG-027
-  by: case eventbus/client/reconnect/id-after-a-reset
+  law: SSE-WHATWG-027
+  by: case sse/client/reconnect/id-after-a-reset
 - mutant: whatwg-redirects-are-not-followed
   hash: d2b8b04e47ac
-  law: EVENTBUS-WHATWG-033
-  by: case eventbus/client/status/301
+  law: SSE-WHATWG-033
+  by: case sse/client/status/301
 - mutant: whatwg-redirects-lose-the-id
   hash: 1b54e93e9e5f
-  law: EVENTBUS-WHATWG-033
-  by: case eventbus/client/status/307-on-reconnect
+  law: SSE-WHATWG-033
+  by: case sse/client/status/307-on-reconnect
 - mutant: whatwg-retry-is-in-microseconds
   hash: 243d06af3c9a
-  law: EVENTBUS-WHATWG-023
+  law: SSE-WHATWG-023
   by: vector bom-before-id-and-retry
 - mutant: whatwg-retry-is-not-heeded
   hash: 558c3780f8f9
-  law: EVENTBUS-WHATWG-023
-  by: case eventbus/client/retry/waits
+  law: SSE-WHATWG-023
+  by: case sse/client/retry/waits
 - mutant: whatwg-retry-may-begin-with-digits
   hash: 1a62cc4d68ee
-  law: EVENTBUS-WHATWG-024
+  law: SSE-WHATWG-024
   by: vector retry-with-signs
 - mutant: whatwg-retry-may-end-in-spaces
   hash: 6cf7eac120f8
-  law: EVENTBUS-WHATWG-024
+  law: SSE-WHATWG-024
   by: vector retry-with-spaces
 - mutant: whatwg-retry-may-have-a-sign
   hash: f2f9c3a419a3
-  law: EVENTBUS-WHATWG-024
+  law: SSE-WHATWG-024
   by: vector retry-with-signs
 - mutant: whatwg-tab-is-a-space
   hash: 8ea1665b4b83
-  law: EVENTBUS-WHATWG-006
+  law: SSE-WHATWG-006
   by: vector field-tab-behind-the-colon
 - mutant: whatwg-two-boms-are-dropped
   hash: 7a63ece86df9
-  law: EVENTBUS-WHATWG-002
+  law: SSE-WHATWG-002
   by: vector bom-double
 - mutant: whatwg-type-holds-for-all-that-follows
   hash: 8229bb469f7b
-  law: EVENTBUS-WHATWG-015
+  law: SSE-WHATWG-015
   by: vector dispatch-type-of-an-empty-block-is-dropped
 - mutant: whatwg-type-is-compared-by-its-start
   hash: 40fb3d6644d2
-  law: EVENTBUS-WHATWG-032
-  by: case eventbus/client/status/longer-type
+  law: SSE-WHATWG-032
+  by: case sse/client/status/longer-type
 - mutant: whatwg-type-is-compared-in-case
   hash: 30bc5a5ccb04
-  law: EVENTBUS-WHATWG-032
-  by: case eventbus/client/status/type-with-letter-case
+  law: SSE-WHATWG-032
+  by: case sse/client/status/type-with-letter-case
 - mutant: whatwg-type-may-be-absent
   hash: b85a56a13b60
-  law: EVENTBUS-WHATWG-032
-  by: case eventbus/client/status/no-type
+  law: SSE-WHATWG-032
+  by: case sse/client/status/no-type
 - mutant: whatwg-type-may-have-no-parameters
   hash: 79cbb327d2a6
-  law: EVENTBUS-WHATWG-032
-  by: case eventbus/client/status/type-with-padded
+  law: SSE-WHATWG-032
+  by: case sse/client/status/type-with-padded
 - mutant: whatwg-type-without-a-field-is-empty
   hash: baedf5fbda12
-  law: EVENTBUS-WHATWG-014
+  law: SSE-WHATWG-014
   by: vector dispatch-empty-type-is-message
 - mutant: whatwg-type-without-data-is-that-of-the-next
   hash: b728487d7c41
-  law: EVENTBUS-WHATWG-012
+  law: SSE-WHATWG-012
   by: vector dispatch-nothing-without-data
 - mutant: whatwg-unknown-field-drops-the-block
   hash: 8ea4b5919705
-  law: EVENTBUS-WHATWG-008
+  law: SSE-WHATWG-008
   by: vector field-unknown-without-a-colon

@@ -10,7 +10,7 @@
     		return nil
     	}
     	return p
-  breaks: [EVENTBUS-PROXY-002, EVENTBUS-PROXY-003, EVENTBUS-PROXY-004, EVENTBUS-PROXY-006]
+  breaks: [SSE-PROXY-002, SSE-PROXY-003, SSE-PROXY-004, SSE-PROXY-006]
 
 - name: proxy-destroys-non-ascii-and-ends-the-last-event
   file: conformance/ssetest/internal/sseproxy/reference.go
@@ -41,7 +41,7 @@
     		return nil
     	}
     	return p
-  breaks: [EVENTBUS-PROXY-001, EVENTBUS-PROXY-005]
+  breaks: [SSE-PROXY-001, SSE-PROXY-005]
 
 - name: proxy-changes-the-finish-reason
   file: conformance/ssetest/internal/sseproxy/reference.go
@@ -69,7 +69,7 @@
     		return nil
     	}
     	return p
-  breaks: [EVENTBUS-PROXY-011]
+  breaks: [SSE-PROXY-011]
 
 - name: proxy-drops-last-event-id-and-serves-one-at-a-time
   file: conformance/ssetest/internal/sseproxy/reference.go
@@ -82,7 +82,7 @@
     		r.Header.Del("Last-Event-ID")
     		p.ServeHTTP(w, r)
     	})
-  breaks: [EVENTBUS-PROXY-008, EVENTBUS-PROXY-010]
+  breaks: [SSE-PROXY-008, SSE-PROXY-010]
 
 - name: proxy-keeps-reading-after-the-client-has-left
   file: conformance/ssetest/internal/sseproxy/reference.go
@@ -96,7 +96,7 @@
     		*r = *fresh
     	}
     	return p
-  breaks: [EVENTBUS-PROXY-007]
+  breaks: [SSE-PROXY-007]
 
 - name: proxy-repeats-the-last-read-of-any-stream
   file: conformance/ssetest/internal/sseproxy/reference.go
@@ -124,7 +124,7 @@
     		return nil
     	}
     	return p
-  breaks: [EVENTBUS-PROXY-009]
+  breaks: [SSE-PROXY-009]
 
 - name: proxy-looks-for-two-line-feeds
   file: conformance/ssetest/internal/sseproxy/reference.go
@@ -154,4 +154,4 @@
     		return nil
     	}
     	return p
-  breaks: [EVENTBUS-PROXY-002]
+  breaks: [SSE-PROXY-002]

@@ -179,7 +179,7 @@
   file: impl/eventbus/sse/parser.go
   find: 'p.cr = p.chunk[end] == ''\r'''
   replace: 'p.cr = false'
-  breaks: [EVENTBUS-SSE-010, EVENTBUS-WHATWG-003]
+  breaks: [EVENTBUS-SSE-010, SSE-WHATWG-003]
 
 - name: sse-id-line-goes-before-the-json
   file: impl/eventbus/sse/client.go
@@ -205,13 +205,13 @@
     if line[0] == ':' {
     		p.hasData, p.view = false, nil
     		return
-  breaks: [EVENTBUS-SSE-011, EVENTBUS-WHATWG-005]
+  breaks: [EVENTBUS-SSE-011, SSE-WHATWG-005]
 
 - name: sse-data-lines-join-without-lf
   file: impl/eventbus/sse/parser.go
   find: 'append(append(p.data, ''\n''), value...)'
   replace: 'append(p.data, value...)'
-  breaks: [EVENTBUS-SSE-012, EVENTBUS-WHATWG-011]
+  breaks: [EVENTBUS-SSE-012, SSE-WHATWG-011]
 
 - name: sse-space-is-required
   file: impl/eventbus/sse/parser.go

@@ -10,49 +10,49 @@
     				return some, errStop
     			}
     			return some, errEnd
-  breaks: [EVENTBUS-WHATWG-016]
+  breaks: [SSE-WHATWG-016]
 
 - name: whatwg-octets-that-are-not-utf-8-are-dropped
   file: impl/eventbus/sse/utf8.go
   find: 'dst = append(dst, "\uFFFD"...)'
   replace: '_ = r'
-  breaks: [EVENTBUS-WHATWG-001]
+  breaks: [SSE-WHATWG-001]
 
 - name: whatwg-line-that-is-not-utf-8-is-ignored
   file: impl/eventbus/sse/parser.go
   find: 'line, p.lies = p.clean, false'
   replace: 'line, p.lies = p.clean[:0], false'
-  breaks: [EVENTBUS-WHATWG-001]
+  breaks: [SSE-WHATWG-001]
 
 - name: whatwg-bom-stays
   file: impl/eventbus/sse/parser.go
   find: 'line = bytes.TrimPrefix(line, []byte("\xef\xbb\xbf"))'
   replace: '_ = line'
-  breaks: [EVENTBUS-WHATWG-002]
+  breaks: [SSE-WHATWG-002]
 
 - name: whatwg-bom-is-dropped-from-each-line
   file: impl/eventbus/sse/parser.go
   find: 'if !p.begun {'
   replace: 'if !p.begun || p.begun {'
-  breaks: [EVENTBUS-WHATWG-002]
+  breaks: [SSE-WHATWG-002]
 
 - name: whatwg-two-boms-are-dropped
   file: impl/eventbus/sse/parser.go
   find: 'line = bytes.TrimPrefix(line, []byte("\xef\xbb\xbf"))'
   replace: 'line = bytes.TrimPrefix(bytes.TrimPrefix(line, []byte("\xef\xbb\xbf")), []byte("\xef\xbb\xbf"))'
-  breaks: [EVENTBUS-WHATWG-002]
+  breaks: [SSE-WHATWG-002]
 
 - name: whatwg-lone-cr-is-no-end
   file: impl/eventbus/sse/parser.go
   find: 'if i := bytes.IndexByte(p.chunk[p.at:p.lf], ''\r''); i >= 0 {'
   replace: 'if i := bytes.IndexByte(p.chunk[p.at:p.lf], ''\r''); i >= 0 && p.at+i+1 == p.lf {'
-  breaks: [EVENTBUS-WHATWG-003]
+  breaks: [SSE-WHATWG-003]
 
 - name: whatwg-parted-cr-lf-is-two-ends
   file: impl/eventbus/sse/parser.go
   find: 'p.chunk, p.at, p.lf = chunk, 0, -1'
   replace: 'p.chunk, p.at, p.lf, p.cr = chunk, 0, -1, false'
-  breaks: [EVENTBUS-WHATWG-003, EVENTBUS-WHATWG-004]
+  breaks: [SSE-WHATWG-003, SSE-WHATWG-004]
 
 - name: whatwg-parted-line-loses-its-start
   file: impl/eventbus/sse/parser.go
@@ -60,7 +60,7 @@
     p.line = append(p.line, part...)
   replace: |
     p.line = append(p.line[:0], part...)
-  breaks: [EVENTBUS-WHATWG-004]
+  breaks: [SSE-WHATWG-004]
 
 - name: whatwg-comment-resets-the-type
   file: impl/eventbus/sse/parser.go
@@ -71,19 +71,19 @@
     if line[0] == ':' {
     		p.kind = ""
     		return
-  breaks: [EVENTBUS-WHATWG-005]
+  breaks: [SSE-WHATWG-005]
 
 - name: whatwg-all-spaces-are-dropped
   file: impl/eventbus/sse/parser.go
   find: 'if len(value) > 0 && value[0] == '' '' {'
   replace: 'for len(value) > 0 && value[0] == '' '' {'
-  breaks: [EVENTBUS-WHATWG-006]
+  breaks: [SSE-WHATWG-006]
 
 - name: whatwg-no-space-is-dropped
   file: impl/eventbus/sse/parser.go
   find: 'if len(value) > 0 && value[0] == '' '' {'
   replace: 'if len(value) > 0 && value[0] == 0 {'
-  breaks: [EVENTBUS-WHATWG-006]
+  breaks: [SSE-WHATWG-006]
 
 - name: whatwg-last-colon-parts
   file: impl/eventbus/sse/parser.go
@@ -93,13 +93,13 @@
     	if i := bytes.LastIndexByte(line, ':'); i >= 0 {
     		name, value = line[:i], line[i+1:]
     	}
-  breaks: [EVENTBUS-WHATWG-006]
+  breaks: [SSE-WHATWG-006]
 
 - name: whatwg-tab-is-a-space
   file: impl/eventbus/sse/parser.go
   find: 'if len(value) > 0 && value[0] == '' '' {'
   replace: 'if len(value) > 0 && (value[0] == '' '' || value[0] == ''\t'') {'
-  breaks: [EVENTBUS-WHATWG-006]
+  breaks: [SSE-WHATWG-006]
 
 - name: whatwg-line-without-colon-is-ignored
   file: impl/eventbus/sse/parser.go
@@ -109,19 +109,19 @@
     	if !ok {
     		return
     	}
-  breaks: [EVENTBUS-WHATWG-007]
+  breaks: [SSE-WHATWG-007]
 
 - name: whatwg-names-are-read-in-any-case
   file: impl/eventbus/sse/parser.go
   find: 'switch string(name) {'
   replace: 'switch string(bytes.ToLower(name)) {'
-  breaks: [EVENTBUS-WHATWG-008]
+  breaks: [SSE-WHATWG-008]
 
 - name: whatwg-names-are-trimmed
   file: impl/eventbus/sse/parser.go
   find: 'switch string(name) {'
   replace: 'switch string(bytes.TrimSpace(name)) {'
-  breaks: [EVENTBUS-WHATWG-008]
+  breaks: [SSE-WHATWG-008]
 
 - name: whatwg-unknown-field-drops-the-block
   file: impl/eventbus/sse/parser.go
@@ -133,7 +133,7 @@
     		p.setRetry(value)
     	default:
     		p.hasData, p.view = false, nil
-  breaks: [EVENTBUS-WHATWG-008]
+  breaks: [SSE-WHATWG-008]
 
 - name: whatwg-further-blank-lines-yield-it-again
   file: impl/eventbus/sse/parser.go
@@ -141,7 +141,7 @@
     p.hasData = false
     	m := Message
   replace: 'm := Message'
-  breaks: [EVENTBUS-WHATWG-009]
+  breaks: [SSE-WHATWG-009]
 
 - name: whatwg-cr-waits-for-its-lf
   file: impl/eventbus/sse/client.go
@@ -153,7 +153,7 @@
     			n += more
     		}
     		p.Feed(buf[:n])
-  breaks: [EVENTBUS-WHATWG-010]
+  breaks: [SSE-WHATWG-010]
 
 - name: whatwg-last-lf-of-the-data-stays
   file: impl/eventbus/sse/parser.go
@@ -161,7 +161,7 @@
   replace: |-
     p.own()
     	m := Message{ID: p.id, Type: kind, Data: append(p.data, '\n')}
-  breaks: [EVENTBUS-WHATWG-011]
+  breaks: [SSE-WHATWG-011]
 
 - name: whatwg-empty-data-lines-do-not-count
   file: impl/eventbus/sse/parser.go
@@ -174,7 +174,7 @@
     	}
     	p.own()
     	p.data = append(append(
-  breaks: [EVENTBUS-WHATWG-011]
+  breaks: [SSE-WHATWG-011]
 
 - name: whatwg-block-with-a-type-is-an-event
   file: impl/eventbus/sse/parser.go
@@ -184,7 +184,7 @@
   replace: |-
     if !p.hasData && kind == "" {
     		// EVENTBUS-SSE-011
-  breaks: [EVENTBUS-WHATWG-012]
+  breaks: [SSE-WHATWG-012]
 
 - name: whatwg-type-without-data-is-that-of-the-next
   file: impl/eventbus/sse/parser.go
@@ -196,7 +196,7 @@
     		p.kind = ""
     	}
     	if !p.hasData {
-  breaks: [EVENTBUS-WHATWG-012]
+  breaks: [SSE-WHATWG-012]
 
 - name: whatwg-empty-data-is-none
   file: impl/eventbus/sse/parser.go
@@ -206,7 +206,7 @@
   replace: |-
     if !p.hasData {
     		p.hasData = len(value) > 0
-  breaks: [EVENTBUS-WHATWG-013]
+  breaks: [SSE-WHATWG-013]
 
 - name: whatwg-first-type-counts
   file: impl/eventbus/sse/parser.go
@@ -215,13 +215,13 @@
     if p.kind == "" {
     			p.kind = p.intern(value)
     		}
-  breaks: [EVENTBUS-WHATWG-014]
+  breaks: [SSE-WHATWG-014]
 
 - name: whatwg-type-without-a-field-is-empty
   file: impl/eventbus/sse/parser.go
   find: 'm.Type = "message"'
   replace: 'm.Type = string(p.data[:0])'
-  breaks: [EVENTBUS-WHATWG-014]
+  breaks: [SSE-WHATWG-014]
 
 - name: whatwg-type-holds-for-all-that-follows
   file: impl/eventbus/sse/parser.go
@@ -229,7 +229,7 @@
     kind := p.kind
     	p.kind = ""
   replace: 'kind := p.kind'
-  breaks: [EVENTBUS-WHATWG-015]
+  breaks: [SSE-WHATWG-015]
 
 - name: whatwg-id-holds-for-one-event
   file: impl/eventbus/sse/parser.go
@@ -237,31 +237,31 @@
   replace: |-
     m := Message{ID: p.id, Type: kind, Data: p.data}
     	p.id = ""
-  breaks: [EVENTBUS-WHATWG-017]
+  breaks: [SSE-WHATWG-017]
 
 - name: whatwg-id-may-hold-a-nul
   file: impl/eventbus/sse/parser.go
   find: 'if bytes.IndexByte(value, 0) < 0 {'
   replace: 'if bytes.IndexByte(value, 0) < len(value) {'
-  breaks: [EVENTBUS-WHATWG-018]
+  breaks: [SSE-WHATWG-018]
 
 - name: whatwg-id-ends-at-a-nul
   file: impl/eventbus/sse/parser.go
   find: 'if bytes.IndexByte(value, 0) < 0 {'
   replace: 'if value, _, _ := bytes.Cut(value, []byte{0}); value != nil {'
-  breaks: [EVENTBUS-WHATWG-018]
+  breaks: [SSE-WHATWG-018]
 
 - name: whatwg-empty-id-is-ignored
   file: impl/eventbus/sse/parser.go
   find: 'if bytes.IndexByte(value, 0) < 0 {'
   replace: 'if bytes.IndexByte(value, 0) < 0 && len(value) > 0 {'
-  breaks: [EVENTBUS-WHATWG-019]
+  breaks: [SSE-WHATWG-019]
 
 - name: whatwg-id-takes-effect-at-once
   file: impl/eventbus/sse/parser.go
   find: 'func (p *Parser) LastEventID() string { return p.last }'
   replace: 'func (p *Parser) LastEventID() string { return p.id }'
-  breaks: [EVENTBUS-WHATWG-020]
+  breaks: [SSE-WHATWG-020]
 
 - name: whatwg-id-without-data-is-ignored
   file: impl/eventbus/sse/parser.go
@@ -271,7 +271,7 @@
     if p.hasData {
     		p.last = p.id
     	}
-  breaks: [EVENTBUS-WHATWG-021]
+  breaks: [SSE-WHATWG-021]
 
 - name: whatwg-id-is-a-number
   file: impl/eventbus/sse/parser.go
@@ -280,25 +280,25 @@
     if _, ok := decimal(string(value), maxID); ok || len(value) == 0 {
     				p.id = string(value)
     			}
-  breaks: [EVENTBUS-WHATWG-022]
+  breaks: [SSE-WHATWG-022]
 
 - name: whatwg-id-is-escaped-in-the-header
   file: impl/eventbus/sse/connect.go
   find: 'r.Header.Set("Last-Event-ID", c.last)'
   replace: 'r.Header.Set("Last-Event-ID", url.QueryEscape(c.last))'
-  breaks: [EVENTBUS-WHATWG-022]
+  breaks: [SSE-WHATWG-022]
 
 - name: whatwg-retry-is-in-microseconds
   file: impl/eventbus/sse/parser.go
   find: 'time.Duration(ms)*time.Millisecond, true'
   replace: 'time.Duration(ms)*time.Microsecond, true'
-  breaks: [EVENTBUS-WHATWG-023]
+  breaks: [SSE-WHATWG-023]
 
 - name: whatwg-retry-is-not-heeded
   file: impl/eventbus/sse/client.go
   find: 'c.retry = min(retry, c.cfg.MaxRetry)'
   replace: 'c.retry = min(retry, 0)'
-  breaks: [EVENTBUS-WHATWG-023]
+  breaks: [SSE-WHATWG-023]
 
 - name: whatwg-retry-may-begin-with-digits
   file: impl/eventbus/sse/parser.go
@@ -310,7 +310,7 @@
     if c < '0' || c > '9' {
     			break
     		}
-  breaks: [EVENTBUS-WHATWG-024]
+  breaks: [SSE-WHATWG-024]
 
 - name: whatwg-retry-may-have-a-sign
   file: impl/eventbus/sse/parser.go
@@ -320,19 +320,19 @@
     			continue
     		}
     		if c < '0' || c > '9' {
-  breaks: [EVENTBUS-WHATWG-024]
+  breaks: [SSE-WHATWG-024]
 
 - name: whatwg-retry-may-end-in-spaces
   file: impl/eventbus/sse/parser.go
   find: 'for _, c := range value {'
   replace: 'for _, c := range bytes.TrimRight(value, " ") {'
-  breaks: [EVENTBUS-WHATWG-024]
+  breaks: [SSE-WHATWG-024]
 
 - name: whatwg-end-of-the-body-is-the-end
   file: impl/eventbus/sse/client.go
   find: 'case err == errStop || err == errNoContent:'
   replace: 'case err == errStop || err == errNoContent || err == errEnd:'
-  breaks: [EVENTBUS-WHATWG-025]
+  breaks: [SSE-WHATWG-025]
 
 - name: whatwg-comes-back-once-only
   file: impl/eventbus/sse/client.go
@@ -343,25 +343,25 @@
     			return nil
     		}
     		c.asked = true
-  breaks: [EVENTBUS-WHATWG-025]
+  breaks: [SSE-WHATWG-025]
 
 - name: whatwg-broken-body-is-the-end
   file: impl/eventbus/sse/client.go
   find: 'case final(err):'
   replace: 'case final(err) || some && err != errEnd:'
-  breaks: [EVENTBUS-WHATWG-026]
+  breaks: [SSE-WHATWG-026]
 
 - name: whatwg-reconnects-without-its-id
   file: impl/eventbus/sse/connect.go
   find: 'r.Header.Set("Last-Event-ID", c.last)'
   replace: '_ = c.last'
-  breaks: [EVENTBUS-WHATWG-027]
+  breaks: [SSE-WHATWG-027]
 
 - name: whatwg-id-is-forgotten-on-a-silent-connection
   file: impl/eventbus/sse/client.go
   find: 'initial := c.LastEventID()'
   replace: 'initial := ""'
-  breaks: [EVENTBUS-WHATWG-027]
+  breaks: [SSE-WHATWG-027]
 
 - name: whatwg-no-id-is-sent-as-0
   file: impl/eventbus/sse/connect.go
@@ -372,13 +372,13 @@
     if c.last == "" {
     		r.Header.Set("Last-Event-ID", "0")
     		return
-  breaks: [EVENTBUS-WHATWG-028]
+  breaks: [SSE-WHATWG-028]
 
 - name: whatwg-failed-connection-is-the-end
   file: impl/eventbus/sse/client.go
   find: 'case final(err):'
   replace: 'case final(err) || !some && err != errEnd:'
-  breaks: [EVENTBUS-WHATWG-029]
+  breaks: [SSE-WHATWG-029]
 
 - name: whatwg-error-status-is-tried-again
   file: impl/eventbus/sse/connect.go
@@ -388,7 +388,7 @@
     		return errEnd
     	}
     	e := &StatusError{Status: answer.StatusCode}
-  breaks: [EVENTBUS-WHATWG-030]
+  breaks: [SSE-WHATWG-030]
 
 - name: whatwg-500-is-tried-again
   file: impl/eventbus/sse/connect.go
@@ -398,49 +398,49 @@
     		return errEnd
     	}
     	e := &StatusError{Status: answer.StatusCode}
-  breaks: [EVENTBUS-WHATWG-030]
+  breaks: [SSE-WHATWG-030]
 
 - name: whatwg-201-is-a-stream
   file: impl/eventbus/sse/connect.go
   find: 'case http.StatusOK:'
   replace: 'case http.StatusOK, http.StatusCreated:'
-  breaks: [EVENTBUS-WHATWG-030]
+  breaks: [SSE-WHATWG-030]
 
 - name: whatwg-204-is-tried-again
   file: impl/eventbus/sse/connect.go
   find: 'return errNoContent'
   replace: 'return errEnd'
-  breaks: [EVENTBUS-WHATWG-031]
+  breaks: [SSE-WHATWG-031]
 
 - name: whatwg-type-is-compared-by-its-start
   file: impl/eventbus/sse/client.go
   find: 'strings.EqualFold(strings.Trim(kind, " \t"), "text/event-stream")'
   replace: 'strings.HasPrefix(strings.ToLower(kind), "text/event-stream")'
-  breaks: [EVENTBUS-WHATWG-032]
+  breaks: [SSE-WHATWG-032]
 
 - name: whatwg-type-may-have-no-parameters
   file: impl/eventbus/sse/client.go
   find: 'kind, _, _ := strings.Cut(contentType, ";")'
   replace: 'kind := contentType'
-  breaks: [EVENTBUS-WHATWG-032]
+  breaks: [SSE-WHATWG-032]
 
 - name: whatwg-type-is-compared-in-case
   file: impl/eventbus/sse/client.go
   find: 'strings.EqualFold(strings.Trim(kind, " \t"), "text/event-stream")'
   replace: 'strings.Trim(kind, " \t") == "text/event-stream"'
-  breaks: [EVENTBUS-WHATWG-032]
+  breaks: [SSE-WHATWG-032]
 
 - name: whatwg-type-may-be-absent
   file: impl/eventbus/sse/client.go
   find: 'return strings.EqualFold'
   replace: 'return kind == "" || strings.EqualFold'
-  breaks: [EVENTBUS-WHATWG-032]
+  breaks: [SSE-WHATWG-032]
 
 - name: whatwg-redirects-are-not-followed
   file: impl/eventbus/sse/client.go
   find: 'if len(via) > cfg.MaxRedirects {'
   replace: 'if len(via) > 0 {'
-  breaks: [EVENTBUS-WHATWG-033]
+  breaks: [SSE-WHATWG-033]
 
 - name: whatwg-redirects-lose-the-id
   file: impl/eventbus/sse/client.go
@@ -448,25 +448,25 @@
   replace: |-
     r.Header.Del("Last-Event-ID")
     			if len(via) > cfg.MaxRedirects {
-  breaks: [EVENTBUS-WHATWG-033]
+  breaks: [SSE-WHATWG-033]
 
 - name: whatwg-caches-may-answer
   file: impl/eventbus/sse/connect.go
   find: 'r.Header.Set("Cache-Control", "no-store")'
   replace: 'r.Header.Del("Cache-Control")'
-  breaks: [EVENTBUS-WHATWG-035]
+  breaks: [SSE-WHATWG-035]
 
 - name: whatwg-open-is-not-announced
   file: impl/eventbus/sse/connect.go
   find: 'c.state.Store(int32(Open))'
   replace: 'c.state.Store(int32(Connecting))'
-  breaks: [EVENTBUS-WHATWG-036]
+  breaks: [SSE-WHATWG-036]
 
 - name: whatwg-open-stays-while-it-waits
   file: impl/eventbus/sse/connect.go
   find: 'defer c.state.Store(int32(Connecting))'
   replace: ''
-  breaks: [EVENTBUS-WHATWG-036]
+  breaks: [SSE-WHATWG-036]
 
 - name: whatwg-closing-is-seen-after-one-more-connection
   file: impl/eventbus/sse/client.go
@@ -479,7 +479,7 @@
     			_, _ = c.connect(more, bus, on)
     			cancel()
     			return
-  breaks: [EVENTBUS-WHATWG-037]
+  breaks: [SSE-WHATWG-037]
 
 - name: whatwg-closing-cuts-the-waiting-short
   file: impl/eventbus/sse/client.go
@@ -492,4 +492,4 @@
     			_, _ = c.connect(more, bus, on)
     			cancel()
     			return err
-  breaks: [EVENTBUS-WHATWG-037]
+  breaks: [SSE-WHATWG-037]

@@ -387,7 +387,7 @@
   feeds: ['data: {"id":5,"v":1,"type":"t"}\n\ndata: {"id":3,"v":1,"type":"t"}\n\ndata: {"id":5,"v":1,"type":"t"}\n\n']
   want: {envelopes: [{id: 5, type: 't'}, {id: 3, type: 't'}, {id: 5, type: 't'}]}
 - name: envelopes-octets-that-are-not-utf-8
-  laws: [EVENTBUS-WHATWG-001, EVENTBUS-SSE-013]
+  laws: [SSE-WHATWG-001, EVENTBUS-SSE-013]
   op: envelopes
   feeds: ['data: {"v":1,"type":"t\xff"}\n\ndata: {"v":1,\xff"type":"t"}\n\n']
   want: {envelopes: [{type: 't\xef\xbf\xbd'}]}

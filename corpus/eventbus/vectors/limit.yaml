@@ -7,7 +7,7 @@
   feeds: ['data: 0123456789']
   want: {events: []}
 - name: limit-and-one
-  laws: [EVENTBUS-SSE-015, EVENTBUS-WHATWG-038]
+  laws: [EVENTBUS-SSE-015, SSE-WHATWG-038]
   op: parse
   limit: 16
   feeds: ['data: 0123456789a']
@@ -69,7 +69,7 @@
   feeds: [[{repeat: 'data: x\r\n\r\n', count: 50}], 'data: 01234567']
   want: {events: [{repeat: {data: 'x'}, count: 50}]}
 - name: limit-of-a-whole-block
-  laws: [EVENTBUS-SSE-015, EVENTBUS-WHATWG-038]
+  laws: [EVENTBUS-SSE-015, SSE-WHATWG-038]
   op: parse
   note: 'The block and its blank line are 16, so that no way to cut them holds more.'
   limit: 16
@@ -92,7 +92,7 @@
   feeds: ['data: ', [{repeat: 'x', count: 16777211}]]
   want: {events: [], error: {law: EVENTBUS-SSE-015, feed: 2, offset: 16777216}}
 - name: limit-by-default-is-above-a-large-event
-  laws: [EVENTBUS-SSE-015, EVENTBUS-WHATWG-038]
+  laws: [EVENTBUS-SSE-015, SSE-WHATWG-038]
   op: parse
   feeds: [['data: ', {repeat: 'x', count: 1048576}, '\n'], '\n']
   want: {events: [{data: [{repeat: 'x', count: 1048576}]}]}

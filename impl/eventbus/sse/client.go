@@ -56,7 +56,7 @@ func (s State) String() string {
 	return fmt.Sprintf("State(%d)", int(s))
 }
 
-// State returns the connection state (EVENTBUS-WHATWG-036).
+// State returns the connection state (SSE-WHATWG-036).
 func (c *Client) State() State { return State(c.state.Load()) }
 
 // NewClient returns a client, or the error of [ClientConfig.Validate]. It connects when it is ranged over.
@@ -204,7 +204,7 @@ func (c *Client) read(ctx context.Context, bus bool, on func(Message) bool) erro
 		case final(err):
 			return err
 		}
-		// EVENTBUS-WHATWG-025, EVENTBUS-WHATWG-026, EVENTBUS-WHATWG-029
+		// SSE-WHATWG-025, SSE-WHATWG-026, SSE-WHATWG-029
 		failures++
 		if some {
 			failures = 0

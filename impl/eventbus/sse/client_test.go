@@ -200,7 +200,7 @@ func TestMaxQueuedIsAskedForOnlyIfAdvertised(t *testing.T) {
 	}
 }
 
-// EVENTBUS-WHATWG-023, EVENTBUS-WHATWG-025
+// SSE-WHATWG-023, SSE-WHATWG-025
 func TestRetryAndBackoff(t *testing.T) {
 	s := &script{bodies: []string{
 		"retry: 500\ndata: a\n\n", "", "", "", "", "data: b\n\nretry: 99999999999\n", "data: c\n\n",
@@ -244,7 +244,7 @@ func TestJitterLengthensWaits(t *testing.T) {
 	}
 }
 
-// EVENTBUS-WHATWG-036, EVENTBUS-WHATWG-037
+// SSE-WHATWG-036, SSE-WHATWG-037
 func TestStates(t *testing.T) {
 	s := &script{bodies: []string{"data: a\n\n"}}
 	s.respond = func(n int, w http.ResponseWriter, r *http.Request) bool {
@@ -285,7 +285,7 @@ func TestStates(t *testing.T) {
 	})
 }
 
-// EVENTBUS-WHATWG-022: what HTTP can carry comes back, octet for octet; what it cannot does not stop the client.
+// SSE-WHATWG-022: what HTTP can carry comes back, octet for octet; what it cannot does not stop the client.
 func TestIDsAreText(t *testing.T) {
 	ids := []string{"007", "-1", "9007199254740993", "a b", "\u2603", "9", "5", "\x01", "\x7f", "é\tx"}
 	var bodies []string
@@ -313,7 +313,7 @@ func TestIDsAreText(t *testing.T) {
 	}
 }
 
-// EVENTBUS-WHATWG-019, EVENTBUS-WHATWG-021, EVENTBUS-WHATWG-027, EVENTBUS-WHATWG-028
+// SSE-WHATWG-019, SSE-WHATWG-021, SSE-WHATWG-027, SSE-WHATWG-028
 //
 // The last event id of the standard: it lasts over connections, moves without data, and can be taken back.
 func TestMessagesResume(t *testing.T) {
@@ -343,7 +343,7 @@ func TestMessagesResume(t *testing.T) {
 	}
 }
 
-// EVENTBUS-WHATWG-030, EVENTBUS-WHATWG-031, EVENTBUS-WHATWG-032, EVENTBUS-WHATWG-038
+// SSE-WHATWG-030, SSE-WHATWG-031, SSE-WHATWG-032, SSE-WHATWG-038
 func TestEndsForEver(t *testing.T) {
 	for _, c := range []struct {
 		why     string
@@ -396,7 +396,7 @@ func TestEndsForEver(t *testing.T) {
 	}
 }
 
-// EVENTBUS-WHATWG-032, EVENTBUS-WHATWG-033: what is said in another case, or with parameters, is the type too; redirects
+// SSE-WHATWG-032, SSE-WHATWG-033: what is said in another case, or with parameters, is the type too; redirects
 // are followed with the cursor, by the first request and by later ones.
 func TestRedirectsAndTypes(t *testing.T) {
 	for _, status := range []int{301, 302, 303, 307, 308} {
@@ -417,7 +417,7 @@ func TestRedirectsAndTypes(t *testing.T) {
 	}
 }
 
-// EVENTBUS-WHATWG-034, EVENTBUS-WHATWG-035
+// SSE-WHATWG-034, SSE-WHATWG-035
 func TestRequestHeaders(t *testing.T) {
 	s := &script{bodies: []string{envelope(1, "a")}}
 	s.respond = func(_ int, _ http.ResponseWriter, r *http.Request) bool {
@@ -498,7 +498,7 @@ func TestLeavingAfterTheContext(t *testing.T) {
 	})
 }
 
-// EVENTBUS-WHATWG-026: a server that asks for no wait, and keeps bringing something, gets none.
+// SSE-WHATWG-026: a server that asks for no wait, and keeps bringing something, gets none.
 func TestNoWaitIsGranted(t *testing.T) {
 	s := &script{bodies: []string{"retry: 0\n" + envelope(1, "a"), envelope(2, "b"), envelope(3, "c")}}
 	asked := bubble(t, s, sse.ClientConfig{}, func(t *testing.T, c *sse.Client) { take(t, c, 3) })

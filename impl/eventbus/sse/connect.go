@@ -39,7 +39,7 @@ func (c *Client) connect(ctx context.Context, bus bool, on func(Message) bool) (
 	if bus {
 		c.heardEpoch(answer.Header)
 	}
-	// EVENTBUS-WHATWG-036
+	// SSE-WHATWG-036
 	c.state.Store(int32(Open))
 	defer c.state.Store(int32(Connecting))
 	body := io.Reader(answer.Body)
@@ -90,7 +90,7 @@ func (c *Client) head(r *http.Request, bus bool) {
 	for name, values := range c.cfg.Header {
 		r.Header[http.CanonicalHeaderKey(name)] = slices.Clone(values)
 	}
-	// EVENTBUS-WHATWG-034, EVENTBUS-WHATWG-035
+	// SSE-WHATWG-034, SSE-WHATWG-035
 	r.Header.Set("Accept", "text/event-stream")
 	r.Header.Set("Cache-Control", "no-store")
 	if r.Header.Get("Accept-Encoding") == "" {
@@ -99,7 +99,7 @@ func (c *Client) head(r *http.Request, bus bool) {
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	// EVENTBUS-WHATWG-027, EVENTBUS-WHATWG-028
+	// SSE-WHATWG-027, SSE-WHATWG-028
 	if c.last == "" {
 		return
 	}
@@ -107,7 +107,7 @@ func (c *Client) head(r *http.Request, bus bool) {
 		c.cfg.Logger.Warn("the last event id cannot be sent in a header", "id", strconv.Quote(short(c.last)))
 		return
 	}
-	// EVENTBUS-WHATWG-022
+	// SSE-WHATWG-022
 	r.Header.Set("Last-Event-ID", c.last)
 	if bus && c.epoch != "" {
 		// EVENTBUS-HTTP-012: with a cursor only.
@@ -137,16 +137,16 @@ func (c *Client) heardEpoch(h http.Header) {
 func check(answer *http.Response) error {
 	switch answer.StatusCode {
 	case http.StatusOK:
-		// EVENTBUS-WHATWG-032
+		// SSE-WHATWG-032
 		if kind := answer.Header.Get("Content-Type"); !isStream(kind) {
 			return &ContentTypeError{Found: kind}
 		}
 		return nil
 	case http.StatusNoContent:
-		// EVENTBUS-WHATWG-031
+		// SSE-WHATWG-031
 		return errNoContent
 	}
-	// EVENTBUS-WHATWG-030
+	// SSE-WHATWG-030
 	e := &StatusError{Status: answer.StatusCode}
 	if seconds, ok := decimal(answer.Header.Get("Retry-After"), 1<<31); ok {
 		e.RetryAfter = time.Duration(seconds) * time.Second

@@ -44,7 +44,7 @@ func raw(p *pipenet.Network, answers []string) <-chan []string {
 	return done
 }
 
-// EVENTBUS-WHATWG-026, EVENTBUS-WHATWG-029, EVENTBUS-WHATWG-016: whatever breaks, the client goes on after the last event
+// SSE-WHATWG-026, SSE-WHATWG-029, SSE-WHATWG-016: whatever breaks, the client goes on after the last event
 // that came whole.
 func TestBrokenAnswers(t *testing.T) {
 	const head = "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\n"

@@ -18,7 +18,7 @@ type Message struct {
 }
 
 // Parser turns the bytes of an event stream into messages, by the rules of the WHATWG standard, regardless of chunk boundaries
-// (EVENTBUS-WHATWG-004). It does no I/O. The zero value is a parser with the default limits; it must not be copied.
+// (SSE-WHATWG-004). It does no I/O. The zero value is a parser with the default limits; it must not be copied.
 type Parser struct {
 	limits Limits
 
@@ -71,7 +71,7 @@ func (p *Parser) Feed(chunk []byte) {
 }
 
 // Next returns the next message. It returns false if the bytes fed so far do not complete one, or after a limit was exceeded; see
-// [Parser.Err]. An event that is incomplete at the end of the stream is discarded (EVENTBUS-WHATWG-016).
+// [Parser.Err]. An event that is incomplete at the end of the stream is discarded (SSE-WHATWG-016).
 func (p *Parser) Next() (Message, bool) {
 	if p.limits.MaxLine == 0 || p.limits.MaxEvent == 0 {
 		p.limits = p.limits.defaults()
@@ -119,7 +119,7 @@ func (p *Parser) Buffered() int {
 // nextLine cuts one line from the chunk. The line is valid until the next call.
 func (p *Parser) nextLine() ([]byte, bool) {
 	if p.cr && p.at < len(p.chunk) {
-		// EVENTBUS-WHATWG-003: CRLF is one end of a line, also when a chunk ends between its halves.
+		// SSE-WHATWG-003: CRLF is one end of a line, also when a chunk ends between its halves.
 		p.cr = false
 		if p.chunk[p.at] == '\n' {
 			p.at++
@@ -148,7 +148,7 @@ func (p *Parser) nextLine() ([]byte, bool) {
 		}
 	}
 	if !p.begun {
-		// EVENTBUS-WHATWG-002
+		// SSE-WHATWG-002
 		p.begun = true
 		line = bytes.TrimPrefix(line, []byte("\xef\xbb\xbf"))
 	}
@@ -201,7 +201,7 @@ const keep = 64 << 10
 
 // field takes one line that is not blank.
 func (p *Parser) field(line []byte) {
-	// EVENTBUS-WHATWG-005
+	// SSE-WHATWG-005
 	if line[0] == ':' {
 		return
 	}
@@ -210,25 +210,25 @@ func (p *Parser) field(line []byte) {
 		p.fail(&LimitError{What: "event", Limit: int64(p.limits.MaxEvent), Offset: p.offset + int64(p.at) - 1})
 		return
 	}
-	// EVENTBUS-WHATWG-001
+	// SSE-WHATWG-001
 	if !utf8.Valid(line) {
 		p.clean = appendValid(p.clean[:0], line)
 		line, p.lies = p.clean, false
 	}
-	// EVENTBUS-WHATWG-006, EVENTBUS-WHATWG-007
+	// SSE-WHATWG-006, SSE-WHATWG-007
 	name, value, _ := bytes.Cut(line, []byte{':'})
 	if len(value) > 0 && value[0] == ' ' {
 		value = value[1:]
 	}
-	// EVENTBUS-WHATWG-008
+	// SSE-WHATWG-008
 	switch string(name) {
 	case "data":
 		p.appendData(value)
 	case "event":
-		// EVENTBUS-WHATWG-014
+		// SSE-WHATWG-014
 		p.kind = p.intern(value)
 	case "id":
-		// EVENTBUS-WHATWG-017, EVENTBUS-WHATWG-018, EVENTBUS-WHATWG-019
+		// SSE-WHATWG-017, SSE-WHATWG-018, SSE-WHATWG-019
 		if bytes.IndexByte(value, 0) < 0 {
 			p.id = string(value)
 		}
@@ -237,7 +237,7 @@ func (p *Parser) field(line []byte) {
 	}
 }
 
-// appendData adds a data line: EVENTBUS-SSE-012, EVENTBUS-WHATWG-011.
+// appendData adds a data line: EVENTBUS-SSE-012, SSE-WHATWG-011.
 func (p *Parser) appendData(value []byte) {
 	if !p.hasData {
 		p.hasData = true
@@ -271,16 +271,16 @@ func (p *Parser) detach() {
 	}
 }
 
-// dispatch ends an event at a blank line: EVENTBUS-WHATWG-009.
+// dispatch ends an event at a blank line: SSE-WHATWG-009.
 func (p *Parser) dispatch() (Message, bool) {
-	// EVENTBUS-WHATWG-020, EVENTBUS-WHATWG-021
+	// SSE-WHATWG-020, SSE-WHATWG-021
 	p.last = p.id
 	p.block = 0
-	// EVENTBUS-WHATWG-015
+	// SSE-WHATWG-015
 	kind := p.kind
 	p.kind = ""
 	if !p.hasData {
-		// EVENTBUS-SSE-011, EVENTBUS-WHATWG-012; a data line without a value is one: EVENTBUS-WHATWG-013.
+		// EVENTBUS-SSE-011, SSE-WHATWG-012; a data line without a value is one: SSE-WHATWG-013.
 		return Message{}, false
 	}
 	p.hasData = false
@@ -318,7 +318,7 @@ func (p *Parser) intern(b []byte) string {
 // MaxRetry is the longest reconnection time that a parser reports; larger values are clamped to it.
 const MaxRetry = time.Duration(1<<63-1) / time.Millisecond * time.Millisecond
 
-// setRetry takes a retry line: digits of ASCII only, and at least one (EVENTBUS-WHATWG-023, EVENTBUS-WHATWG-024).
+// setRetry takes a retry line: digits of ASCII only, and at least one (SSE-WHATWG-023, SSE-WHATWG-024).
 func (p *Parser) setRetry(value []byte) {
 	if len(value) == 0 {
 		return

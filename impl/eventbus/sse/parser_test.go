@@ -48,10 +48,10 @@ func parse(t testing.TB, limits sse.Limits, stream string, n int) ([]heard, *sse
 	return all, p
 }
 
-// EVENTBUS-WHATWG-001, EVENTBUS-WHATWG-002, EVENTBUS-WHATWG-003, EVENTBUS-WHATWG-005, EVENTBUS-WHATWG-006,
-// EVENTBUS-WHATWG-007, EVENTBUS-WHATWG-008, EVENTBUS-WHATWG-009, EVENTBUS-WHATWG-011, EVENTBUS-WHATWG-012,
-// EVENTBUS-WHATWG-013, EVENTBUS-WHATWG-014, EVENTBUS-WHATWG-015, EVENTBUS-WHATWG-016, EVENTBUS-WHATWG-017,
-// EVENTBUS-WHATWG-018, EVENTBUS-WHATWG-019
+// SSE-WHATWG-001, SSE-WHATWG-002, SSE-WHATWG-003, SSE-WHATWG-005, SSE-WHATWG-006,
+// SSE-WHATWG-007, SSE-WHATWG-008, SSE-WHATWG-009, SSE-WHATWG-011, SSE-WHATWG-012,
+// SSE-WHATWG-013, SSE-WHATWG-014, SSE-WHATWG-015, SSE-WHATWG-016, SSE-WHATWG-017,
+// SSE-WHATWG-018, SSE-WHATWG-019
 func TestStream(t *testing.T) {
 	const bom = "\ufeff"
 	for _, c := range []struct {
@@ -95,7 +95,7 @@ func TestStream(t *testing.T) {
 	}
 }
 
-// EVENTBUS-SSE-010, EVENTBUS-WHATWG-003, EVENTBUS-WHATWG-004: mixed separators, cut anywhere.
+// EVENTBUS-SSE-010, SSE-WHATWG-003, SSE-WHATWG-004: mixed separators, cut anywhere.
 func TestCutsMakeNoDifference(t *testing.T) {
 	stream := "\ufeffid: 1\r\nevent: ü\r\ndata: 日本\r\ndata: b\r\n\r\nretry: 7\ndata: x\n\ndata: \xf0\x9f\r\r: c\rid: z\rdata: q\r\r\n"
 	want, _ := parse(t, sse.Limits{}, stream, 0)
@@ -117,7 +117,7 @@ func TestCutsMakeNoDifference(t *testing.T) {
 	}
 }
 
-// EVENTBUS-WHATWG-010
+// SSE-WHATWG-010
 func TestMessagesComeAtOnce(t *testing.T) {
 	p, _ := sse.NewParser(sse.Limits{}, "")
 	p.Feed([]byte("data: a\r\n\r"))
@@ -148,7 +148,7 @@ func TestFeedKeepsWhatWasNotRead(t *testing.T) {
 	}
 }
 
-// EVENTBUS-WHATWG-020, EVENTBUS-WHATWG-021
+// SSE-WHATWG-020, SSE-WHATWG-021
 func TestParserLastEventID(t *testing.T) {
 	p, _ := sse.NewParser(sse.Limits{}, "old")
 	step := func(stream, want string) {
@@ -167,7 +167,7 @@ func TestParserLastEventID(t *testing.T) {
 	step("\nid:\n\n", "")
 }
 
-// EVENTBUS-WHATWG-023, EVENTBUS-WHATWG-024
+// SSE-WHATWG-023, SSE-WHATWG-024
 func TestRetry(t *testing.T) {
 	for _, c := range []struct {
 		lines string

@@ -46,7 +46,7 @@ func NewStreamParser(lastEventID string) *StreamParser {
 
 // Feed reads a piece of the body, and calls each for every line that ends in it: with CR LF, LF or CR.
 //
-// EVENTBUS-WHATWG-003, EVENTBUS-WHATWG-004, EVENTBUS-WHATWG-016
+// SSE-WHATWG-003, SSE-WHATWG-004, SSE-WHATWG-016
 func (p *StreamParser) Feed(piece []byte, each func(StreamLine)) {
 	// Each of the two is looked for again only once it is passed, or a body without it would be searched for every line.
 	nextCR, nextLF := -1, -1
@@ -87,7 +87,7 @@ func indexFrom(piece []byte, from int, b byte) int {
 }
 
 func (p *StreamParser) read(line []byte, each func(StreamLine)) {
-	// EVENTBUS-WHATWG-002
+	// SSE-WHATWG-002
 	if !p.begun {
 		line, p.begun = bytes.TrimPrefix(line, []byte("\ufeff")), true
 	}
@@ -95,20 +95,20 @@ func (p *StreamParser) read(line []byte, each func(StreamLine)) {
 		each(StreamLine{p.field(line), line})
 		return
 	}
-	// EVENTBUS-WHATWG-009, EVENTBUS-WHATWG-020, EVENTBUS-WHATWG-021
+	// SSE-WHATWG-009, SSE-WHATWG-020, SSE-WHATWG-021
 	p.lastID = append(p.lastID[:0], p.id...)
-	// EVENTBUS-WHATWG-012, EVENTBUS-WHATWG-013: a data field leaves at least a LF.
+	// SSE-WHATWG-012, SSE-WHATWG-013: a data field leaves at least a LF.
 	if len(p.data) > 0 {
 		each(StreamLine{Kind: LineDispatch})
 	} else {
 		each(StreamLine{Kind: LineBlank})
 	}
-	// EVENTBUS-WHATWG-015
+	// SSE-WHATWG-015
 	p.kind, p.data = p.kind[:0], p.data[:0]
 }
 
 func (p *StreamParser) field(line []byte) LineKind {
-	// EVENTBUS-WHATWG-006, EVENTBUS-WHATWG-007
+	// SSE-WHATWG-006, SSE-WHATWG-007
 	name, value := line, []byte(nil)
 	if i := bytes.IndexByte(line, ':'); i >= 0 {
 		name, value = line[:i], line[i+1:]
@@ -116,27 +116,27 @@ func (p *StreamParser) field(line []byte) LineKind {
 	if len(value) > 0 && value[0] == ' ' {
 		value = value[1:]
 	}
-	// EVENTBUS-WHATWG-008
+	// SSE-WHATWG-008
 	switch string(name) {
 	case "":
-		// EVENTBUS-WHATWG-005
+		// SSE-WHATWG-005
 		return LineComment
 	case "event":
-		// EVENTBUS-WHATWG-014
+		// SSE-WHATWG-014
 		p.kind = append(p.kind[:0], value...)
 		return LineEvent
 	case "data":
-		// EVENTBUS-WHATWG-011
+		// SSE-WHATWG-011
 		p.data = append(append(p.data, value...), '\n')
 		return LineData
 	case "id":
-		// EVENTBUS-WHATWG-017, EVENTBUS-WHATWG-018, EVENTBUS-WHATWG-019, EVENTBUS-WHATWG-022
+		// SSE-WHATWG-017, SSE-WHATWG-018, SSE-WHATWG-019, SSE-WHATWG-022
 		if bytes.IndexByte(value, 0) < 0 {
 			p.id = append(p.id[:0], value...)
 			return LineID
 		}
 	case "retry":
-		// EVENTBUS-WHATWG-023, EVENTBUS-WHATWG-024
+		// SSE-WHATWG-023, SSE-WHATWG-024
 		if digits(string(value)) {
 			// What is too large for a word is the largest one.
 			p.retry, _ = strconv.ParseUint(string(value), 10, 64)

@@ -29,7 +29,7 @@ func ParseStream(body []byte) Stream { return ParseStreamAfter("", body) }
 // A last block without a blank line behind it is dropped. A time after retry that does not fit 64 bits is the longest that does; the empty one is
 // ignored.
 //
-// EVENTBUS-SSE-010, EVENTBUS-SSE-012, EVENTBUS-WHATWG-003, EVENTBUS-WHATWG-004
+// EVENTBUS-SSE-010, EVENTBUS-SSE-012, SSE-WHATWG-003, SSE-WHATWG-004
 func ParseStreamAfter(lastEventID string, body []byte) Stream {
 	var out Stream
 	// lastEventID is no part of the body, so it is not decoded. Its place is held by an id that no line can set.
@@ -53,7 +53,7 @@ func ParseStreamAfter(lastEventID string, body []byte) Stream {
 	return out
 }
 
-// DecodeText makes text of octets inside a body: each longest part of a broken sequence becomes U+FFFD. EVENTBUS-WHATWG-001
+// DecodeText makes text of octets inside a body: each longest part of a broken sequence becomes U+FFFD. SSE-WHATWG-001
 func DecodeText(octets []byte) string {
 	if utf8.Valid(octets) {
 		return string(octets)

@@ -73,7 +73,7 @@ func Print(w io.Writer, format string, matrix bool, laws []spec.Law, coverage *c
 	}
 	t.AppendHeader(header)
 	for _, l := range laws {
-		row := table.Row{spec.Display(l.ID), l.Role, l.Level, l.Basis, strings.Join(l.Versions, " "), l.Title}
+		row := table.Row{l.ID, l.Role, l.Level, l.Basis, strings.Join(l.Versions, " "), l.Title}
 		if matrix {
 			for _, kind := range conformance.Kinds() {
 				row = append(row, count(len(coverage.Where(l.ID, kind))))
@@ -119,10 +119,7 @@ func count(n int) string {
 
 // PrintLaw shows one law in full with everything that decides it.
 func PrintLaw(w io.Writer, l spec.Law, coverage *conformance.Coverage) {
-	fmt.Fprintf(w, "%s  %s\n", spec.Display(l.ID), l.Title)
-	if spec.Display(l.ID) != l.ID {
-		printField(w, "in files", []string{l.ID})
-	}
+	fmt.Fprintf(w, "%s  %s\n", l.ID, l.Title)
 	for _, f := range []struct{ name, value string }{
 		{"protocol", l.Protocol},
 		{"role", l.Role},
@@ -138,7 +135,7 @@ func PrintLaw(w io.Writer, l spec.Law, coverage *conformance.Coverage) {
 		{"notes", l.Notes},
 	} {
 		if f.value != "" {
-			printField(w, f.name, strings.Split(text.WrapSoft(spec.Display(f.value), lawWidth), "\n"))
+			printField(w, f.name, strings.Split(text.WrapSoft(f.value, lawWidth), "\n"))
 		}
 	}
 	if l.Decision {
@@ -146,11 +143,7 @@ func PrintLaw(w io.Writer, l spec.Law, coverage *conformance.Coverage) {
 	}
 	for _, kind := range conformance.Kinds() {
 		where := coverage.Where(l.ID, kind)
-		lines := []string{fmt.Sprint(len(where))}
-		for _, place := range where {
-			lines = append(lines, spec.Display(place))
-		}
-		printField(w, kind, lines)
+		printField(w, kind, append([]string{fmt.Sprint(len(where))}, where...))
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/conformance/internal/connection/network"
+	"github.com/assay/assay/conformance/internal/files/oldid"
 	"github.com/assay/assay/conformance/internal/gotest/goadvice"
 	"github.com/assay/assay/conformance/internal/gotest/seedrun"
 	"github.com/assay/assay/conformance/suitetest"
@@ -71,11 +72,11 @@ func (p Inputs) Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Con
 	isWorker, journal := seedrun.IsWorker(), openJournal(f)
 	defer journal.close()
 	f.Fuzz(func(t *testing.T, input []byte) {
-		id, steps, _ := bytes.Cut(input, []byte("\n"))
-		if _, ok := selected[string(id)]; !ok && isWorker {
+		id, steps := cutID(input)
+		if _, ok := selected[id]; !ok && isWorker {
 			return // a mutation has damaged the id. If such an input were saved, its meaning would depend on the selection.
 		}
-		generator, named := all[string(id)]
+		generator, named := all[id]
 		if !named {
 			generator, steps = p.Pick(generators, input)
 			t.Logf("this input names no generator, so it depends on Options.Only; to keep it, save it as []byte(%q)", generator.ID()+"\n"+string(steps))
@@ -110,6 +111,12 @@ func (p Inputs) Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Con
 	if played > 1 && decided == 0 {
 		f.Error("no session could be judged")
 	}
+}
+
+// cutID splits an input into the id of its generator, in today's form, and its steps.
+func cutID(input []byte) (id string, steps []byte) {
+	line, steps, _ := bytes.Cut(input, []byte("\n"))
+	return oldid.Current(string(line)), steps
 }
 
 func byID(generators []conformance.Instance) map[string]conformance.Instance {
@@ -149,8 +156,8 @@ func without(generators []conformance.Instance, match func(conformance.Instance)
 // Pick reads the generator's id from the first line, so that a saved input keeps its meaning when others are selected.
 // Earlier releases also saved inputs with any other first line. Such an input picks by its first byte.
 func (p Inputs) Pick(generators []conformance.Instance, input []byte) (conformance.Instance, []byte) {
-	id, steps, _ := bytes.Cut(input, []byte("\n"))
-	if i := slices.IndexFunc(generators, func(in conformance.Instance) bool { return in.ID() == string(id) }); i >= 0 {
+	id, steps := cutID(input)
+	if i := slices.IndexFunc(generators, func(in conformance.Instance) bool { return in.ID() == id }); i >= 0 {
 		return generators[i], steps
 	}
 	if p.OnlyByID != nil {

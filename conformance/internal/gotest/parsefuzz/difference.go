@@ -5,8 +5,6 @@ import (
 	"strconv"
 	"strings"
 	"unicode/utf8"
-
-	"github.com/assay/assay/spec/spelling"
 )
 
 // A Difference is the first place where a reader departs from the model.
@@ -36,7 +34,7 @@ func (d *Difference) Headline() string {
 	if d.Law == "" {
 		return subject + " " + d.Problem
 	}
-	return fmt.Sprintf("%s %s (%s)", subject, d.Problem, spelling.Display(d.Law))
+	return fmt.Sprintf("%s %s (%s)", subject, d.Problem, d.Law)
 }
 
 // kind is the same for the differences that one defect causes.

@@ -8,8 +8,6 @@ import (
 	"strings"
 
 	"github.com/bmatcuk/doublestar/v4"
-
-	"github.com/assay/assay/spec"
 )
 
 // A Case is what a pattern can match.
@@ -50,7 +48,7 @@ func Select(cases []Case, only, skip []string) ([]bool, error) {
 			}
 		}
 		if !hit {
-			return nil, fmt.Errorf("%s %q matches no case: ids begin with %s, and --list shows them all", flag, pattern, spec.Display(commonPrefix(cases)))
+			return nil, fmt.Errorf("%s %q matches no case: ids begin with %s, and --list shows them all", flag, pattern, commonPrefix(cases))
 		}
 	}
 	return out, nil
@@ -104,9 +102,5 @@ func acrossSlashes(pattern string) func(Case) bool {
 	return func(c Case) bool { return ids.MatchString(c.ID) || ids.MatchString(c.Versioned) }
 }
 
-// Match reports whether a valid pattern matches an id. Only a pattern that begins as the ids of [spec.Display] do is held against
-// those, or one such as *SSE* would select more than it does in a release.
-func Match(pattern, id string) bool {
-	asShown := strings.HasPrefix(pattern, "sse/") || strings.HasPrefix(pattern, "SSE-")
-	return doublestar.MatchUnvalidated(pattern, id) || asShown && doublestar.MatchUnvalidated(pattern, spec.Display(id))
-}
+// Match reports whether a valid pattern matches an id.
+func Match(pattern, id string) bool { return doublestar.MatchUnvalidated(pattern, id) }

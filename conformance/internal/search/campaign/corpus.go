@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -14,6 +15,7 @@ import (
 	"github.com/google/renameio/v2/maybe"
 
 	"github.com/assay/assay/conformance/internal/files/input"
+	"github.com/assay/assay/conformance/internal/files/oldid"
 )
 
 const (
@@ -69,11 +71,23 @@ func (c *Corpus) Reload() error {
 	if err != nil {
 		return fmt.Errorf("corpus %s: %w; remove the file to start over", c.File, err)
 	}
+	c.updateIDs()
 	c.unplayed = map[string]int{}
 	for generator, sessions := range c.Sessions {
 		c.unplayed[generator] = len(sessions)
 	}
 	return nil
+}
+
+// updateIDs gives a corpus that was read the ids of today.
+func (c *Corpus) updateIDs() {
+	for i := range c.Findings {
+		oldid.Update(&c.Findings[i].Case)
+	}
+	for generator, sessions := range maps.Clone(c.Sessions) {
+		delete(c.Sessions, generator)
+		c.Sessions[oldid.Current(generator)] = sessions
+	}
 }
 
 func (c *Corpus) add(id string, steps json.RawMessage) {

@@ -23,7 +23,7 @@ func requireIDs(t *testing.T, released []byte, now map[string]bool) {
 	if len(released) == 0 {
 		t.Error("the list of ids is empty")
 	}
-	for id := range strings.FieldsSeq(string(released)) {
+	for id := range strings.FieldsSeq(renamed.Replace(string(released))) {
 		if !now[id] {
 			t.Errorf("%s was released and is gone", id)
 		}

@@ -45,8 +45,12 @@ func check(t *testing.T, err error) {
 	}
 }
 
+// equal compares what a release has stored with what is made of it now. Texts may differ in the form of SSE ids.
 func equal(t *testing.T, want, got any) {
 	t.Helper()
+	if stored, isText := want.(string); isText {
+		want, got = renamed.Replace(stored), renamed.Replace(got.(string))
+	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("(-released +now):\n%s", diff)
 	}

@@ -19,7 +19,7 @@ import (
 	"github.com/assay/assay/conformance/suitetest"
 )
 
-const law = "EVENTBUS-DELIVERY-011"
+const law = "SSE-DELIVERY-011"
 
 // A server is the past of a simulated target, of which a gauge is a function.
 type server struct {
@@ -125,7 +125,7 @@ func (x trial) play(t *testing.T, seed uint64) (res conformance.CaseResult, took
 		}
 		return reading, nil
 	}}}
-	c := leak.Case("eventbus/sse/leak/departures", law, conformance.Needs{}, func(*conformance.T) leak.Server {
+	c := leak.Case("sse/server/leak/departures", law, conformance.Needs{}, func(*conformance.T) leak.Server {
 		played := leak.Server{Cycles: []leak.Cycle{s.cycle("closes"), s.cycle("resets"), s.cycle("lags")}}
 		if x.stir != nil {
 			played.Stir = func() error { x.stir(s); return nil }

@@ -134,7 +134,7 @@ func (l *Log) Found(s watch.Sighting) {
 	kept := &Counted{Sighting: s, Verdict: l.verdict(s), Times: 1, First: time.Now(), Last: time.Now()}
 	l.Sightings, l.byKey[key] = append(l.Sightings, kept), kept
 	if kept.Verdict.Deviation() {
-		l.lines <- fmt.Sprintf("%-4s %s (%s, %s)", strings.ToUpper(string(kept.Verdict)), s.Symptom.Headline, spec.Display(s.Law), kept.origin())
+		l.lines <- fmt.Sprintf("%-4s %s (%s, %s)", strings.ToUpper(string(kept.Verdict)), s.Symptom.Headline, s.Law, kept.origin())
 	}
 }
 

@@ -108,7 +108,7 @@ func (o Options) compatibility(about sorted, joinTests func(...*conformance.Resu
 	runs, tests := &Matrix{}, joinTests(about.laws...)
 	// One address may have served before and after a change of settings, so no two runs are joined.
 	for _, r := range about.features {
-		c.addRun(o.joinLaws(r), playsRecordings(r))
+		c.addRun(o.JoinLaws(r), playsRecordings(r))
 	}
 	for _, b := range c.Brokers {
 		runs.Targets = append(runs.Targets, b.Run)

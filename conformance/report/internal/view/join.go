@@ -25,10 +25,9 @@ type Matrix struct {
 	// Compatibility is set if some results are about features.
 	Compatibility *Compatibility
 
-	laws      *spec.Catalogue
-	dir       string // Options.Dir
-	uncited   []spec.Law
-	displayed map[string]spec.Law // the laws of the rows, by the ids that people are shown
+	laws    *spec.Catalogue
+	dir     string // Options.Dir
+	uncited []spec.Law
 }
 
 // A Target is everything that the runs say about one target.
@@ -93,23 +92,24 @@ type Options struct {
 	Comparison *Comparison
 }
 
-// Join joins results into a matrix, with the ids that machines read. The rules are at report.Join.
+// Join joins results into a matrix. The rules are at report.Join.
 func (o Options) Join(results ...*conformance.Result) *Matrix {
 	about := sortOut(results)
-	m := o.joinLaws(slices.Concat(about.features, about.laws)...)
-	m.Compatibility = o.compatibility(about, o.joinLaws)
+	m := o.JoinLaws(slices.Concat(about.features, about.laws)...)
+	m.Compatibility = o.compatibility(about, o.JoinLaws)
 	return m
 }
 
-// joinForPage leaves the runs about features to the compatibility page, so that they are no targets of the laws.
-func (o Options) joinForPage(join func(...*conformance.Result) *Matrix, results []*conformance.Result) *Matrix {
+// Page leaves the runs about features to the compatibility page, so that they are no targets of the laws.
+func (o Options) Page(results ...*conformance.Result) *Matrix {
 	about := sortOut(results)
-	m := join(about.laws...)
+	m := o.JoinLaws(about.laws...)
 	m.Compatibility = o.compatibility(about, func(...*conformance.Result) *Matrix { return m })
 	return m
 }
 
-func (o Options) joinLaws(results ...*conformance.Result) *Matrix {
+// JoinLaws is [Options.Join] without the table of features.
+func (o Options) JoinLaws(results ...*conformance.Result) *Matrix {
 	m := &Matrix{laws: o.Laws, dir: o.Dir}
 	if m.laws == nil {
 		m.laws = &spec.Catalogue{}

@@ -90,12 +90,7 @@ func (m *Matrix) Groups() []string {
 }
 
 // Law returns the catalogue's text of a law.
-func (m *Matrix) Law(id string) (spec.Law, bool) {
-	if law, ok := m.displayed[id]; ok {
-		return law, true
-	}
-	return m.laws.Law(id)
-}
+func (m *Matrix) Law(id string) (spec.Law, bool) { return m.laws.Law(id) }
 
 // rows collects the laws that any case speaks of, in the order of the catalogue; laws that the catalogue
 // does not know come last.

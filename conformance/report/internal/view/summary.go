@@ -72,7 +72,7 @@ type CaseSummary struct {
 
 // Summarize joins results for machines. The runs about features are no targets of the laws.
 func (o Options) Summarize(results ...*conformance.Result) Summary {
-	return o.joinForPage(o.joinLaws, results).Summary()
+	return o.Page(results...).Summary()
 }
 
 // Summary returns the outcome of a matrix for machines. No list in it is nil.

@@ -24,7 +24,7 @@ const (
 // The laws that a client breaks when it gives up after the end of a body, and after a reset.
 const (
 	lawEnded  = monitor.LawReconnects
-	lawBroken = "EVENTBUS-WHATWG-026"
+	lawBroken = "SSE-WHATWG-026"
 )
 
 // over ends the stream in the way that makes this client reconnect, and returns when it began to. The stream must have had an event:
@@ -97,7 +97,7 @@ func (s *source) again() *clientRequest {
 				Law: law, Reason: "the client asks again whatever the stream held", Expected: "a further request", Seen: "none; the client is " + s.condition(),
 			})
 		}
-		s.c.Blocked("eventbus/client/reconnect/after-the-end", "no further request came; the client is %s", s.condition())
+		s.c.Blocked("sse/client/reconnect/after-the-end", "no further request came; the client is %s", s.condition())
 	}
 	return s.request
 }

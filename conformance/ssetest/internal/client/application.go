@@ -15,8 +15,8 @@ import (
 )
 
 const (
-	lawClosed = "EVENTBUS-WHATWG-037"
-	lawReused = "EVENTBUS-WHATWG-039"
+	lawClosed = "SSE-WHATWG-037"
+	lawReused = "SSE-WHATWG-039"
 )
 
 // An application is something that a program does with its client while the server stays correct. Zero values are the simplest.

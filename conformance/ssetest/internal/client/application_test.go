@@ -78,7 +78,7 @@ func TestTwoRequestsFailOnlyIfBothStayOpen(t *testing.T) {
 	t.Parallel()
 	for lasts, want := range map[time.Duration]conformance.Verdict{time.Hour: conformance.Fail, 50 * time.Millisecond: conformance.Pass} {
 		for _, name := range []string{"after-a-reset", "same-request"} {
-			got := runOne(t, suiteWith(asksTwice(lasts)), conformance.Config{Target: suitetest.Target(t, "ref")}, "eventbus/client/reconnect/"+name)
+			got := runOne(t, suiteWith(asksTwice(lasts)), conformance.Config{Target: suitetest.Target(t, "ref")}, "sse/client/reconnect/"+name)
 			if got.Verdict != want || want == conformance.Fail && got.Findings[0].Key() != "duplicate:request" {
 				t.Errorf("%s with an extra request for %v: %s", name, lasts, suitetest.Told(got))
 			}
@@ -120,7 +120,7 @@ func TestApplicationsFindTheFaultsThatTheyProvoke(t *testing.T) {
 		{keepsItsBuffer, reopen, conformance.Lax},
 	} {
 		cfg := conformance.Config{Target: suitetest.Target(t, "ref"), Steps: []byte(`[{"behind":2,"do":"` + c.do + `"}]`)}
-		got := runOne(t, suiteWith(c.run).Campaign(), cfg, "eventbus/client/fuzz/applications")
+		got := runOne(t, suiteWith(c.run).Campaign(), cfg, "sse/client/fuzz/applications")
 		if got.Verdict != c.want || c.want.Deviation() && !strings.HasSuffix(got.Findings[0].Headline, conditions[c.do]) {
 			t.Errorf("%s, want %s: %s", c.do, c.want, suitetest.Told(got))
 		}

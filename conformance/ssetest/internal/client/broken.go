@@ -48,7 +48,7 @@ func clientBrokenCases() []conformance.Case {
 			s.until(func() bool { return len(s.events) > 0 })
 			s.request.reset()
 			if !s.came() {
-				c.Blocked("eventbus/client/reconnect/after-a-reset", "no further request came after a reset")
+				c.Blocked("sse/client/reconnect/after-a-reset", "no further request came after a reset")
 			}
 			s.lastEventID(s.request, clientLaw("027"), "a last event id that is not empty is reported after a reset as well", "4")
 		}, sseclient.Reconnects),

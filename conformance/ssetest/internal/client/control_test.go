@@ -33,7 +33,7 @@ func TestNoUnearnedVerdict(t *testing.T) {
 		cfg := conformance.Config{Target: suitetest.Target(t, "ref")}
 		cfg.Profile.Deadlines.Reply = conformance.Duration(400 * time.Millisecond)
 		t.Run(c.fault+" "+c.id, func(t *testing.T) {
-			if got := runOne(t, suite, cfg, "eventbus/client/"+c.id); got.Verdict != c.want {
+			if got := runOne(t, suite, cfg, "sse/client/"+c.id); got.Verdict != c.want {
 				t.Errorf("want %s, got %s", c.want, suitetest.Told(got))
 			}
 		})

@@ -49,7 +49,7 @@ func TestAParserThatDiesOfAStream(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			got := suitetest.One(t, Suite(), conformance.Config{Target: target}, "eventbus/client/field/nul-in-data")
+			got := suitetest.One(t, Suite(), conformance.Config{Target: target}, "sse/client/field/nul-in-data")
 			if c.headline == "" {
 				if got.Verdict != conformance.Inconclusive {
 					t.Error(suitetest.Told(got))

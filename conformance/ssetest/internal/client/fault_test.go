@@ -16,7 +16,7 @@ import (
 	"github.com/assay/assay/spec/testtier"
 )
 
-// Each fault turns the cases red that are named beside it, by their ids without eventbus/client/.
+// Each fault turns the cases red that are named beside it, by their ids without sse/client/.
 var clientFaults = []struct{ fault, red string }{
 	{"reads latin-1", "parse/utf-8 parse/charset-does-not-matter parse/characters-parted parse/octet-by-octet field/odd-types"},
 	{"charset", "parse/charset-does-not-matter"},
@@ -226,7 +226,7 @@ func TestTwoFaultsHaveTwoHeadlines(t *testing.T) {
 func deviations(t *testing.T, cases string, faults ...string) (all []conformance.Finding) {
 	t.Helper()
 	results := run(t, faultySuite(faults...), conformance.Config{
-		Target: suitetest.Target(t, "ref"), Selection: conformance.Selection{Only: []string{"eventbus/client/" + cases}},
+		Target: suitetest.Target(t, "ref"), Selection: conformance.Selection{Only: []string{"sse/client/" + cases}},
 	})
 	for _, c := range results {
 		all = append(all, slices.DeleteFunc(c.Findings, func(f conformance.Finding) bool { return !f.Verdict.Deviation() })...)
@@ -269,7 +269,7 @@ func TestClientFaults(t *testing.T) {
 	for _, f := range clientFaults {
 		b := suitetest.Broken{Name: f.fault, Suite: faultySuite(f.fault), Config: conformance.Config{Target: suitetest.Target(t, "ref"), Parallel: 8}}
 		for name := range strings.FieldsSeq(f.red) {
-			b.Only = append(b.Only, "eventbus/client/"+name)
+			b.Only = append(b.Only, "sse/client/"+name)
 		}
 		all = append(all, b)
 	}
@@ -285,7 +285,7 @@ func TestClientFaults(t *testing.T) {
 func TestSlowReaderGetsAnIntactStream(t *testing.T) {
 	testtier.Long(t)
 	t.Parallel()
-	got := runOne(t, faultySuite("reads late"), conformance.Config{Target: suitetest.Target(t, "ref")}, "eventbus/client/limit/line-of-8-mib")
+	got := runOne(t, faultySuite("reads late"), conformance.Config{Target: suitetest.Target(t, "ref")}, "sse/client/limit/line-of-8-mib")
 	if got.Verdict != conformance.Pass {
 		t.Errorf("%s: %s", got.Verdict, got.Reason)
 	}
@@ -318,5 +318,5 @@ func TestFaultlessClient(t *testing.T) {
 
 // records reports whether a case is one of clientRecords.
 func records(id string) bool {
-	return slices.Contains(clientRecords, strings.TrimPrefix(id, "eventbus/client/"))
+	return slices.Contains(clientRecords, strings.TrimPrefix(id, "sse/client/"))
 }

@@ -40,7 +40,7 @@ func TestDrawnStreams(t *testing.T) {
 
 // fuzz runs one round of so many streams.
 func fuzz(t *testing.T, cfg conformance.Config, streams int) []conformance.CaseResult {
-	cfg.For, cfg.Sessions, cfg.Selection.Only = time.Nanosecond, streams, []string{"eventbus/client/fuzz/streams"}
+	cfg.For, cfg.Sessions, cfg.Selection.Only = time.Nanosecond, streams, []string{"sse/client/fuzz/streams"}
 	// The reply deadline also bounds a round.
 	cfg.Profile.Deadlines = conformance.ProfileDeadlines{Reply: conformance.Duration(time.Minute), Case: conformance.Duration(10 * time.Minute)}
 	return run(t, Suite().Campaign(), cfg)
@@ -97,7 +97,7 @@ func TestSingleOctetsReachABusyClient(t *testing.T) {
 	t.Parallel()
 	cfg := conformance.Config{Target: suitetest.Target(t, "ref")}
 	cfg.Profile.Deadlines.Reply = conformance.Duration(4 * time.Second)
-	got := runOne(t, faultySuite("decodes each read", "is busy"), cfg, "eventbus/client/parse/octet-by-octet")
+	got := runOne(t, faultySuite("decodes each read", "is busy"), cfg, "sse/client/parse/octet-by-octet")
 	if got.Verdict != conformance.Fail {
 		t.Error(suitetest.Told(got))
 	}
@@ -107,7 +107,7 @@ func TestPiecesThatAStallJoinedAreNoPass(t *testing.T) {
 	t.Parallel()
 	cfg := conformance.Config{Target: suitetest.Target(t, "ref")}
 	cfg.Profile.Deadlines.Reply = conformance.Duration(stallTime / 2)
-	got := runOne(t, faultySuite("decodes each read", "stalls at one octet"), cfg, "eventbus/client/parse/octet-by-octet")
+	got := runOne(t, faultySuite("decodes each read", "stalls at one octet"), cfg, "sse/client/parse/octet-by-octet")
 	if !got.Verdict.Deviation() {
 		t.Error(suitetest.Told(got))
 	}

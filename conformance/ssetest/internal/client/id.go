@@ -91,7 +91,7 @@ func (c *client) requireReportedID() {
 	r.answer("204 No Content", "", "")
 	s.shut()
 	if !reported {
-		c.Blocked("eventbus/client/reconnect/reports-the-id", "the client reports no id that is set either")
+		c.Blocked("sse/client/reconnect/reports-the-id", "the client reports no id that is set either")
 	}
 }
 

@@ -30,7 +30,7 @@ func configFor(library sseclient.Library, only ...string) conformance.Config {
 	cfg := conformance.Config{Target: suitetest.InGo(), Adapter: sseclient.Adapter(library)}
 	cfg.Profile.Deadlines.Case = conformance.Duration(testtier.Bulk(conformance.DefaultTiming().Case))
 	for _, glob := range only {
-		cfg.Selection.Only = append(cfg.Selection.Only, "eventbus/client/"+glob)
+		cfg.Selection.Only = append(cfg.Selection.Only, "sse/client/"+glob)
 	}
 	return cfg
 }
@@ -129,7 +129,7 @@ func TestEveryOptionHasAnEffect(t *testing.T) {
 func TestParserIsJudgedOnlyAsAParser(t *testing.T) {
 	t.Parallel()
 	cfg := configFor(parser())
-	cfg.Selection.Skip = testtier.Pick([]string{"eventbus/client/limit/*"}, nil)
+	cfg.Selection.Skip = testtier.Pick([]string{"sse/client/limit/*"}, nil)
 	passed := 0
 	for _, c := range run(t, Suite(), cfg) {
 		if c.Verdict == conformance.Pass {
@@ -192,7 +192,7 @@ func TestOneFaultOfAParserIsOneDefect(t *testing.T) {
 func TestSizeLimitIsNotBlamedOnTheField(t *testing.T) {
 	t.Parallel()
 	for fault, want := range map[string]conformance.Verdict{"limits lines": conformance.Info, "ends at long lines other than data": conformance.Fail} {
-		if got := runOne(t, Suite(), configFor(parser(fault)), "eventbus/client/limit/long-comment"); got.Verdict != want {
+		if got := runOne(t, Suite(), configFor(parser(fault)), "sse/client/limit/long-comment"); got.Verdict != want {
 			t.Errorf("%s: %s: %s", fault, got.Verdict, got.Reason)
 		}
 	}
@@ -204,7 +204,7 @@ func TestClientThatIgnoresEnvelopesIsNotAccused(t *testing.T) {
 	library := parser("lines decide")
 	delete(library.Absent, sseclient.Envelope)
 	cfg := configFor(library)
-	cfg.Selection.Only = []string{"eventbus/client/parse/frames-lf"}
+	cfg.Selection.Only = []string{"sse/client/parse/frames-lf"}
 	for _, got := range run(t, Suite(), cfg) {
 		t.Error("it is not left out:", suitetest.Told(got))
 	}
@@ -217,7 +217,7 @@ func TestOneShotReaderIsJudgedOnStatuses(t *testing.T) {
 		library.Absent = map[string]string{sseclient.Reconnects: "not its job"}
 		cfg := configFor(library)
 		cfg.Profile.Deadlines.Quiet = conformance.Duration(10 * time.Millisecond)
-		if got := runOne(t, Suite(), cfg, "eventbus/client/status/404"); got.Verdict != want {
+		if got := runOne(t, Suite(), cfg, "sse/client/status/404"); got.Verdict != want {
 			t.Errorf("%v: %s", faults, suitetest.Told(got))
 		}
 	}
@@ -279,7 +279,7 @@ func TestClientOfMessagesIsJudgedWithAPayload(t *testing.T) {
 		"empties the id": "reconnect/keeps-the-id", "keeps the last data": "field/data-lines", "decodes each read": "parse/characters-parted",
 		"CR LF is two": "parse/crlf", "folds names": "field/letter-case", "flushes at the end": "parse/end-in-a-line",
 	} {
-		if got := runOne(t, Suite(), withPayload(configFor(ofMessages(faultyLibrary(fault)))), "eventbus/client/"+id); got.Verdict != conformance.Fail {
+		if got := runOne(t, Suite(), withPayload(configFor(ofMessages(faultyLibrary(fault)))), "sse/client/"+id); got.Verdict != conformance.Fail {
 			t.Errorf("%s: %s", fault, suitetest.Told(got))
 		}
 	}
@@ -299,7 +299,7 @@ func TestChunkedStreamDoesNotAnnounceItsClose(t *testing.T) {
 	t.Parallel()
 	for _, id := range []string{"parse/one-event", "status/type-with-parameters"} {
 		cfg := configFor(sseclient.Library{Run: RunReference, Absent: map[string]string{sseclient.Reconnects: "not needed"}})
-		transcript, _ := json.Marshal(runOne(t, Suite(), cfg, "eventbus/client/"+id).Transcript)
+		transcript, _ := json.Marshal(runOne(t, Suite(), cfg, "sse/client/"+id).Transcript)
 		if text := string(transcript); !strings.Contains(text, "Transfer-Encoding: chunked") || strings.Contains(text, "Connection: close") {
 			t.Errorf("%s: %s", id, text)
 		}

@@ -104,12 +104,12 @@ func (c *client) ignoresEnvelopes() bool {
 func (c *client) probeReconnection(s *source, caps conformance.Capabilities) {
 	how := c.asksAfter(s)
 	if how == "" {
-		caps.Missing[again] = "eventbus/client/reconnect/after-the-end: the client asks again after no end of a stream; if that is not its job, list the option reconnect as unsupported"
+		caps.Missing[again] = "sse/client/reconnect/after-the-end: the client asks again after no end of a stream; if that is not its job, list the option reconnect as unsupported"
 		return
 	}
 	caps.Settings[ending] = how
 	if !c.lacks(retried) && !c.waitsAsTold(how) {
-		caps.Missing[retried] = "eventbus/client/retry/waits: the client does not wait as long as it is told"
+		caps.Missing[retried] = "sse/client/retry/waits: the client does not wait as long as it is told"
 	}
 }
 
@@ -148,6 +148,6 @@ func (c *client) asksAfter(s *source) string {
 // clientAlive has a client show one event, the least that one in working order does.
 func clientAlive(_ context.Context, t *conformance.T) {
 	if s := clientOf(t).openPlain(); !s.showsEvent("") {
-		t.Blocked("eventbus/client/parse/one-event", "an event is not shown; the client is %s", s.condition())
+		t.Blocked("sse/client/parse/one-event", "an event is not shown; the client is %s", s.condition())
 	}
 }

@@ -47,7 +47,7 @@ func clientRedirectCases() []conformance.Case {
 				r := c.nextOf(c.patience(), first, s.path)
 				switch {
 				case r == nil:
-					c.Blocked("eventbus/client/reconnect/after-the-end", "no further request came")
+					c.Blocked("sse/client/reconnect/after-the-end", "no further request came")
 				case r.target == first:
 					c.Chose(follows, "the standard leaves open to which address a client goes back", "after "+status[:3]+" to the first")
 				default:

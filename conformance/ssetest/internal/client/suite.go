@@ -47,7 +47,7 @@ func Suite() *conformance.Suite {
 		Clients:    true,
 		Schemes:    []string{"exec"},
 		Reference:  clientReference,
-		SelfTest:   []string{"eventbus/client/field/*"},
+		SelfTest:   []string{"sse/client/field/*"},
 		Probe:      clientProbe,
 		Alive:      clientAlive,
 		Invariants: append(featureLaws(), lawEnded, lawBroken),
@@ -55,12 +55,12 @@ func Suite() *conformance.Suite {
 }
 
 // clientLaw is a law of the HTML standard by its number.
-func clientLaw(number string) string { return "EVENTBUS-WHATWG-" + number }
+func clientLaw(number string) string { return "SSE-WHATWG-" + number }
 
 // clientCase makes a case of a client that hands out events. It needs what is named besides.
 func clientCase(name, title string, laws []string, run func(*client), needs ...string) conformance.Case {
 	return conformance.Case{
-		ID: "eventbus/client/" + name, Title: title, Laws: laws, Run: runClient(run),
+		ID: "sse/client/" + name, Title: title, Laws: laws, Run: runClient(run),
 		Needs: needing(carries, needs),
 	}
 }

@@ -25,7 +25,7 @@ func TestReferenceClient(t *testing.T) {
 	testtier.Slow(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
-		tiersize.Calibrate(t, Suite(), "eventbus/client/{retry,status}/*", conformance.Config{Parallel: manyClients})
+		tiersize.Calibrate(t, Suite(), "sse/client/{retry,status}/*", conformance.Config{Parallel: manyClients})
 	})
 }
 
@@ -41,7 +41,7 @@ func TestClientProbeDoubts(t *testing.T) {
 		got := runOne(t, Suite(), conformance.Config{
 			Target: suitetest.InGo(), Adapter: sseclient.Adapter(library),
 			Profile: conformance.Profile{Deadlines: conformance.ProfileDeadlines{Reply: conformance.Duration(300 * time.Millisecond)}},
-		}, "eventbus/client/parse/one-event")
+		}, "sse/client/parse/one-event")
 		if got.Verdict != conformance.Inconclusive {
 			t.Errorf("%s: %s", name, suitetest.Told(got))
 		}
@@ -71,7 +71,7 @@ func TestClientThatFloods(t *testing.T) {
 			return reply, err
 		})
 	}
-	got := runOne(t, Suite(), conformance.Config{Target: suitetest.InGo(), Adapter: serve}, "eventbus/client/parse/one-event")
+	got := runOne(t, Suite(), conformance.Config{Target: suitetest.InGo(), Adapter: serve}, "sse/client/parse/one-event")
 	if got.Verdict != conformance.Inconclusive || !strings.Contains(got.Reason, "more than any case sends") {
 		t.Error(suitetest.Told(got))
 	}

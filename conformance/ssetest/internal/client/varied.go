@@ -35,11 +35,11 @@ const largestEarlier = 16<<10 + 1
 
 // beginsAnywhere reports whether a case leaves free what comes first in its stream.
 func beginsAnywhere(in conformance.Instance) bool {
-	return !strings.HasPrefix(in.Case.ID, "eventbus/client/reconnect/")
+	return !strings.HasPrefix(in.Case.ID, "sse/client/reconnect/")
 }
 
 func variedGenerator(cases []conformance.Case) conformance.Case {
-	v := vary.Cases{Group: "eventbus/client/varied", Law: lawEvents, AtOnce: fewestAtOnce}
+	v := vary.Cases{Group: "sse/client/varied", Law: lawEvents, AtOnce: fewestAtOnce}
 	for _, a := range []vary.Amount{earlierEvents, earlierData, earlierComment, chunksPerWrite} {
 		v.Dimensions = append(v.Dimensions, a.Dimension())
 	}

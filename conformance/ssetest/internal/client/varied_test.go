@@ -14,7 +14,7 @@ import (
 func playVaried(t *testing.T, suite *conformance.Suite, seed uint64, cases int) conformance.CaseResult {
 	t.Helper()
 	cfg := conformance.Config{Target: suitetest.Target(t, "ref"), For: time.Nanosecond, Seed: seed, Sessions: cases}
-	cfg.Selection.Only = []string{"eventbus/client/varied/*"}
+	cfg.Selection.Only = []string{"sse/client/varied/*"}
 	return run(t, suite.Campaign(), cfg)[0]
 }
 

@@ -56,9 +56,9 @@ const stateItsLimit = "If the parser refuses such a size on purpose, state its l
 
 func (r reporter) missing(i int) *parsefuzz.Difference {
 	d := r.about(i)
-	d.Problem, d.Law, d.Expected = "was not returned", "EVENTBUS-WHATWG-009", describe(r.events[i].StreamEvent)
+	d.Problem, d.Law, d.Expected = "was not returned", "SSE-WHATWG-009", describe(r.events[i].StreamEvent)
 	if r.events[i].Data == "" {
-		d.Law = "EVENTBUS-WHATWG-013"
+		d.Law = "SSE-WHATWG-013"
 	}
 	noteFeatures(d)
 	line, size := 0, 0
@@ -73,7 +73,7 @@ func (r reporter) missing(i int) *parsefuzz.Difference {
 
 func (r reporter) extra(i int, got ssestream.StreamEvent) *parsefuzz.Difference {
 	d, blocks := r.about(i), r.leadingTo(i)
-	d.Item, d.Problem, d.Law, d.Seen = "an event", "was returned that is not in the input", "EVENTBUS-WHATWG-009", describe(got)
+	d.Item, d.Problem, d.Law, d.Seen = "an event", "was returned that is not in the input", "SSE-WHATWG-009", describe(got)
 	if i < len(r.events) {
 		d.Item += fmt.Sprintf(" before event %d of %d", i+1, len(r.events))
 	} else if i > 0 {
@@ -81,9 +81,9 @@ func (r reporter) extra(i int, got ssestream.StreamEvent) *parsefuzz.Difference 
 	}
 	switch {
 	case slices.ContainsFunc(blocks, func(b block) bool { return b.hasData && !b.finished }):
-		d.Problem, d.Law = "was returned though no blank line ends it", "EVENTBUS-WHATWG-016"
+		d.Problem, d.Law = "was returned though no blank line ends it", "SSE-WHATWG-016"
 	case got.Data == "":
-		d.Problem, d.Law = "was returned that has no data field", "EVENTBUS-WHATWG-012"
+		d.Problem, d.Law = "was returned that has no data field", "SSE-WHATWG-012"
 	}
 	noteFeatures(d)
 	return d
@@ -95,32 +95,32 @@ func (r reporter) changed(i int, got ssestream.StreamEvent) *parsefuzz.Differenc
 	var want, seen string
 	switch {
 	case e.Data != got.Data:
-		d.Field, d.Law, want, seen = "Data", "EVENTBUS-WHATWG-011", e.Data, got.Data
+		d.Field, d.Law, want, seen = "Data", "SSE-WHATWG-011", e.Data, got.Data
 	case e.Type != typeOf(got):
-		d.Field, d.Law, want, seen = "Type", "EVENTBUS-WHATWG-014", e.Type, typeOf(got)
+		d.Field, d.Law, want, seen = "Type", "SSE-WHATWG-014", e.Type, typeOf(got)
 		if i > 0 && seen != "message" && seen == r.events[i-1].Type {
-			d.Law = "EVENTBUS-WHATWG-015"
+			d.Law = "SSE-WHATWG-015"
 		}
 	default:
-		d.Field, d.Law, want, seen = "LastEventID", "EVENTBUS-WHATWG-017", e.LastEventID, got.LastEventID
+		d.Field, d.Law, want, seen = "LastEventID", "SSE-WHATWG-017", e.LastEventID, got.LastEventID
 		if strings.Contains(seen, "\x00") {
-			d.Law = "EVENTBUS-WHATWG-018"
+			d.Law = "SSE-WHATWG-018"
 		} else if want == "" && len(b.ids) > 0 {
-			d.Law = "EVENTBUS-WHATWG-019"
+			d.Law = "SSE-WHATWG-019"
 		}
 	}
 	d.Values(want, seen)
 	withoutSpaces := strings.NewReplacer(" ", "", "\t", "").Replace
 	switch {
 	case b.beyond:
-		d.Law = "EVENTBUS-WHATWG-038"
+		d.Law = "SSE-WHATWG-038"
 		d.Notes = append(d.Notes, "The event is beyond the stated limits: the parser may refuse it, but not return a part of it.")
 	case strings.Contains(seen, "\r") && bytes.Contains(b.wire, []byte("\r")):
-		d.Law = "EVENTBUS-WHATWG-003"
+		d.Law = "SSE-WHATWG-003"
 	case withoutSpaces(want) == withoutSpaces(seen):
-		d.Law = "EVENTBUS-WHATWG-006"
+		d.Law = "SSE-WHATWG-006"
 	case strings.Count(seen, string(utf8.RuneError)) > strings.Count(want, string(utf8.RuneError)):
-		d.Law = "EVENTBUS-WHATWG-004"
+		d.Law = "SSE-WHATWG-004"
 	default:
 		noteFeatures(d)
 	}

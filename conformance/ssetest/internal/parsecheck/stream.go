@@ -12,7 +12,7 @@ import (
 )
 
 const (
-	exactLaw = "EVENTBUS-WHATWG-038"
+	exactLaw = "SSE-WHATWG-038"
 	marker   = "data:Z\n\n"
 )
 

@@ -65,7 +65,7 @@ func TestRelayWithItsOwnKeepAlives(t *testing.T) {
 		virtual.Run(t, name, func(t *testing.T) {
 			proxy := serve(t, row.build)
 			cfg := conformance.Config{Target: suitetest.Target(t, "http://"+proxy.Address)}
-			c := suitetest.One(t, Suite(proxy.Upstream), cfg, "eventbus/proxy/prompt/comment")
+			c := suitetest.One(t, Suite(proxy.Upstream), cfg, "sse/proxy/prompt/comment")
 			if row.headline == "" && c.Verdict != conformance.Pass {
 				t.Error(suitetest.Told(c))
 			}

@@ -18,7 +18,7 @@ func verdictOf(t *testing.T, id string, build func(*url.URL) http.Handler) (res 
 	virtual.Test(t, func(t *testing.T) {
 		proxy := serve(t, build)
 		cfg := conformance.Config{Target: suitetest.Target(t, "http://"+proxy.Address)}
-		res = suitetest.One(t, Suite(proxy.Upstream), cfg, "eventbus/proxy/"+id)
+		res = suitetest.One(t, Suite(proxy.Upstream), cfg, "sse/proxy/"+id)
 	})
 	return res
 }
@@ -77,7 +77,7 @@ func TestProbeThatAssayHasStalledIn(t *testing.T) {
 		proxy := serve(t, referenceProxy)
 		virtual.Inject(t, virtual.Pause{Of: virtual.Assay, Connection: 1, Length: 10 * time.Second})
 		cfg := conformance.Config{Target: suitetest.Target(t, "http://"+proxy.Address)}
-		if c := suitetest.One(t, Suite(proxy.Upstream), cfg, "eventbus/proxy/intact/ids"); c.Verdict != conformance.Pass {
+		if c := suitetest.One(t, Suite(proxy.Upstream), cfg, "sse/proxy/intact/ids"); c.Verdict != conformance.Pass {
 			t.Error(suitetest.Told(c))
 		}
 	})

@@ -57,7 +57,7 @@ func TestDyingRelayIsNotAlive(t *testing.T) {
 			}
 			_ = c.Close()
 		}()
-		const id = "eventbus/proxy/alive"
+		const id = "sse/proxy/alive"
 		suite := Suite(l)
 		suite = suite.WithCases(conformance.Case{ID: id, Laws: []string{lawIntact}, Run: suite.Alive})
 		suite.Probe, suite.Alive = nil, nil

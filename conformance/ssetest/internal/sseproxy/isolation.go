@@ -28,7 +28,7 @@ func isolationCases() []conformance.Case {
 	return []conformance.Case{other, apart, same, stalled}
 }
 
-const otherRequestID = "eventbus/proxy/isolation/other-request"
+const otherRequestID = "sse/proxy/isolation/other-request"
 
 // servedFromCache reports whether a request that has not reached the upstream was answered with what the upstream once sent to another.
 func (x *exchange) servedFromCache() bool {

@@ -11,7 +11,7 @@ import (
 )
 
 func leakCase() conformance.Case {
-	return leak.Case("eventbus/proxy/leak/departures", lawLeak, wire.Needs(ownStreams), leakServer)
+	return leak.Case("sse/proxy/leak/departures", lawLeak, wire.Needs(ownStreams), leakServer)
 }
 
 // An ending is how the streams of one cycle end.

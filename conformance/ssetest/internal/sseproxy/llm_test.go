@@ -185,7 +185,7 @@ func TestUpstreamSendsTheUsageThatAGatewayAsksFor(t *testing.T) {
 	for id, want := range map[string]conformance.Verdict{"intact/plain": conformance.Pass, "llm/openai/text": conformance.Pass, "llm/openai/usage-ignored": conformance.Lax} {
 		virtual.Run(t, id, func(t *testing.T) {
 			proxy := serve(t, countedOnly)
-			c := suitetest.One(t, Suite(proxy.Upstream), conformance.Config{Target: suitetest.Target(t, "http://"+proxy.Address+chat)}, "eventbus/proxy/"+id)
+			c := suitetest.One(t, Suite(proxy.Upstream), conformance.Config{Target: suitetest.Target(t, "http://"+proxy.Address+chat)}, "sse/proxy/"+id)
 			if c.Verdict != want || want == conformance.Lax && !c.Findings[0].Conditional {
 				t.Errorf("want %s: %s", want, suitetest.Told(c))
 			}
@@ -272,7 +272,7 @@ func TestCacheMayNotShareAPrivateStream(t *testing.T) {
 		virtual.Run(t, string(want), func(t *testing.T) {
 			proxy := serve(t, caching(heeds))
 			cfg := conformance.Config{Target: suitetest.Target(t, "http://"+proxy.Address)}
-			if c := suitetest.One(t, Suite(proxy.Upstream), cfg, "eventbus/proxy/isolation/same-request"); c.Verdict != want {
+			if c := suitetest.One(t, Suite(proxy.Upstream), cfg, "sse/proxy/isolation/same-request"); c.Verdict != want {
 				t.Errorf("want %s: %s", want, suitetest.Told(c))
 			}
 		})

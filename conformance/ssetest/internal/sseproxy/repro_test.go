@@ -27,7 +27,7 @@ func TestAScriptShowsItsFaultAndNothingOnASoundRelay(t *testing.T) {
 				run = serveAndJudge // how a connection breaks is for real sockets to show
 			}
 			res, _ := run(t, y, "/", func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
-				cfg.Selection.Only, cfg.Out = []string{"eventbus/proxy/" + only}, t.TempDir()
+				cfg.Selection.Only, cfg.Out = []string{"sse/proxy/" + only}, t.TempDir()
 				cfg.Revive = func(context.Context) error { restarts++; return nil }
 				return s
 			})

@@ -13,7 +13,7 @@ import (
 	"github.com/assay/assay/spec/testtier"
 )
 
-// simulatedFaults have the cases that show them, by their ids without eventbus/proxy/.
+// simulatedFaults have the cases that show them, by their ids without sse/proxy/.
 var simulatedFaults = []struct {
 	name string
 	relay
@@ -60,7 +60,7 @@ func TestSimulation(t *testing.T) {
 			f := simulatedFaults[r.IntN(len(simulatedFaults))]
 			t.Log(f.name)
 			cases := strings.Fields(f.cases)
-			y, path, only = f.relay, f.path, []string{"eventbus/proxy/" + cases[r.IntN(len(cases))]}
+			y, path, only = f.relay, f.path, []string{"sse/proxy/" + cases[r.IntN(len(cases))]}
 		}
 		simulation.Check(t, r, faulty, func() *conformance.Result {
 			res, _ := serveAndJudge(t, y, path, func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
@@ -85,7 +85,7 @@ func TestARelayThatEndsEveryResponseLateIsWatchedToTheEnd(t *testing.T) {
 	}
 	virtual.Test(t, func(t *testing.T) {
 		res, _ := serveAndJudge(t, relay{pass: endsLate}, "/", func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
-			cfg.Selection, cfg.Profile.Deadlines = conformance.Selection{Only: []string{"eventbus/proxy/intact/plain"}}, conformance.ProfileDeadlines{}
+			cfg.Selection, cfg.Profile.Deadlines = conformance.Selection{Only: []string{"sse/proxy/intact/plain"}}, conformance.ProfileDeadlines{}
 			return s
 		})
 		if res.Footer.Counts[conformance.Fail] != 1 {

@@ -27,16 +27,16 @@ import (
 const (
 	lawIntact   = monitor.LawIntact
 	lawPrompt   = monitor.LawPrompt
-	lawHead     = "EVENTBUS-PROXY-003"
-	lawComments = "EVENTBUS-PROXY-004"
+	lawHead     = "SSE-PROXY-003"
+	lawComments = "SSE-PROXY-004"
 	lawHalf     = monitor.LawHalf
-	lawEnding   = "EVENTBUS-PROXY-006"
-	lawLeave    = "EVENTBUS-PROXY-007"
-	lawForward  = "EVENTBUS-PROXY-008"
+	lawEnding   = "SSE-PROXY-006"
+	lawLeave    = "SSE-PROXY-007"
+	lawForward  = "SSE-PROXY-008"
 	lawApart    = monitor.LawApart
-	lawOthers   = "EVENTBUS-PROXY-010"
-	lawAnswer   = "EVENTBUS-PROXY-011"
-	lawLeak     = "EVENTBUS-PROXY-012"
+	lawOthers   = "SSE-PROXY-010"
+	lawAnswer   = "SSE-PROXY-011"
+	lawLeak     = "SSE-PROXY-012"
 )
 
 // anyEvents is the option of cases that send more than text; spec/profile.md explains it.
@@ -56,7 +56,7 @@ func Suite(upstream net.Listener) *conformance.Suite {
 		Cases:      append(slices.Clip(cases), leakCase()),
 		Generators: []conformance.Case{generator(), answerGenerator(), variedGenerator(cases)},
 		Reference:  func(ctx context.Context) (*conformance.Reference, error) { return Serve(ctx, referenceProxy) },
-		SelfTest:   []string{"eventbus/proxy/intact/*"},
+		SelfTest:   []string{"sse/proxy/intact/*"},
 		Probe:      func(_ context.Context, t *conformance.T) conformance.Capabilities { return probe(t, upstream, played) },
 		Share:      share,
 		Alive:      alive,
@@ -153,7 +153,7 @@ func (t *T) trial(run func(*T)) conformance.CaseResult {
 }
 
 func newCase(id, title, law string, run func(*T), needs ...string) conformance.Case {
-	return conformance.Case{ID: "eventbus/proxy/" + id, Title: title, Laws: []string{law}, Needs: wire.Needs(append(needs, ownStreams)...), Run: asCase(run)}
+	return conformance.Case{ID: "sse/proxy/" + id, Title: title, Laws: []string{law}, Needs: wire.Needs(append(needs, ownStreams)...), Run: asCase(run)}
 }
 
 // reportMonitored adds what the monitor has found and the case has not, under the headline that a case about it would give.

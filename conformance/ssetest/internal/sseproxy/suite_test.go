@@ -276,7 +276,7 @@ func TestIdleStreamIsTimed(t *testing.T) {
 			})
 			cfg := conformance.Config{Target: suitetest.Target(t, "http://"+proxy.Address)}
 			cfg.Profile.Sections = []conformance.Section{wire.Section{HTTP: wire.HTTP{Idle: conformance.Duration(800 * time.Millisecond)}}}
-			if c := suitetest.One(t, Suite(proxy.Upstream), cfg, "eventbus/proxy/isolation/idle-stream"); c.Verdict != conformance.Info || !strings.Contains(c.Reason, want) {
+			if c := suitetest.One(t, Suite(proxy.Upstream), cfg, "sse/proxy/isolation/idle-stream"); c.Verdict != conformance.Info || !strings.Contains(c.Reason, want) {
 				t.Errorf("want %s: %s", want, suitetest.Told(c))
 			}
 		})

@@ -26,12 +26,12 @@ var (
 
 // variedGenerator plays the cases that are written as scripts.
 func variedGenerator(cases []conformance.Case) conformance.Case {
-	v := vary.Cases{Group: "eventbus/proxy/varied", Law: lawIntact, AtOnce: 4}
+	v := vary.Cases{Group: "sse/proxy/varied", Law: lawIntact, AtOnce: 4}
 	for _, a := range []vary.Amount{earlierStreams, earlierEvents, earlierData} {
 		v.Dimensions = append(v.Dimensions, a.Dimension())
 	}
 	for _, c := range cases {
-		if slices.ContainsFunc(samples, func(s sample) bool { return c.ID == "eventbus/proxy/intact/"+s.id }) {
+		if slices.ContainsFunc(samples, func(s sample) bool { return c.ID == "sse/proxy/intact/"+s.id }) {
 			v.All = append(v.All, c)
 		}
 	}

@@ -14,7 +14,7 @@ func playVaried(t *testing.T, y relay, path string, seed uint64, cases int) (*co
 	t.Helper()
 	return judge(t, y, path, func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
 		cfg.For, cfg.Seed, cfg.Sessions = time.Nanosecond, seed, cases
-		cfg.Selection = conformance.Selection{Only: []string{"eventbus/proxy/varied/*"}}
+		cfg.Selection = conformance.Selection{Only: []string{"sse/proxy/varied/*"}}
 		return s.Campaign()
 	})
 }

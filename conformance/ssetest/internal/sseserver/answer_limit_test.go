@@ -90,7 +90,7 @@ func TestAnAnswerThatIsCutHasToSaySo(t *testing.T) {
 				continue // which always has usage
 			}
 			virtual.Run(t, name+path, func(t *testing.T) {
-				if res := suitetest.One(t, Suite(), c.config(t, path), "eventbus/sse/llm/limit"); res.Verdict != c.want {
+				if res := suitetest.One(t, Suite(), c.config(t, path), "sse/server/llm/limit"); res.Verdict != c.want {
 					t.Errorf("want %s: %s", c.want, suitetest.Told(res))
 				}
 			})
@@ -102,7 +102,7 @@ func TestCasesAboutPublishingAreNotListedForAnLLM(t *testing.T) {
 	t.Parallel()
 	virtual.Run(t, "", func(t *testing.T) {
 		cfg := model{text: longAnswer}.config(t, "/v1/chat/completions")
-		cfg.Selection.Skip = []string{"eventbus/sse/leak/*"} // which have no gauge here
+		cfg.Selection.Skip = []string{"sse/server/leak/*"} // which have no gauge here
 		res := suitetest.Whole(t, Suite(), cfg, time.Hour)
 		if n := res.Footer.Counts; res.Footer.Exit != conformance.ExitHeld || n[conformance.NotRun] < 40 || n[conformance.Unsupported] > 3 {
 			t.Errorf("exit %d with %v", res.Footer.Exit, n)
@@ -121,7 +121,7 @@ func TestAScriptShowsTheFaultOfAnLLMServer(t *testing.T) {
 		t.Run(only, func(t *testing.T) {
 			t.Parallel()
 			cfg := faulty.config(t, "/v1/chat/completions")
-			cfg.Selection.Only, cfg.Out = []string{"eventbus/sse/llm/" + only}, t.TempDir()
+			cfg.Selection.Only, cfg.Out = []string{"sse/server/llm/" + only}, t.TempDir()
 			script := scripttest.Of(t, suitetest.Whole(t, Suite(), cfg, time.Minute))
 			script.Exits(t, 1, cfg.Target.Spec)
 			script.Exits(t, 0, model{text: longAnswer}.config(t, "/v1/chat/completions").Target.Spec)

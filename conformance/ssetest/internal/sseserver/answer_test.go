@@ -40,7 +40,7 @@ func TestAnswerOfAServerIsJudged(t *testing.T) {
 			defer stop()
 			cfg := conformance.Config{Target: suitetest.Target(t, "http://"+address+c.path)}
 			cfg.Profile.Sections = []conformance.Section{wire.Section{HTTP: wire.HTTP{Stream: wire.Request{Method: "POST", Body: c.data}}}}
-			res := suitetest.One(t, Suite(), cfg, "eventbus/sse/llm/"+c.id)
+			res := suitetest.One(t, Suite(), cfg, "sse/server/llm/"+c.id)
 			if res.Verdict != c.want || c.headline != "" && (len(res.Findings) != 1 || res.Findings[0].Headline != c.headline) {
 				t.Error(suitetest.Told(res))
 			}

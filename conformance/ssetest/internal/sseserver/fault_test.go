@@ -185,7 +185,7 @@ func (f *faulty) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// serverFaults have the cases that show them, by their ids without eventbus/sse/, and the one headline that all must give.
+// serverFaults have the cases that show them, by their ids without sse/server/, and the one headline that all must give.
 var serverFaults = []struct{ fault, cases, headline string }{
 	{"keeps the rest of a buffer", "{stream/*-arrive,stall/holds-up-nobody}", "Holds a large event back until the next event is sent"},
 	{"does not split", "data/{line-feed,crlf,carriage-return,cannot-*}", "Lets published text inject events, since a line feed in it starts no new data field"},
@@ -242,7 +242,7 @@ func TestTheMarkedLineIsOneThatDiffers(t *testing.T) {
 	} {
 		// A run with a folder shows the exchange of its script, and any other that of the case.
 		for _, out := range []string{"", t.TempDir()} {
-			cfg := conformance.Config{Out: out, Selection: conformance.Selection{Only: []string{"eventbus/sse/" + c.cases}}}
+			cfg := conformance.Config{Out: out, Selection: conformance.Selection{Only: []string{"sse/server/" + c.cases}}}
 			defect := report.Join(nil, judgeWith(t, Suite(), &faulty{faults: []string{fault}}, byForm, cfg)).Summary().Targets[0].Defects[0]
 			mark := ""
 			for _, step := range defect.Exchange {
@@ -263,7 +263,7 @@ func TestADuplicateByChanceIsOneDefectOnAnyStream(t *testing.T) {
 			t.Run(fmt.Sprintf("one in %d, seed %d", oneIn, seed), func(t *testing.T) {
 				r := rand.New(rand.NewPCG(seed, 0))
 				server := &faulty{repeats: func() bool { return r.IntN(oneIn) == 0 }}
-				cfg := conformance.Config{Selection: conformance.Selection{Only: []string{"eventbus/sse/{delivery/*,resume/while-*,session/mixed}"}}}
+				cfg := conformance.Config{Selection: conformance.Selection{Only: []string{"sse/server/{delivery/*,resume/while-*,session/mixed}"}}}
 				var headlines []string
 				res := judgeWith(t, Suite(), server, byForm, cfg)
 				for _, d := range report.Join(nil, res).Summary().Targets[0].Defects {
@@ -286,7 +286,7 @@ func TestOneFaultHasOneHeadline(t *testing.T) {
 	p.Ring = 100
 	for _, f := range testtier.Pick(serverFaults[:8], serverFaults) {
 		t.Run(f.fault, func(t *testing.T) {
-			cfg := conformance.Config{Selection: conformance.Selection{Only: []string{"eventbus/sse/" + f.cases}}}
+			cfg := conformance.Config{Selection: conformance.Selection{Only: []string{"sse/server/" + f.cases}}}
 			cfg.Profile.Deadlines.Reply = conformance.Duration(time.Second)
 			res, found := judgeWith(t, Suite(), &faulty{faults: []string{f.fault}}, p, cfg), false
 			for _, c := range res.Cases {

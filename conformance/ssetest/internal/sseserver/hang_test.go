@@ -39,7 +39,7 @@ func TestAServerThatHangsOnceHasADefect(t *testing.T) {
 				}
 				v.ServeHTTP(w, r)
 			})
-			cfg := conformance.Config{Selection: conformance.Selection{Only: []string{"eventbus/sse/data/*"}}}
+			cfg := conformance.Config{Selection: conformance.Selection{Only: []string{"sse/server/data/*"}}}
 			if c.restarts {
 				cfg.Revive = func(context.Context) error {
 					until.Store(0)

@@ -23,7 +23,7 @@ import (
 type inert struct {
 	serve   func(bus *eventbus.Bus, reference http.Handler, w http.ResponseWriter, r *http.Request) // replaces GET
 	profile wire.HTTP
-	want    map[string]conformance.Verdict // by id without eventbus/sse/
+	want    map[string]conformance.Verdict // by id without sse/server/
 }
 
 func (v inert) check(t *testing.T) {
@@ -208,12 +208,12 @@ func expect(t *testing.T, h http.Handler, p wire.HTTP, want map[string]conforman
 	// A third of this deadline has to be enough to fill the buffers of a stalled reader, also on a busy machine.
 	cfg.Profile.Deadlines.Case = conformance.Duration(5 * time.Minute)
 	for id := range want {
-		cfg.Selection.Only = append(cfg.Selection.Only, "eventbus/sse/"+id)
+		cfg.Selection.Only = append(cfg.Selection.Only, "sse/server/"+id)
 	}
 	res := judgeWith(t, Suite(), h, p, cfg)
 	got := map[string]conformance.CaseResult{}
 	for _, c := range res.Cases {
-		got[strings.TrimPrefix(c.ID, "eventbus/sse/")] = c
+		got[strings.TrimPrefix(c.ID, "sse/server/")] = c
 	}
 	for id, verdict := range want {
 		if got[id].Verdict != verdict {

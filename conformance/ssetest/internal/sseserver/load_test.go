@@ -16,7 +16,7 @@ func TestSlowPublishingChangesNoBaseline(t *testing.T) {
 	p := byForm
 	p.Ring = 100
 	cfg := conformance.Config{Selection: conformance.Selection{Only: []string{"stall/holds-up-nobody", "resume/promised-buffer"}}}
-	cfg.Baseline = &conformance.Baseline{Held: []string{"eventbus/sse/**"}}
+	cfg.Baseline = &conformance.Baseline{Held: []string{"sse/server/**"}}
 	for delay, want := range map[time.Duration]int{50 * time.Millisecond: conformance.ExitHeld, 1500 * time.Millisecond: conformance.ExitInconclusive} {
 		server := &variant{}
 		var published atomic.Int32
@@ -30,7 +30,7 @@ func TestSlowPublishingChangesNoBaseline(t *testing.T) {
 		if res.Footer.Exit != want {
 			t.Errorf("%v: exit %d, want %d: %+v", delay, res.Footer.Exit, want, res.Footer.Baseline)
 		}
-		if written := cfg.Baseline.Update("", res.Cases); written.Entries != nil || !written.Holds("eventbus/sse/stall/holds-up-nobody") {
+		if written := cfg.Baseline.Update("", res.Cases); written.Entries != nil || !written.Holds("sse/server/stall/holds-up-nobody") {
 			t.Errorf("%v: the baseline becomes %+v", delay, written)
 		}
 	}

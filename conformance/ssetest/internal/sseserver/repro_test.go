@@ -20,7 +20,7 @@ func TestAScriptShowsItsFaultAndNothingOnASoundServer(t *testing.T) {
 	for fault, only := range map[string]string{"trims": "data/leading-spaces", "replays one more": "resume/missed-events", "numbers": "crossed/numbers"} {
 		t.Run(fault, func(t *testing.T) {
 			t.Parallel()
-			cfg := conformance.Config{Selection: conformance.Selection{Only: []string{"eventbus/sse/" + only}}, Out: t.TempDir()}
+			cfg := conformance.Config{Selection: conformance.Selection{Only: []string{"sse/server/" + only}}, Out: t.TempDir()}
 			cfg.Profile.Deadlines.Reply = conformance.Duration(time.Second)
 			restarts := 0
 			cfg.Revive = func(context.Context) error { restarts++; return nil }
@@ -43,7 +43,7 @@ func TestAScriptShowsItsFaultAndNothingOnASoundServer(t *testing.T) {
 func TestAScriptWhoseStreamIsRefusedCannotTell(t *testing.T) {
 	testtier.Slow(t)
 	t.Parallel()
-	cfg := conformance.Config{Selection: conformance.Selection{Only: []string{"eventbus/sse/resume/missed-events"}}, Out: t.TempDir()}
+	cfg := conformance.Config{Selection: conformance.Selection{Only: []string{"sse/server/resume/missed-events"}}, Out: t.TempDir()}
 	cfg.Profile.Deadlines.Reply = conformance.Duration(time.Second)
 	faults := []string{"replays one more"}
 	script := scripttest.Of(t, judgeWith(t, Suite(), &faulty{faults: faults}, byForm, cfg))

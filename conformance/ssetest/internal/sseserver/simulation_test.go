@@ -16,7 +16,7 @@ import (
 	"github.com/assay/assay/spec/testtier"
 )
 
-// simulatedFaults have the cases that show them, by their ids without eventbus/sse/.
+// simulatedFaults have the cases that show them, by their ids without sse/server/.
 var simulatedFaults = []struct{ fault, cases string }{
 	{"does not split", "data/line-feed data/crlf data/blank-line data/cannot-forge-with-lf"},
 	{"twice", "delivery/in-order delivery/every-subscriber resume/missed-events"},
@@ -53,7 +53,7 @@ func TestSimulation(t *testing.T) {
 			f := simulatedFaults[r.IntN(len(simulatedFaults))]
 			t.Log(f.fault)
 			cases := strings.Fields(f.cases)
-			cfg.Selection.Only = []string{"eventbus/sse/" + cases[r.IntN(len(cases))]}
+			cfg.Selection.Only = []string{"sse/server/" + cases[r.IntN(len(cases))]}
 			server = func() http.Handler { return &faulty{faults: []string{f.fault}} }
 		} else {
 			lateHead, wrap, history := r.IntN(2) == 0, r.IntN(2) == 0, r.IntN(2) == 0

@@ -137,7 +137,7 @@ var byBody = wire.HTTP{Publish: wire.Request{Method: "POST", Path: "/", Body: "{
 func only(globs ...string) conformance.Selection { return conformance.Selection{Only: globs} }
 
 func caseOf(res *conformance.Result, id string) conformance.CaseResult {
-	return res.Cases[slices.IndexFunc(res.Cases, func(c conformance.CaseResult) bool { return c.ID == "eventbus/sse/"+id })]
+	return res.Cases[slices.IndexFunc(res.Cases, func(c conformance.CaseResult) bool { return c.ID == "sse/server/"+id })]
 }
 
 func TestTheHabitsOfApplicationsGetTrueReports(t *testing.T) {

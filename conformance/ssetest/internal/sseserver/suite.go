@@ -21,7 +21,7 @@ func Suite() *conformance.Suite {
 		Generators: generators,
 		Schemes:    []string{"http", "https"},
 		Reference:  reference,
-		SelfTest:   []string{"eventbus/sse/data/*"},
+		SelfTest:   []string{"sse/server/data/*"},
 		Probe:      probe.Run,
 		Diagnose:   diagnosis.Diagnose,
 		Alive:      wire.Run(probe.Alive),

@@ -176,7 +176,7 @@ func TestLegalVariants(t *testing.T) {
 			t.Parallel()
 			var sel conformance.Selection
 			if !testtier.Full() {
-				sel.Skip = []string{"eventbus/sse/stall/*", "**/buffer-size", "session/*", "departure/churn"}
+				sel.Skip = []string{"sse/server/stall/*", "**/buffer-size", "session/*", "departure/churn"}
 			}
 			res := judgeServer(t, Suite(), v, byForm, sel)
 			for _, c := range res.Cases {

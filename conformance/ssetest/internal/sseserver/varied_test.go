@@ -16,7 +16,7 @@ func playVaried(t *testing.T, server http.Handler, seed uint64, cases int) confo
 	t.Helper()
 	p := byForm
 	p.Ring = 100
-	cfg := conformance.Config{For: time.Nanosecond, Seed: seed, Sessions: cases, Selection: conformance.Selection{Only: []string{"eventbus/sse/varied/*"}}}
+	cfg := conformance.Config{For: time.Nanosecond, Seed: seed, Sessions: cases, Selection: conformance.Selection{Only: []string{"sse/server/varied/*"}}}
 	res := judgeWith(t, Suite().Campaign(), server, p, cfg)
 	return res.Cases[slices.IndexFunc(res.Cases, func(c conformance.CaseResult) bool { return c.Verdict != conformance.NotRun })]
 }

@@ -46,14 +46,14 @@ func overHTTP2(t *testing.T, secure bool, h http.Handler, p wire.HTTP, want verd
 	}
 	cfg.Target = suitetest.Target(t, server.URL)
 	for id := range want {
-		cfg.Selection.Only = append(cfg.Selection.Only, "eventbus/sse/"+id)
+		cfg.Selection.Only = append(cfg.Selection.Only, "sse/server/"+id)
 	}
 	res, err := conformance.Run(t.Context(), Suite(), cfg)
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, c := range res.Cases {
-		if verdict := want[strings.TrimPrefix(c.ID, "eventbus/sse/")]; verdict != "" && c.Verdict != verdict {
+		if verdict := want[strings.TrimPrefix(c.ID, "sse/server/")]; verdict != "" && c.Verdict != verdict {
 			t.Errorf("%s is %s; want %s", c.ID, suitetest.Told(c), verdict)
 		}
 	}

@@ -269,7 +269,7 @@ func TestOnlyWhatCouldFailIsChecked(t *testing.T) {
 		for _, side := range []conformance.Side{conformance.ServerSide, conformance.ClientSide} {
 			for _, law := range Watcher().Laws[side] {
 				if x.monitor.Checked(side, law) > 0 {
-					got = append(got, strings.TrimPrefix(law, "EVENTBUS-"))
+					got = append(got, strings.TrimPrefix(law, "SSE-"))
 				}
 			}
 		}

@@ -15,7 +15,7 @@ import (
 // ReasonEvents is the reason of a finding about the events that a client hands out.
 const ReasonEvents = "a stream is read as the standard says"
 
-// SmallestLimit is the size of a block from which a client may refuse it (EVENTBUS-WHATWG-038).
+// SmallestLimit is the size of a block from which a client may refuse it (SSE-WHATWG-038).
 const SmallestLimit = 4000
 
 // A Client is one event source, all of whose requests are known.

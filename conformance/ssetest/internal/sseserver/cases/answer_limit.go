@@ -62,7 +62,7 @@ func (t *asker) answerWithin(limit int) (a llmmodel.Answer, accepted bool) {
 		t.Inconclusive("no whole answer comes with a limit of %d tokens (%s)", limit, st.Answer())
 	}
 	if r.Answer().Ending == "" {
-		t.Blocked("eventbus/sse/llm/readable", "the answer has no reason for ending")
+		t.Blocked("sse/server/llm/readable", "the answer has no reason for ending")
 	}
 	return r.Answer(), true
 }

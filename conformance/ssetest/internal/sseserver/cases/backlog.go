@@ -11,7 +11,7 @@ import (
 )
 
 func backlogCase() conformance.Case {
-	return leak.BacklogCase("eventbus/sse/leak/stalled-reader", judge.LawBacklog, wire.Needs(feed.HasPublish), backlogServer)
+	return leak.BacklogCase("sse/server/leak/stalled-reader", judge.LawBacklog, wire.Needs(feed.HasPublish), backlogServer)
 }
 
 func backlogServer(t *conformance.T) leak.Backlog {

@@ -14,7 +14,7 @@ import (
 )
 
 func leakCase() conformance.Case {
-	return leak.Case("eventbus/sse/leak/departures", judge.LawLeak, wire.Needs(), leakServer)
+	return leak.Case("sse/server/leak/departures", judge.LawLeak, wire.Needs(), leakServer)
 }
 
 // A visit is how the clients of one cycle come and leave.

@@ -165,6 +165,6 @@ func requireReplay(t *check.T) {
 	control := t.Another()
 	defer t.TakeOverdue(control)
 	if ok, _ := honoursIDs(control.Join("first")); !ok {
-		t.Blocked("eventbus/sse/resume/missed-events", "%s is ignored", t.CursorName())
+		t.Blocked("sse/server/resume/missed-events", "%s is ignored", t.CursorName())
 	}
 }

@@ -13,7 +13,7 @@ import (
 
 // variedGenerator plays the cases one at a time, since all share the server's stream.
 func variedGenerator(cases []conformance.Case) conformance.Case {
-	v := vary.Cases{Group: "eventbus/sse/varied", Law: judge.LawDelivery, AtOnce: 1}
+	v := vary.Cases{Group: "sse/server/varied", Law: judge.LawDelivery, AtOnce: 1}
 	for _, a := range []vary.Amount{check.EarlierEvents, check.EarlierStreams, check.OlderLeaves, check.YoungerLeaves, check.MarkerPadding, check.EarlierData} {
 		v.Dimensions = append(v.Dimensions, a.Dimension())
 	}

@@ -44,7 +44,7 @@ func (t *T) costliest() (most time.Duration) {
 // NewCase makes a case that runs alone: most servers have one stream and one replay buffer, which cases would share.
 func NewCase(id, title, law string, run func(*T), needs ...string) conformance.Case {
 	return conformance.Case{
-		ID: "eventbus/sse/" + id, Title: title, Laws: []string{law}, Needs: wire.Needs(needs...), Alone: true,
+		ID: "sse/server/" + id, Title: title, Laws: []string{law}, Needs: wire.Needs(needs...), Alone: true,
 		Run: Run(func(t *T) {
 			t.Policy.Cites = law
 			if slices.Contains(needs, feed.HasPublish) {
@@ -53,7 +53,7 @@ func NewCase(id, title, law string, run func(*T), needs ...string) conformance.C
 			}
 			run(t)
 			// A generator that plays this case has its own way to repeat a finding.
-			if casecontext.CaseOf(t.Context()).ID == "eventbus/sse/"+id && !variation.InSearch(t.Context()) {
+			if casecontext.CaseOf(t.Context()).ID == "sse/server/"+id && !variation.InSearch(t.Context()) {
 				t.handOver(Passed{t, run})
 			}
 		}),
@@ -63,9 +63,9 @@ func NewCase(id, title, law string, run func(*T), needs ...string) conformance.C
 // RequireSharedEvents blocks the case if workers are known not to share their events.
 func (t *T) RequireSharedEvents() {
 	if t.Memory().Split.Load() != nil {
-		t.Blocked("eventbus/sse/"+judge.WorkersID, judge.SplitReason)
+		t.Blocked("sse/server/"+judge.WorkersID, judge.SplitReason)
 	}
 }
 
 // OnceGroup begins the ids of the fixed cases that a campaign plays.
-const OnceGroup = "eventbus/sse/once/"
+const OnceGroup = "sse/server/once/"

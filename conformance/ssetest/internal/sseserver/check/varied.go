@@ -44,7 +44,7 @@ var (
 	MarkerPadding = vary.Amount{
 		Name: "padding", Least: 1, Most: 8<<10 + 1,
 		When: func(n int) string { return "each event has " + vary.Times(n, "a byte", "bytes") + " of padding" },
-		Fits: func(in conformance.Instance) bool { return strings.HasPrefix(in.Case.ID, "eventbus/sse/delivery/") },
+		Fits: func(in conformance.Instance) bool { return strings.HasPrefix(in.Case.ID, "sse/server/delivery/") },
 	}
 )
 

@@ -73,7 +73,7 @@ func probeOver(w *wire.T) conformance.Capabilities {
 		}
 		live = s.Sync() || s.Reaches(1, f.Timing().Reply)
 		if !live {
-			caps.Missing[feed.HasPublish] = "eventbus/sse/stream/events-arrive: a published event did not arrive"
+			caps.Missing[feed.HasPublish] = "sse/server/stream/events-arrive: a published event did not arrive"
 			f.Push()
 			s.Reaches(1, f.Timing().Quiet)
 		}
@@ -245,9 +245,9 @@ func sessionsMostlyWait(s *feed.Reader) bool {
 
 // sideBySide are the cases that publish few events, and so can run at the same time if each has a stream of its own.
 var sideBySide = []string{
-	"eventbus/sse/stream/{status,media-type,utf-8,no-ignored-lines,complete,events-arrive,large-events-arrive}",
-	"eventbus/sse/{delivery,data,crossed}/*",
-	"eventbus/sse/resume/{ids-are-honoured,goes-on-live,promised-ids,missed-events,nothing-missed,from-a-replayed-event,after-a-cut,while-events-are-published}",
+	"sse/server/stream/{status,media-type,utf-8,no-ignored-lines,complete,events-arrive,large-events-arrive}",
+	"sse/server/{delivery,data,crossed}/*",
+	"sse/server/resume/{ids-are-honoured,goes-on-live,promised-ids,missed-events,nothing-missed,from-a-replayed-event,after-a-cut,while-events-are-published}",
 }
 
 // Keys of [conformance.Capabilities.Settings].

@@ -24,7 +24,7 @@ func DetectSplit(f *feed.Feed, lone *feed.Reader) bool {
 func probeWorkers(f *feed.Feed, lone *feed.Reader, caps *conformance.Capabilities) bool {
 	split := DetectSplit(f, lone)
 	if split {
-		caps.Missing[feed.HasPublish] = "eventbus/sse/" + judge.WorkersID + ": " + judge.SplitReason
+		caps.Missing[feed.HasPublish] = "sse/server/" + judge.WorkersID + ": " + judge.SplitReason
 	}
 	return split
 }

@@ -19,7 +19,7 @@ import (
 const recoveriesID = "fuzz/recoveries"
 
 // OnlyByID reports whether a generator must not be picked by its number, which would change the meaning of saved inputs.
-func OnlyByID(in conformance.Instance) bool { return in.Case.ID == "eventbus/sse/"+recoveriesID }
+func OnlyByID(in conformance.Instance) bool { return in.Case.ID == "sse/server/"+recoveriesID }
 
 // incidents are what a reader can meet, each with the steps that recover from it. They happen to the second of three readers.
 var incidents = [][]step{

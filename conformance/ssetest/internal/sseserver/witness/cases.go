@@ -15,7 +15,7 @@ import (
 func Generators() []conformance.Case {
 	cases := Cases()
 	for i, c := range cases {
-		cases[i].ID, cases[i].Explores = "eventbus/sse/witness-rounds/"+path.Base(c.ID), true
+		cases[i].ID, cases[i].Explores = "sse/server/witness-rounds/"+path.Base(c.ID), true
 		cases[i].Run = func(ctx context.Context, t *conformance.T) {
 			t.Rand() // a campaign plays further rounds only of a generator that draws
 			t.Steps([]string{c.ID})

@@ -42,7 +42,7 @@ func (w *witness) follow(s *feed.Reader) (live bool) {
 
 // rounds counts to the usual number. The repeat that is to confirm a finding goes on for as long as it may, since the fault may be a race.
 func rounds(t *check.T, usual int) iter.Seq[int] {
-	found := t.Sighted() || t.Memory().SharesIDs.Load() && casecontext.CaseOf(t.Context()).ID == "eventbus/sse/"+EveryIDOfABurst
+	found := t.Sighted() || t.Memory().SharesIDs.Load() && casecontext.CaseOf(t.Context()).ID == "sse/server/"+EveryIDOfABurst
 	return func(yield func(int) bool) {
 		for i := 0; (i < usual || found && time.Since(t.Began) < t.Allowance()) && yield(i); i++ {
 		}
