@@ -1,7 +1,6 @@
 package mutants
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"flag"
@@ -161,15 +160,15 @@ func chosen(t *testing.T, protocol string, list []Mutant) []Mutant {
 		t.Fatal(err)
 	}
 	var out []Mutant
-	var earlier []byte
+	var earlier []Mutant
 	if *since != "" {
-		earlier, err = exec.CommandContext(t.Context(), "git", "show", *since+":"+path.Join("corpus", protocol, "mutants", recordFile)).Output()
-		if err != nil {
-			t.Fatalf("read the record of commit %s: %v", *since, err)
-		}
+		earlier = mutantsAt(t, *since, protocol)
 	}
 	for i := range list {
-		if added := *since != "" && !bytes.Contains(earlier, []byte(list[i].Hash())); i%step != first-1 && !added {
+		sameEdit := func(m Mutant) bool {
+			return m.File == list[i].File && m.Find == list[i].Find && m.Replace == list[i].Replace
+		}
+		if added := *since != "" && !slices.ContainsFunc(earlier, sameEdit); i%step != first-1 && !added {
 			continue
 		}
 		if strings.Contains(list[i].Name, *single) && !(*fresh && len(list[i].missing(caught)) == 0) {
@@ -177,6 +176,28 @@ func chosen(t *testing.T, protocol string, list []Mutant) []Mutant {
 		}
 	}
 	return out
+}
+
+// mutantsAt returns the mutants that a commit has.
+func mutantsAt(t *testing.T, commit, protocol string) (all []Mutant) {
+	git := func(args ...string) []byte {
+		out, err := exec.CommandContext(t.Context(), "git", append([]string{"-C", root}, args...)...).Output()
+		if err != nil {
+			t.Fatalf("git %q: %v", args, err)
+		}
+		return out
+	}
+	for file := range strings.FieldsSeq(string(git("ls-tree", "--name-only", commit, path.Join("corpus", protocol, "mutants")+"/"))) {
+		if name := path.Base(file); name == recordFile || name == referenceFile {
+			continue
+		}
+		var some []Mutant
+		if err := yaml.Unmarshal(git("show", commit+":"+file), &some); err != nil {
+			t.Fatalf("%s of %s: %v", file, commit, err)
+		}
+		all = append(all, some...)
+	}
+	return all
 }
 
 // The judge finds nothing broken in the reference as it is: what it says of a mutant is the edit's doing.

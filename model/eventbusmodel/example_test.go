@@ -4,9 +4,9 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/assay/assay/model/eventbusmodel/ssestream"
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/eventbusmodel/ssestream"
 )
 
 // A subscriber with room for two frames does not drain, and is evicted by the third.

@@ -47,15 +47,15 @@
   law: EVENTBUS-RING-010
   by: case eventbus/bus/ring/age-is-by-the-clock-of-the-bus@bounded
 - mutant: answer-begins-without-its-role
-  hash: 426c9c5c58cc
+  hash: a1000cd7c2b4
   law: SSE-STREAM-009
   by: case sse/server/llm/readable
 - mutant: answer-cut-at-the-limit-ends-as-usual
-  hash: 7fd3d9e8e217
+  hash: 198b32503305
   law: SSE-STREAM-011
   by: case sse/server/llm/limit
 - mutant: answer-is-not-closed-by-done
-  hash: 7b70a2ed5483
+  hash: d19b7519d7ed
   law: SSE-STREAM-010
   by: case sse/server/llm/documented
 - mutant: app-has-no-fallback
@@ -571,51 +571,51 @@
   law: PARTS-QUEUE-004
   by: case parts/queues/generated
 - mutant: proxy-changes-the-finish-reason
-  hash: 4c875c0065c1
+  hash: 151f7cd5ac4f
   law: SSE-PROXY-011
   by: case sse/proxy/llm/openai/compact
 - mutant: proxy-destroys-non-ascii-and-ends-the-last-event
-  hash: 10e7a10a7fbf
+  hash: fcee443c3367
   law: SSE-PROXY-001
   by: case sse/proxy/crossed/unicode
 - mutant: proxy-destroys-non-ascii-and-ends-the-last-event
-  hash: 10e7a10a7fbf
+  hash: fcee443c3367
   law: SSE-PROXY-005
   by: case sse/proxy/end/broken-before-the-blank-line
 - mutant: proxy-drops-last-event-id-and-serves-one-at-a-time
-  hash: eb01c8e09981
+  hash: 6dd3d3b0b8bf
   law: SSE-PROXY-008
   by: case sse/proxy/forward/last-event-id
 - mutant: proxy-drops-last-event-id-and-serves-one-at-a-time
-  hash: eb01c8e09981
+  hash: 6dd3d3b0b8bf
   law: SSE-PROXY-010
   by: case sse/proxy/isolation/concurrent-streams
 - mutant: proxy-keeps-reading-after-the-client-has-left
-  hash: 2a063c78aef5
+  hash: 1b11def57a79
   law: SSE-PROXY-007
   by: case sse/proxy/end/client-leaves-while-idle
 - mutant: proxy-looks-for-two-line-feeds
-  hash: d84418a434c0
+  hash: 8d8af6a8e3f7
   law: SSE-PROXY-002
   by: case sse/proxy/crossed/prompt-cr-40kb-identity
 - mutant: proxy-reads-the-whole-response-first
-  hash: 1c5ac734ec51
+  hash: cfc10868d4f1
   law: SSE-PROXY-002
   by: case sse/proxy/crossed/prompt-cr-40kb-identity
 - mutant: proxy-reads-the-whole-response-first
-  hash: 1c5ac734ec51
+  hash: cfc10868d4f1
   law: SSE-PROXY-003
   by: case sse/proxy/prompt/head
 - mutant: proxy-reads-the-whole-response-first
-  hash: 1c5ac734ec51
+  hash: cfc10868d4f1
   law: SSE-PROXY-004
   by: case sse/proxy/prompt/comment
 - mutant: proxy-reads-the-whole-response-first
-  hash: 1c5ac734ec51
+  hash: cfc10868d4f1
   law: SSE-PROXY-006
   by: case sse/proxy/end/broken-upstream
 - mutant: proxy-repeats-the-last-read-of-any-stream
-  hash: fe2089f9c418
+  hash: 546d6d8235b3
   law: SSE-PROXY-009
   by: case sse/proxy/isolation/concurrent-streams
 - mutant: publish-always-writes-an-originator
@@ -1251,19 +1251,19 @@
   law: EVENTBUS-SSE-003
   by: case eventbus/server/frame/retry-before-the-replay@later
 - mutant: sse-comment-hides-its-block
-  hash: db2ecba8a96e
+  hash: 6c7aba14bd7c
   law: EVENTBUS-SSE-011
   by: case eventbus/parser/frame/lines-beside-data@later
 - mutant: sse-comment-hides-its-block
-  hash: db2ecba8a96e
+  hash: 6c7aba14bd7c
   law: SSE-WHATWG-005
   by: vector field-comment-inside-a-block
 - mutant: sse-cr-lf-is-two-ends
-  hash: 4d25546cb06f
+  hash: b122553aa407
   law: EVENTBUS-SSE-010
   by: vector chunk-of-frames-with-crlf
 - mutant: sse-cr-lf-is-two-ends
-  hash: 4d25546cb06f
+  hash: b122553aa407
   law: SSE-WHATWG-003
   by: vector dispatch-incomplete-with-crlf
 - mutant: sse-data-is-the-payload
@@ -1271,11 +1271,11 @@
   law: EVENTBUS-SSE-002
   by: case eventbus/server/frame/characters-beyond-ascii@later
 - mutant: sse-data-lines-join-without-lf
-  hash: 388fb9014f79
+  hash: a087709bd754
   law: EVENTBUS-SSE-012
   by: vector dispatch-lines-joined
 - mutant: sse-data-lines-join-without-lf
-  hash: 388fb9014f79
+  hash: a087709bd754
   law: SSE-WHATWG-011
   by: vector dispatch-lines-joined
 - mutant: sse-event-line-comes-first
@@ -1455,75 +1455,75 @@
   law: EVENTBUS-SUBSCRIBE-002
   by: case eventbus/bus/subscribe/live-only-behind-history@later
 - mutant: text-stream-announces-no-gap
-  hash: 6bd96c3e4bac
+  hash: 362ec60cbc47
   law: SSE-DELIVERY-008
   by: case sse/server/session/evicted-id
 - mutant: text-stream-drops-every-17th
-  hash: cf1f3dfe4fa2
+  hash: a2257376e823
   law: SSE-DELIVERY-003
   by: case sse/server/delivery/after-another-leaves
 - mutant: text-stream-ends-inside-an-event
-  hash: "175392013227"
+  hash: c3e64f07b53c
   law: SSE-STREAM-005
   by: case sse/server/stream/complete
 - mutant: text-stream-goes-on-after-eviction
-  hash: 115ff4003a18
+  hash: 1503d8dc03f0
   law: SSE-DELIVERY-007
   by: case sse/server/stall/no-silent-gap
 - mutant: text-stream-gzip-sends-only-its-header
-  hash: 5d21305ca036
+  hash: f738fb9e2fe6
   law: SSE-STREAM-007
   by: case sse/server/stream/events-arrive-with-gzip
 - mutant: text-stream-ignores-last-event-id
-  hash: e3ff955e5f60
+  hash: e5894965a292
   law: SSE-DELIVERY-005
   by: case sse/server/resume/ids-are-honoured
 - mutant: text-stream-keeps-the-slots-of-clients-that-left
-  hash: c2a6baf96682
+  hash: 08293b01ce37
   law: SSE-DELIVERY-009
   by: case sse/server/departure/churn
 - mutant: text-stream-latin-1
-  hash: 1e8eb0c681b7
+  hash: f9ba07b6a200
   law: SSE-STREAM-003
   by: case sse/server/stream/utf-8
 - mutant: text-stream-never-flushes
-  hash: a616331b285e
+  hash: cfc31c851bbf
   law: SSE-STREAM-006
   by: case sse/server/stream/events-arrive
 - mutant: text-stream-one-data-prefix
-  hash: 97f06c122901
+  hash: 01438d89e584
   law: SSE-DELIVERY-002
   by: case sse/server/data/cannot-forge-with-cr
 - mutant: text-stream-plain-type
-  hash: bf7b08089246
+  hash: 1d92b0ae9319
   law: SSE-STREAM-002
   by: case sse/server/stream/media-type
 - mutant: text-stream-replays-one-too-many
-  hash: 478f37750db4
+  hash: fdedba2a4b4b
   law: SSE-DELIVERY-004
   by: case sse/server/resume/after-a-cut
 - mutant: text-stream-retry-with-a-unit
-  hash: 59cee369d9ec
+  hash: 3e46e4ef4686
   law: SSE-STREAM-004
   by: case sse/server/stream/no-ignored-lines
 - mutant: text-stream-status-201
-  hash: baf41e2e3efa
+  hash: 6c07d04c5a1c
   law: SSE-STREAM-001
   by: case sse/server/stream/status
 - mutant: text-stream-trims
-  hash: 996489fe8159
+  hash: 6bf233fa054b
   law: SSE-DELIVERY-001
   by: case sse/server/data/leading-spaces
 - mutant: text-stream-writes-numbers-anew
-  hash: e3a3d4b1699e
+  hash: aef721ee7eee
   law: SSE-DELIVERY-001
   by: case sse/server/crossed/numbers
 - mutant: text-stream-writes-under-one-lock
-  hash: eaac000943c2
+  hash: ce7190add32d
   law: SSE-DELIVERY-006
   by: case sse/server/stall/holds-up-nobody
 - mutant: text-streams-of-two-users-share-a-bus
-  hash: d713b33d1756
+  hash: ef4c8886a7ae
   law: SSE-DELIVERY-010
   by: case sse/server/deployment/two-users
 - mutant: warn-0.75-is-rounded-down
@@ -1643,258 +1643,258 @@
   law: EVENTBUS-WARN-002
   by: case eventbus/bus/queue/oversized-on-an-empty-queue@later
 - mutant: whatwg-201-is-a-stream
-  hash: 7aa76f05828a
+  hash: c0506e7f97a3
   law: SSE-WHATWG-030
   by: case sse/client/status/201
 - mutant: whatwg-204-is-tried-again
-  hash: 4ce8a3735a1c
+  hash: 78e06e8bf314
   law: SSE-WHATWG-031
   by: case sse/client/status/204-on-reconnect
 - mutant: whatwg-500-is-tried-again
-  hash: 0c25c8ed7a5b
+  hash: 7f4b4d570f56
   law: SSE-WHATWG-030
   by: case sse/client/status/500-on-reconnect
 - mutant: whatwg-all-spaces-are-dropped
-  hash: 67b4cf20cc04
+  hash: ba6c99f0a820
   law: SSE-WHATWG-006
   by: vector dispatch-type-is-any-text
 - mutant: whatwg-block-with-a-type-is-an-event
-  hash: 58e98eca573a
+  hash: 97686625454b
   law: SSE-WHATWG-012
   by: vector dispatch-nothing-without-data
 - mutant: whatwg-bom-is-dropped-from-each-line
-  hash: b66c3c97a0c1
+  hash: d3ea72079cbb
   law: SSE-WHATWG-002
   by: vector bom-on-the-second-line
 - mutant: whatwg-bom-stays
-  hash: f69f09e6214d
+  hash: a55948edfc7f
   law: SSE-WHATWG-002
   by: vector bom-at-start
 - mutant: whatwg-broken-body-is-the-end
-  hash: 396356ed58a0
+  hash: 17183ddb0e26
   law: SSE-WHATWG-026
   by: case sse/client/deviant/bad-chunk
 - mutant: whatwg-caches-may-answer
-  hash: e7ab105239c6
+  hash: 93752fc2de9b
   law: SSE-WHATWG-035
   by: case sse/client/reconnect/no-caches
 - mutant: whatwg-closing-cuts-the-waiting-short
-  hash: a024f6f53a08
+  hash: ab0b8e4ca9b1
   law: SSE-WHATWG-037
   by: case sse/client/reconnect/shut-while-waiting
 - mutant: whatwg-closing-is-seen-after-one-more-connection
-  hash: 78ca9f9bcfcf
+  hash: 6657e85a16b2
   law: SSE-WHATWG-037
   by: case sse/client/reconnect/shut-while-open
 - mutant: whatwg-comes-back-once-only
-  hash: 3aab427a5f2d
+  hash: 287b6f904d19
   law: SSE-WHATWG-025
   by: case sse/client/reconnect/empty-body
 - mutant: whatwg-comment-resets-the-type
-  hash: 29a625ba95f6
+  hash: 7589a7f92197
   law: SSE-WHATWG-005
   by: vector field-comment-inside-a-block
 - mutant: whatwg-cr-waits-for-its-lf
-  hash: 929aa7c78d2d
+  hash: 4c62609e2be9
   law: SSE-WHATWG-010
   by: case sse/client/parse/prompt-cr
 - mutant: whatwg-empty-data-is-none
-  hash: 352268c479a6
+  hash: cd91619f5605
   law: SSE-WHATWG-013
   by: vector dispatch-data-without-a-colon-behind-several-lines
 - mutant: whatwg-empty-data-lines-do-not-count
-  hash: bd0bc249624d
+  hash: ae0ab4875c1e
   law: SSE-WHATWG-011
   by: vector dispatch-empty-lines-between
 - mutant: whatwg-empty-id-is-ignored
-  hash: 6ef57e2efe61
+  hash: 8f0d6cad299b
   law: SSE-WHATWG-019
   by: vector id-empty-resets
 - mutant: whatwg-end-of-the-body-is-the-end
-  hash: 0cfc0832637d
+  hash: 5c0d1b86be99
   law: SSE-WHATWG-025
   by: case sse/client/reconnect/after-the-end
 - mutant: whatwg-error-status-is-tried-again
-  hash: b9e5c09e99db
+  hash: ec9d6a748550
   law: SSE-WHATWG-030
   by: case sse/client/status/404-on-reconnect
 - mutant: whatwg-failed-connection-is-the-end
-  hash: 3ab88315ef33
+  hash: 85965c807e6a
   law: SSE-WHATWG-029
   by: case sse/client/reconnect/cut-head
 - mutant: whatwg-first-type-counts
-  hash: 619a356486d3
+  hash: 769f8f3a92dd
   law: SSE-WHATWG-014
   by: vector dispatch-last-type-wins
 - mutant: whatwg-further-blank-lines-yield-it-again
-  hash: 516375e2290b
+  hash: ad1005d46b0c
   law: SSE-WHATWG-009
   by: vector dispatch-data-does-not-leak
 - mutant: whatwg-id-ends-at-a-nul
-  hash: 1597fadbb3ac
+  hash: 13ae4f4a19c9
   law: SSE-WHATWG-018
   by: vector id-with-nul
 - mutant: whatwg-id-holds-for-one-event
-  hash: 5332fcb2fe94
+  hash: 6cba8645459b
   law: SSE-WHATWG-017
   by: vector id-persists
 - mutant: whatwg-id-is-a-number
-  hash: 188a582ba6a6
+  hash: 5fba694606e8
   law: SSE-WHATWG-022
   by: vector id-is-text
 - mutant: whatwg-id-is-escaped-in-the-header
-  hash: 668e44b53f54
+  hash: 12d97a3e7bb2
   law: SSE-WHATWG-022
   by: case sse/client/deviant/split-header-injection
 - mutant: whatwg-id-is-forgotten-on-a-silent-connection
-  hash: 402be1552017
+  hash: 764ef9e0e3f2
   law: SSE-WHATWG-027
   by: case sse/client/reconnect/keeps-the-id
 - mutant: whatwg-id-may-hold-a-nul
-  hash: 859132de262d
+  hash: c25dd539b044
   law: SSE-WHATWG-018
   by: vector id-with-nul
 - mutant: whatwg-id-takes-effect-at-once
-  hash: a9ed53f14146
+  hash: e6a287e29a55
   law: SSE-WHATWG-020
   by: vector id-of-a-block-cut-off
 - mutant: whatwg-id-without-data-is-ignored
-  hash: 2bb7107b17eb
+  hash: 05b315bc6f0b
   law: SSE-WHATWG-021
   by: vector bom-before-id-and-retry
 - mutant: whatwg-last-block-needs-no-blank-line
-  hash: b3a360b60f66
+  hash: 7db4cfc8f5c0
   law: SSE-WHATWG-016
   by: vector chunk-behind-the-body
 - mutant: whatwg-last-colon-parts
-  hash: 5ba4d10c9489
+  hash: 5e476286d43e
   law: SSE-WHATWG-006
   by: vector dispatch-type-is-any-text
 - mutant: whatwg-last-lf-of-the-data-stays
-  hash: 28344f4599ff
+  hash: 21148ae4008d
   law: SSE-WHATWG-011
   by: vector dispatch-lines-joined
 - mutant: whatwg-line-that-is-not-utf-8-is-ignored
-  hash: ff6e826fbc37
+  hash: 8c5bf66ddf92
   law: SSE-WHATWG-001
   by: vector envelopes-octets-that-are-not-utf-8
 - mutant: whatwg-line-without-colon-is-ignored
-  hash: 840e90b223e3
+  hash: 62bc7c24a628
   law: SSE-WHATWG-007
   by: vector dispatch-data-without-a-colon-behind-several-lines
 - mutant: whatwg-lone-cr-is-no-end
-  hash: 6afd293bca9c
+  hash: d796dc4a0a72
   law: SSE-WHATWG-003
   by: vector line-cr
 - mutant: whatwg-names-are-read-in-any-case
-  hash: 85341d01b40a
+  hash: d21f2a075584
   law: SSE-WHATWG-008
   by: vector field-names-in-capitals
 - mutant: whatwg-names-are-trimmed
-  hash: e2c91b17adb5
+  hash: 88cabd2c97ed
   law: SSE-WHATWG-008
   by: vector field-names-with-spaces
 - mutant: whatwg-no-id-is-sent-as-0
-  hash: 7c4ea6d6cce3
+  hash: 2c7ae2fa84e4
   law: SSE-WHATWG-028
   by: case sse/client/reconnect/no-id-at-first
 - mutant: whatwg-no-space-is-dropped
-  hash: 6f04107667f7
+  hash: c308769a3c41
   law: SSE-WHATWG-006
   by: vector bom-at-the-start-of-a-value
 - mutant: whatwg-octets-that-are-not-utf-8-are-dropped
-  hash: 87f914f3f922
+  hash: 3dd4050624bf
   law: SSE-WHATWG-001
   by: vector bom-cut-short
 - mutant: whatwg-open-is-not-announced
-  hash: 295739e48d65
+  hash: 35a1605e0b28
   law: SSE-WHATWG-036
   by: case sse/client/reconnect/state-connecting
 - mutant: whatwg-open-stays-while-it-waits
-  hash: d69999ae68ec
+  hash: 5a75c2768758
   law: SSE-WHATWG-036
   by: case sse/client/reconnect/state-connecting
 - mutant: whatwg-parted-cr-lf-is-two-ends
-  hash: 57369bcefc96
+  hash: 2259fe3e2f88
   law: SSE-WHATWG-003
   by: vector dispatch-incomplete-with-crlf
 - mutant: whatwg-parted-cr-lf-is-two-ends
-  hash: 57369bcefc96
+  hash: 2259fe3e2f88
   law: SSE-WHATWG-004
   by: vector chunk-whole
 - mutant: whatwg-parted-line-loses-its-start
-  hash: 20b504ae4c44
+  hash: 31bb3f7df3a3
   law: SSE-WHATWG-004
   by: vector bom-split-in-single-octets
 - mutant: whatwg-reconnects-without-its-id
-  hash: 1466cf9260a0
+  hash: 846289cd255c
   law: SSE-WHATWG-027
   by: case sse/client/reconnect/id-after-a-reset
 - mutant: whatwg-redirects-are-not-followed
-  hash: d2b8b04e47ac
+  hash: 5c21c705ccef
   law: SSE-WHATWG-033
   by: case sse/client/status/301
 - mutant: whatwg-redirects-lose-the-id
-  hash: 1b54e93e9e5f
+  hash: 624eb3d342e5
   law: SSE-WHATWG-033
   by: case sse/client/status/307-on-reconnect
 - mutant: whatwg-retry-is-in-microseconds
-  hash: 243d06af3c9a
+  hash: a44eec6a6f36
   law: SSE-WHATWG-023
   by: vector bom-before-id-and-retry
 - mutant: whatwg-retry-is-not-heeded
-  hash: 558c3780f8f9
+  hash: e52842851f76
   law: SSE-WHATWG-023
   by: case sse/client/retry/waits
 - mutant: whatwg-retry-may-begin-with-digits
-  hash: 1a62cc4d68ee
+  hash: f621ce9112cc
   law: SSE-WHATWG-024
   by: vector retry-with-signs
 - mutant: whatwg-retry-may-end-in-spaces
-  hash: 6cf7eac120f8
+  hash: 13c58cdf581c
   law: SSE-WHATWG-024
   by: vector retry-with-spaces
 - mutant: whatwg-retry-may-have-a-sign
-  hash: f2f9c3a419a3
+  hash: 4ebe003c564e
   law: SSE-WHATWG-024
   by: vector retry-with-signs
 - mutant: whatwg-tab-is-a-space
-  hash: 8ea1665b4b83
+  hash: 64760a9050c5
   law: SSE-WHATWG-006
   by: vector field-tab-behind-the-colon
 - mutant: whatwg-two-boms-are-dropped
-  hash: 7a63ece86df9
+  hash: 8fb93e803ca8
   law: SSE-WHATWG-002
   by: vector bom-double
 - mutant: whatwg-type-holds-for-all-that-follows
-  hash: 8229bb469f7b
+  hash: 4bbdcf8098d9
   law: SSE-WHATWG-015
   by: vector dispatch-type-of-an-empty-block-is-dropped
 - mutant: whatwg-type-is-compared-by-its-start
-  hash: 40fb3d6644d2
+  hash: 88ae456c002d
   law: SSE-WHATWG-032
   by: case sse/client/status/longer-type
 - mutant: whatwg-type-is-compared-in-case
-  hash: 30bc5a5ccb04
+  hash: 76749eaa47a3
   law: SSE-WHATWG-032
   by: case sse/client/status/type-with-letter-case
 - mutant: whatwg-type-may-be-absent
-  hash: b85a56a13b60
+  hash: b5c864ff77fd
   law: SSE-WHATWG-032
   by: case sse/client/status/no-type
 - mutant: whatwg-type-may-have-no-parameters
-  hash: 79cbb327d2a6
+  hash: fdaabdd846c0
   law: SSE-WHATWG-032
   by: case sse/client/status/type-with-padded
 - mutant: whatwg-type-without-a-field-is-empty
-  hash: baedf5fbda12
+  hash: 02bceda3ac23
   law: SSE-WHATWG-014
   by: vector dispatch-empty-type-is-message
 - mutant: whatwg-type-without-data-is-that-of-the-next
-  hash: b728487d7c41
+  hash: a7cb3c6bc572
   law: SSE-WHATWG-012
   by: vector dispatch-nothing-without-data
 - mutant: whatwg-unknown-field-drops-the-block
-  hash: 8ea4b5919705
+  hash: 5cd6a360732c
   law: SSE-WHATWG-008
   by: vector field-unknown-without-a-colon

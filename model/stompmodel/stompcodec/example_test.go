@@ -34,4 +34,3 @@ func ExampleEncode() {
 	// "SEND\na\\cb:c\ncontent-length:1\n\nx\x00"
 	// stompmodel: header 0 cannot be encoded: unrepresentable (STOMP-ESC-008)
 }
-
