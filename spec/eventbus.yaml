@@ -2077,7 +2077,8 @@
   source: "HTML standard: 9.2.2 The EventSource interface; HTML standard: 9.2.3 Processing model"
   check: '201, 205, 400, 404, 500 and 503 with the right type and an event in the body: no event is delivered and no
     further request comes.'
-  notes: 'Many clients retry after 5xx on purpose; the standard does not.'
+  notes: 'Many clients retry after 5xx on purpose; the standard does not. One more request after a 401 is allowed, since
+    Fetch repeats a request to authenticate.'
 - id: SSE-WHATWG-031
   role: sse-client
   level: MUST

@@ -320,3 +320,13 @@ func TestFaultlessClient(t *testing.T) {
 func records(id string) bool {
 	return slices.Contains(clientRecords, strings.TrimPrefix(id, "sse/client/"))
 }
+
+func TestOneRepeatAfterA401IsNoReconnect(t *testing.T) {
+	t.Parallel()
+	for fault, want := range map[string]conformance.Verdict{"authenticates once": conformance.Pass, "retries refusals": conformance.Fail} {
+		cfg := conformance.Config{Target: suitetest.Target(t, "ref"), Selection: conformance.Selection{Only: []string{"sse/client/status/401"}}}
+		if results := run(t, faultySuite(fault), cfg); len(results) != 1 || results[0].Verdict != want {
+			t.Errorf("%s: want %s, got %+v", fault, want, results)
+		}
+	}
+}

@@ -210,6 +210,10 @@ func (f *faulty) connect(ctx context.Context, n int) error {
 		return nil
 	}}
 	answer, err := client.Do(r)
+	if err == nil && answer.StatusCode == http.StatusUnauthorized && f.is("authenticates once") {
+		answer.Body.Close()
+		answer, err = client.Do(r)
+	}
 	if err != nil {
 		if f.is("gives up unanswered") {
 			return errOver

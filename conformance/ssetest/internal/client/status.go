@@ -55,6 +55,10 @@ func clientStatusCases() []conformance.Case {
 				body = ""
 			}
 			s.first().answer(status, "Content-Type: text/event-stream\r\n", body)
+			// Fetch itself may repeat a request after a 401, to authenticate, before EventSource sees any response.
+			if status[:3] == "401" && s.watch() {
+				s.request.answer(status, "Content-Type: text/event-stream\r\n", body)
+			}
 			s.refused(only200, "a status other than 200 fails the source for good")
 		}, sseclient.HTTP))
 	}
