@@ -77,7 +77,7 @@ func bodyForbidden(s *check.T, p *check.Conn, before, frame string) {
 		p.RawString(before)
 	}
 	o := behind(p, frame+"\x00")
-	p.Close()
+	p.CloseAtEnd()
 	if command, _, _ := strings.Cut(frame, "\n"); o.Frame != nil {
 		s.Tolerated(conformance.Break{
 			Law: "STOMP-BODY-001", Reason: "only SEND, MESSAGE and ERROR may have a body",

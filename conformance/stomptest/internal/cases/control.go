@@ -61,7 +61,7 @@ func takesUnknownHeaders(s *check.T) {
 func takes(s *check.T, prerequisite, octets string) {
 	s.Control(octets, func(s *check.T) {
 		p := s.Connect("control")
-		defer p.Close()
+		defer p.CloseAtEnd()
 		if o := p.Behind(octets); o.Frame == nil {
 			command, _, _ := strings.Cut(octets, "\n")
 			s.Blocked(prerequisite, "a valid %s is refused too: %s", command, o)

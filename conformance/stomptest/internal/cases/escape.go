@@ -108,7 +108,7 @@ func escapeCases() []conformance.Case {
 					p := s.Connect("a")
 					command, _, _ := strings.Cut(head, "\n")
 					o := behind(p, head+"\nx:\\t\n\n\x00")
-					p.Close()
+					p.CloseAtEnd()
 					if command == "SUBSCRIBE" {
 						takes(s, "stomp/server/subscribe/unknown-headers-are-no-obstacle", head+"\nx:t\n\n\x00")
 					}
@@ -190,7 +190,7 @@ const toldByError = "a SEND that cannot be processed, for any reason, is answere
 // closesWithoutBackslash is the control of a trial whose octet may be invalid by itself, as a colon, an LF or half a character is.
 func closesWithoutBackslash(r *relay, v variant) bool {
 	p := r.s.Connect("without-backslash")
-	defer p.Close()
+	defer p.CloseAtEnd()
 	return behind(p, strings.Replace(v.octets("control"), "x:a\\", "x:a", 1)).Ended == conformance.EOF
 }
 

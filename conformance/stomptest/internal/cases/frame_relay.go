@@ -115,7 +115,7 @@ func (r *relay) Try(variants ...variant) []trial {
 	for i, v := range variants {
 		p := r.s.Connect("sender-" + fmt.Sprint(i+1))
 		t := trial{variant: v, Answer: behind(p, v.octets(token(i))), sender: p, witness: r.witness, place: r.place}
-		p.Close()
+		p.CloseAtEnd()
 		out = append(out, t)
 		if t.Answer.Timed {
 			r.s.Untested("STOMP-SEND-001") // the target may yet close without an ERROR

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"io"
 	"strings"
+	syncatomic "sync/atomic"
 	"testing"
 	"time"
 
@@ -86,4 +87,37 @@ func TestAFrameThatIsNoSignOfLifeShowsOnASlowBrokerToo(t *testing.T) {
 			}
 		})
 	}
+}
+
+// Assay must not hang up on a sender whose answer is overdue, and then report that the answer never came.
+func TestOneLateAnswerToAVariantIsAPause(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		var delayed syncatomic.Bool
+		cfg := onReference(t)
+		address := cfg.Target.Address
+		cfg.Target = suitetest.Target(t, "tcp://"+virtual.Serve(t, func(client network.Conn) {
+			broker, err := network.Dial(virtual.TargetContext(t), address)
+			if err != nil {
+				return
+			}
+			defer broker.Close()
+			go func() {
+				_, _ = io.Copy(client, broker)
+				client.Close()
+			}()
+			for buffer := make([]byte, 4096); err == nil; {
+				var n int
+				n, err = client.Read(buffer)
+				if bytes.Contains(buffer[:n], []byte("\nabc\n")) && !delayed.Swap(true) {
+					time.Sleep(3 * time.Second) // the behaviour under test
+				}
+				_, _ = broker.Write(buffer[:n])
+			}
+		}))
+		c := suitetest.One(t, Suite(), cfg, "stomp/server/header/missing-colon@1.2")
+		if !delayed.Load() || c.Verdict != conformance.Pass {
+			t.Errorf("delayed %v: %.400s", delayed.Load(), suitetest.Told(c))
+		}
+	})
 }

@@ -32,7 +32,8 @@ func (p *Conn) ExpectLate() {
 	p.noteOverdue(func(f *Frame) bool { return !isAside(f) }, p.Client.Timing().Reply)
 }
 
-// CloseAtEnd is [Conn.Close] for the end of a case. The socket of a client that has missed an answer is left to the runner.
+// CloseAtEnd is [Conn.Close] where nothing depends on the close, as at the end of a case. The socket of a client that has missed an
+// answer is left to the runner, which listens on.
 func (p *Conn) CloseAtEnd() {
 	p.leaving(record.Entry{})
 	if p.Client.overdue == nil {
