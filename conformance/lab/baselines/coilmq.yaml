@@ -552,6 +552,14 @@ entries:
   checks: "STOMP-FRAME-010#9"
   reason: 1 EOLs between two frames change neither
   link: STOMP-FRAME-010
+- case: stomp/server/frame/every-split-with-what-follows@1.1
+  verdict: fail
+  reason: Drops the connection on a valid SEND when a frame is split across packets
+  link: STOMP-FRAME-012
+- case: stomp/server/frame/every-split-with-what-follows@1.2
+  verdict: fail
+  reason: Drops the connection on a valid SEND when a frame is split across packets
+  link: STOMP-FRAME-012
 - case: stomp/server/frame/every-two-way-split@1.0
   verdict: fail
   fingerprint: c60737e1a7ec

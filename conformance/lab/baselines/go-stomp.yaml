@@ -68,6 +68,7 @@ entries:
   checks: "STOMP-DISCONNECT-004#0"
   reason: the target must go on serving new connections whatever one client does
   link: STOMP-DISCONNECT-004
+  intermittent: true
 - case: stomp/server/body/forbidden-on-ack@1.1
   verdict: fail
   fingerprint: df3042b45b1f

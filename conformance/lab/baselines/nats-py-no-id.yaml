@@ -1,5 +1,5 @@
 target: nats-py-no-id
-version: 2.17.0 on nats-server 2.15.3
+version: 2.17.0 on nats-server 2.15.4
 entries:
 - case: delivery/sender-link/cut
   verdict: fail
