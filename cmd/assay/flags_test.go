@@ -15,6 +15,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/suites"
+	"github.com/assay/assay/spec/testtier"
 )
 
 func freshParser(t *testing.T) (*cli, *kong.Kong) {
@@ -56,6 +57,7 @@ func typed(flag *kong.Flag, name string) []string {
 var flagInHelp = regexp.MustCompile(`(?m)^ +(?:-\w, )?(--[a-z-]+)(?:=|  |$)`)
 
 func TestTheHelpOfASuiteListsTheFlagsThatItTakes(t *testing.T) {
+	testtier.Slow(t)
 	t.Parallel()
 	_, parser := freshParser(t)
 	for _, command := range suiteCommands {
