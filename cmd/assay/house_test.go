@@ -243,7 +243,7 @@ func TestTopLevel(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := []string{
-		".ci", ".git", ".gitignore", "LICENSE", "Makefile", "README.md", "cmd", "conformance", "corpus",
+		".ci", ".git", ".gitignore", ".python-version", "LICENSE", "Makefile", "README.md", "cmd", "conformance", "corpus",
 		"docs", "fuzz", "go.mod", "go.sum", "impl", "model", "spec",
 	}
 	made := []string{".cache", "assay-report", "lab-report", "assay", "dist"} // by the command's defaults, ignored by git

@@ -44,7 +44,7 @@ func activeMQClassic() Broker {
 var (
 	activeMQJars = []string{
 		"activemq-broker", "activemq-client", "activemq-console", "activemq-stomp", "hawtbuf", "geronimo-jms_1.1_spec",
-		"geronimo-j2ee-management-1.1-spec", "slf4j-api", "slf4j-simple",
+		"geronimo-j2ee-management-1.1-spec", "jasypt", "slf4j-api", "slf4j-simple",
 	}
 	activeMQXMLJars = []string{
 		"activemq-jaas", "activemq-spring", "xbean-spring", "spring3-core", "spring3-beans", "spring3-context",

@@ -192,7 +192,7 @@ go_release() {
 
 install_rabbitmq() { apt rabbitmq-server; }
 
-install_activemq-classic-debian() { require_java && apt libactivemq-java libslf4j-java; }
+install_activemq-classic-debian() { require_java && apt libactivemq-java libjasypt-java libslf4j-java; }
 
 install_stompserver() { apt stompserver; }
 
@@ -327,6 +327,7 @@ install_httpx-sse() { pip_module httpx-sse httpx_sse httpx==0.29.0 httpx-sse==0.
 install_chromium-eventsource() { apt chromium && go_program adapter-chromium-eventsource ../adapters/sse-browser; }
 
 # Puts Python packages into a folder of the lab, unless it has the module: pip_module FOLDER MODULE PACKAGE...
+# They run on the Python that .python-version names, since LiteLLM's proxy has no build for 3.15.
 pip_module() {
 	local folder=$lab/$1 module=$2
 	shift 2
@@ -379,9 +380,16 @@ install_litellm-anthropic() { install_litellm-openai; }
 
 install_litellm-responses() { install_litellm-openai; }
 
-install_litellm-1.61.16() { pip_module litellm-1.61.16 litellm 'litellm[proxy]==1.61.16'; }
+# The uvloop that these releases ask for cannot be imported by Python 3.14.
+old_litellm() {
+	pip_module "litellm-$1" litellm "litellm[proxy]==$1" || return 1
+	[ -d "$lab/litellm-$1/uvloop-0.24.0.dist-info" ] ||
+		bounded "$lab/venv/bin/pip" install --upgrade --target "$lab/litellm-$1" uvloop==0.24.0 >>"$log" 2>&1
+}
 
-install_litellm-1.63.14() { pip_module litellm-1.63.14 litellm 'litellm[proxy]==1.63.14'; }
+install_litellm-1.61.16() { old_litellm 1.61.16; }
+
+install_litellm-1.63.14() { old_litellm 1.63.14; }
 
 # With later releases of its HTTP server the gateway answers every stream with status 500.
 portkey() { npm_folder "portkey-$1" "$(pinned_node)" "@portkey-ai/gateway@$1" @hono/node-server@1.13.8; }
