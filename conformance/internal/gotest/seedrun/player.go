@@ -2,18 +2,18 @@ package seedrun
 
 import (
 	"context"
-	"flag"
 	"fmt"
 	"os"
 	"os/exec"
 	"os/signal"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
 	"testing"
 	"time"
+
+	"github.com/assay/assay/conformance/internal/gotest/second"
 )
 
 // playerVariable is set in the player, to the file that it creates once every seed has passed. An exit code of 0 would not show that,
@@ -68,9 +68,7 @@ func startPlayer(f *testing.F) (wait func()) {
 			<-played
 		}
 		if failure != "" {
-			// The log would name a line of this file as the place of the failure.
-			fmt.Fprintln(f.Output(), failure)
-			f.Fail()
+			second.Fail(f, failure)
 		}
 	})
 	f.Cleanup(wait)
@@ -133,13 +131,9 @@ const endOfAPass = "testing: warning: no fuzz tests to fuzz\nPASS\n"
 
 // playerArguments keeps the flags of the user's own. -test.fuzz matches no test but stays set, for a test that runs only under -fuzz.
 func playerArguments(test string) []string {
-	end := len(os.Args) - flag.NArg()
-	if os.Args[end-1] == "--" {
-		end--
-	}
-	return slices.Concat(os.Args[1:end], []string{
-		"-test.run=^" + regexp.QuoteMeta(test) + "$", "-test.fuzz=^$", "-test.bench=", "-test.count=1", "-test.cpu=", "-test.failfast", "-test.v=false",
-	}, os.Args[end:])
+	return second.Arguments(
+		"-test.run="+second.Pattern(test), "-test.fuzz=^$", "-test.bench=", "-test.count=1", "-test.cpu=", "-test.failfast", "-test.v=false",
+	)
 }
 
 // shownLines is how many lines are kept at each end of the player's output.

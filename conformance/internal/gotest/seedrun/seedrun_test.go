@@ -14,7 +14,7 @@ import (
 const modeVariable = "SEEDRUN_MODE"
 
 // The fuzzer does not start from hidden, and cannot find it by mutation.
-const hidden, second = "a seed that only the player gets", "the second starting seed"
+const hidden, alsoStarting = "a seed that only the player gets", "the second starting seed"
 
 // FuzzHelper misbehaves on purpose, in the processes that the tests start.
 func FuzzHelper(f *testing.F) {
@@ -23,13 +23,13 @@ func FuzzHelper(f *testing.F) {
 		f.Skip("the tests of this package run it")
 	}
 	wait := Add(f, func() []Seed {
-		return []Seed{{Values: []any{"first"}, Mutate: true}, {Values: []any{hidden}}, {Values: []any{second}, Mutate: true}}
+		return []Seed{{Values: []any{"first"}, Mutate: true}, {Values: []any{hidden}}, {Values: []any{alsoStarting}, Mutate: true}}
 	})
 	if mode != "fails, and leaves the wait to the cleanup" {
 		defer wait()
 	}
 	f.Fuzz(func(t *testing.T, input string) {
-		if mode == "fails a starting seed in a worker" && input == second && IsWorker() {
+		if mode == "fails a starting seed in a worker" && input == alsoStarting && IsWorker() {
 			t.Fatal("wrong")
 		}
 		if input != hidden {
