@@ -6,13 +6,13 @@ import (
 
 	"github.com/assay/assay/conformance/baseline"
 	"github.com/assay/assay/conformance/internal/connection/transcript"
+	"github.com/assay/assay/conformance/internal/connection/watch"
 	"github.com/assay/assay/conformance/internal/defect/repro"
 	"github.com/assay/assay/conformance/internal/files/profile"
 	"github.com/assay/assay/conformance/internal/process/shell"
 	"github.com/assay/assay/conformance/internal/process/target"
 	"github.com/assay/assay/conformance/internal/runner/coverage"
 	"github.com/assay/assay/conformance/internal/text/mask"
-	"github.com/assay/assay/conformance/internal/watch"
 	"github.com/assay/assay/conformance/result"
 )
 

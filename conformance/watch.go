@@ -14,11 +14,11 @@ import (
 
 	"github.com/assay/assay/conformance/internal/connection/dial"
 	"github.com/assay/assay/conformance/internal/connection/neterr"
+	"github.com/assay/assay/conformance/internal/connection/watch/relay"
 	"github.com/assay/assay/conformance/internal/defect/evidence"
 	"github.com/assay/assay/conformance/internal/process/crash"
 	"github.com/assay/assay/conformance/internal/process/launch"
 	"github.com/assay/assay/conformance/internal/runner/confirm"
-	"github.com/assay/assay/conformance/internal/watch/relay"
 
 	"github.com/dustin/go-humanize"
 	"github.com/dustin/go-humanize/english"

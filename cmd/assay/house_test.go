@@ -119,8 +119,8 @@ func TestFloors(t *testing.T) {
 
 // The folders of conformance/internal that package conformance is built from know no case. The others serve the suites.
 func TestFoldersBelowTheRunner(t *testing.T) {
-	below := []string{"concurrent", "text", "files", "connection", "process", "runner", "watch"}
-	above := []string{"search", "defect", "gotest", "suite", "selftest"}
+	below := []string{"concurrent", "text", "files", "connection", "process", "runner"}
+	above := []string{"search", "defect", "report", "gotest", "suite", "selftest"}
 	for _, p := range packages(t) {
 		folder := internalFolder(p.ImportPath)
 		switch {
@@ -145,7 +145,7 @@ func internalFolder(importPath string) string {
 	return folder
 }
 
-// A transport knows no law, and the test helpers bring no report writer into a user's build.
+// A transport knows no law, and the test helpers bring neither the lab nor the libraries of every report format into a user's build.
 func TestPackagesStayApart(t *testing.T) {
 	apart := map[string][]string{"conformance/internal/connection/transport": {"spec", "corpus"}}
 	for _, name := range []string{"search/campaign", "defect/shrink"} {

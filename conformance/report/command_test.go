@@ -10,9 +10,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/report/markdown"
+	"github.com/assay/assay/conformance/internal/report/view"
 	"github.com/assay/assay/conformance/report"
-	"github.com/assay/assay/conformance/report/internal/markdown"
-	"github.com/assay/assay/conformance/report/internal/view"
 )
 
 // The command of a run is the one that it was started by; a profile's name is never taken for its file.

@@ -7,8 +7,8 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/files/outdir"
-	"github.com/assay/assay/conformance/report/internal/terminal"
-	"github.com/assay/assay/conformance/report/internal/view"
+	"github.com/assay/assay/conformance/internal/report/terminal"
+	"github.com/assay/assay/conformance/internal/report/view"
 )
 
 // A Difference is one case in which two targets behave differently in every run. Case and Title name it, and A and B say what each

@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/report/internal/html"
-	"github.com/assay/assay/conformance/report/internal/view"
+	"github.com/assay/assay/conformance/internal/report/html"
+	"github.com/assay/assay/conformance/internal/report/view"
 	"github.com/assay/assay/conformance/result"
 )
 

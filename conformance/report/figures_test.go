@@ -11,9 +11,9 @@ import (
 	"github.com/owenrumney/go-sarif/v3/pkg/report/v210/sarif"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/report/markdown"
+	"github.com/assay/assay/conformance/internal/report/view"
 	"github.com/assay/assay/conformance/report"
-	"github.com/assay/assay/conformance/report/internal/markdown"
-	"github.com/assay/assay/conformance/report/internal/view"
 	"github.com/assay/assay/spec"
 )
 

@@ -10,13 +10,13 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/files/outdir"
-	"github.com/assay/assay/conformance/report/internal/badge"
-	"github.com/assay/assay/conformance/report/internal/html"
-	"github.com/assay/assay/conformance/report/internal/junit"
-	"github.com/assay/assay/conformance/report/internal/markdown"
-	"github.com/assay/assay/conformance/report/internal/sarif"
-	"github.com/assay/assay/conformance/report/internal/terminal"
-	"github.com/assay/assay/conformance/report/internal/view"
+	"github.com/assay/assay/conformance/internal/report/badge"
+	"github.com/assay/assay/conformance/internal/report/html"
+	"github.com/assay/assay/conformance/internal/report/junit"
+	"github.com/assay/assay/conformance/internal/report/markdown"
+	"github.com/assay/assay/conformance/internal/report/sarif"
+	"github.com/assay/assay/conformance/internal/report/terminal"
+	"github.com/assay/assay/conformance/internal/report/view"
 )
 
 // A File is one file of a report. Its field Name is relative to the report's folder, with slashes, and Data is its content.

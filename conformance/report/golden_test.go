@@ -10,9 +10,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/report/markdown"
+	"github.com/assay/assay/conformance/internal/report/view"
 	"github.com/assay/assay/conformance/report"
-	"github.com/assay/assay/conformance/report/internal/markdown"
-	"github.com/assay/assay/conformance/report/internal/view"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden files")

@@ -2,9 +2,9 @@ package report
 
 import (
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/report/transcript"
+	"github.com/assay/assay/conformance/internal/report/view"
 	"github.com/assay/assay/conformance/internal/text/oneline"
-	"github.com/assay/assay/conformance/report/internal/transcript"
-	"github.com/assay/assay/conformance/report/internal/view"
 	"github.com/assay/assay/spec"
 )
 

@@ -6,8 +6,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/report/view"
 	"github.com/assay/assay/conformance/report"
-	"github.com/assay/assay/conformance/report/internal/view"
 )
 
 // What the cases of a law say together, and what they must never say.

@@ -1,8 +1,8 @@
 package report
 
 import (
-	"github.com/assay/assay/conformance/report/internal/terminal"
-	"github.com/assay/assay/conformance/report/internal/view"
+	"github.com/assay/assay/conformance/internal/report/terminal"
+	"github.com/assay/assay/conformance/internal/report/view"
 	"github.com/assay/assay/spec"
 )
 

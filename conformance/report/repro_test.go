@@ -9,9 +9,9 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/defect/repro"
-	"github.com/assay/assay/conformance/report/internal/markdown"
-	"github.com/assay/assay/conformance/report/internal/sample"
-	"github.com/assay/assay/conformance/report/internal/view"
+	"github.com/assay/assay/conformance/internal/report/markdown"
+	"github.com/assay/assay/conformance/internal/report/sample"
+	"github.com/assay/assay/conformance/internal/report/view"
 )
 
 func TestADefectHasItsScriptOrAReason(t *testing.T) {

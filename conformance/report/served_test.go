@@ -15,7 +15,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/connection/transport"
-	"github.com/assay/assay/conformance/report/internal/sample"
+	"github.com/assay/assay/conformance/internal/report/sample"
 	"github.com/assay/assay/spec/testtier"
 )
 
