@@ -110,12 +110,22 @@ func (r *run) screen(c *cycle, isOpen func(*series) bool) (suspects []*series) {
 			r.doubt(suspects, "the next round could not be played: %v", err)
 			return nil
 		} else if err != nil {
-			return suspects // a leak may have used up the server
+			return r.afterExhaustion(c, suspects, size, lasted)
 		}
 		suspects, size, lasted = grown, played, time.Since(began)
 	}
 	if len(suspects) == 0 {
 		return nil
+	}
+	return r.control(c, suspects, size, lasted)
+}
+
+// afterExhaustion returns the suspects of a cycle whose round has failed, as when a leak has used up the server. The counts have had their
+// control. The amounts still need theirs, since a history of events that slows the server down looks the same.
+func (r *run) afterExhaustion(c *cycle, suspects []*series, size int, lasted time.Duration) []*series {
+	counts := slices.DeleteFunc(slices.Clone(suspects), (*series).isAmount)
+	if len(counts) > 0 {
+		return counts
 	}
 	return r.control(c, suspects, size, lasted)
 }

@@ -27,6 +27,7 @@ type visit struct {
 	// stay publishes while they are connected. It returns how many of them have got into the situation of the cycle.
 	stay  func(f *feed.Feed, clients []*feed.Reader) int
 	reset bool
+	mark  *bookmark
 }
 
 const (
@@ -39,6 +40,7 @@ const (
 
 func leakServer(t *conformance.T) leak.Server {
 	f := feed.New(wire.NewT(t))
+	mark := new(bookmark)
 	visits := []visit{
 		{id: "closes", each: "client that has left", round: 100},
 		{id: "resets", each: "client that leaves by a reset", round: 100, reset: true},
@@ -49,7 +51,7 @@ func leakServer(t *conformance.T) leak.Server {
 			visit{id: "evicted", each: "client that it has evicted", round: 25, narrow: true, stay: getEvicted},
 		)
 		if f.Has(feed.HasIDs) && f.Has(feed.HasReplay) {
-			visits = append(visits, visit{id: "replaying", each: "client that leaves during a replay", round: 50, narrow: true, before: missEvents})
+			visits = append(visits, visit{id: "replaying", each: "client that leaves during a replay", round: 50, narrow: true, before: mark.missEvents})
 		}
 	}
 	atOnce := clientsAtOnce
@@ -58,6 +60,7 @@ func leakServer(t *conformance.T) leak.Server {
 	}
 	server := leakSettings(f)
 	for _, v := range visits {
+		v.mark = mark
 		server.Cycles = append(server.Cycles, leak.Cycle{
 			ID: v.id, Each: v.each, Plural: "clients", AtOnce: atOnce, Round: v.round,
 			Play: func(n int, present func()) (int, error) {
@@ -113,6 +116,8 @@ func (v visit) play(f *feed.Feed, n int, present func()) (came, played int) {
 	var lastID string
 	if v.before != nil {
 		lastID = v.before(f)
+	} else if v.stay != nil {
+		lastID = v.mark.newest(f)
 	}
 	var clients []*feed.Reader
 	open := func() {
@@ -122,7 +127,7 @@ func (v visit) play(f *feed.Feed, n int, present func()) (came, played int) {
 				own = f.Another()
 			}
 			s := own.Request("client", lastID, "identity")
-			if lastID != "" {
+			if v.before != nil {
 				s.Conn.HoldAfter(longestHead)
 			} else if f.Known.HeadAtOnce {
 				s.Until(f.Reply(), s.Answered) // or they would overflow a short listen queue
@@ -135,7 +140,10 @@ func (v visit) play(f *feed.Feed, n int, present func()) (came, played int) {
 	} else {
 		open()
 	}
-	served := served(f, clients)
+	served := v.served(f, clients)
+	if v.before == nil && len(served) > 0 {
+		v.mark.note(served[0])
+	}
 	present()
 	if played = len(served); v.stay != nil && played > 0 {
 		played = v.stay(f, served)
@@ -150,8 +158,8 @@ func (v visit) play(f *feed.Feed, n int, present func()) (came, played int) {
 }
 
 // served returns the clients that the server has taken in.
-func served(f *feed.Feed, clients []*feed.Reader) []*feed.Reader {
-	if clients[0].Query.After == "" && f.Has(feed.HasPublish) {
+func (v visit) served(f *feed.Feed, clients []*feed.Reader) []*feed.Reader {
+	if v.before == nil && f.Has(feed.HasPublish) {
 		first := f.Last + 1
 		clients[len(clients)-1].Sync()
 		return slices.DeleteFunc(slices.Clone(clients), func(s *feed.Reader) bool {
@@ -184,7 +192,7 @@ func (v visit) control(f *feed.Feed, calls, n int) {
 		return
 	}
 	if v.before == nil {
-		defer f.Join("reader").Close()
+		defer v.mark.join(f, "reader").Close()
 	}
 	for range calls {
 		if v.before != nil {
@@ -263,8 +271,8 @@ func getEvicted(f *feed.Feed, clients []*feed.Reader) (evicted int) {
 }
 
 // missEvents leaves large events in the replay buffer, and returns the id before them.
-func missEvents(f *feed.Feed) (lastID string) {
-	s := f.Join("earlier")
+func (b *bookmark) missEvents(f *feed.Feed) (lastID string) {
+	s := b.join(f, "earlier")
 	s.Close()
 	fillNarrow(f, max(1, f.Known.Depth-1))
 	return s.ByNumber[s.Newest].LastID

@@ -130,7 +130,8 @@ func (s *Reader) showsSign(from int) bool {
 		return len(events) > 0
 	case f.Known.Sign == PublishedEvent:
 		// An event of an earlier look shows that a backlog is being sent. One at the start of a stream may be from a history.
-		return slices.ContainsFunc(events, func(e *wire.Event) bool { return IsPublished(e) && e.At.Sub(s.Asked) > f.Profile().Timing().Reply })
+		reply := f.Profile().Timing().Reply
+		return slices.ContainsFunc(events, func(e *wire.Event) bool { return e.At.Sub(s.Asked) > reply && IsPublished(e) })
 	case identity.ByID && log != nil:
 		// A keep-alive may repeat the newest id, and a new session or process may issue known ids again.
 		ids := map[string]bool{}

@@ -275,8 +275,11 @@ func (s *Reader) noteWait(since time.Time) {
 }
 
 // Join returns a new stream that is known to be live, and is owed the events from now on.
-func (f *Feed) Join(name string) *Reader {
-	s := f.Request(name, "", "identity")
+func (f *Feed) Join(name string) *Reader { return f.JoinAfter(name, "") }
+
+// JoinAfter is [Feed.Join] with a Last-Event-ID, whose replay is read and not judged.
+func (f *Feed) JoinAfter(name, lastID string) *Reader {
+	s := f.Request(name, lastID, "identity")
 	if !s.Sync() {
 		f.Inconclusive("no published event arrived on the new stream %s: %s", name, s)
 	}
