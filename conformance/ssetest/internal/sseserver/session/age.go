@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
+	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/suite/casecontext"
@@ -66,6 +67,11 @@ func ReplayingAge(cases []conformance.Case) []conformance.Case {
 func basicsAgain(t *session) {
 	t.Resumes = true
 	trials := basic.SuspectAge(t.T)
+	// A run of a few cases has not made the server old enough.
+	if len(trials) == 0 && t.currentAge() < 2*basic.LeastAge && t.CanAfford(feed.Cost{Events: 2 * basic.LeastAge}) {
+		t.grow(basic.LeastAge, time.Now().Add(t.Timing().Case/2))
+		trials = basic.SuspectAge(t.T)
+	}
 	if len(trials) == 0 {
 		t.CannotTest("no plain exchange has held %d or more events ago", basic.LeastAge)
 	}

@@ -43,7 +43,7 @@ func (t *session) drain(s *feed.Reader) queuemodel.Observed {
 	t.AddStep(repro.FeedRead, s.Name, 0)
 	t.Claim(repro.FeedNotice, s.Name, 0)
 	s.Release()
-	s.Reaches(last, t.Timing().Quiet)
+	t.readBacklog(s, last)
 	live := s.Sync() || !s.Ended() && t.NoticeOn(s) == nil && s.GoesOn()
 	observed, violation := judge.Queued(s.Record(), last)
 	want, got := s.Compare()
@@ -73,6 +73,17 @@ func (t *session) drain(s *feed.Reader) queuemodel.Observed {
 		t.reached(s.Name, "full queue")
 	}
 	return observed
+}
+
+// readBacklog has a reader read up to an event, and the others take what comes meanwhile. A server that waits for its slowest reader would
+// otherwise stop again, as soon as the buffers of a bystander are full.
+func (t *session) readBacklog(s *feed.Reader, last int) {
+	const stride = 16
+	for s.Newest < last && s.Reaches(min(last, s.Newest+stride), t.Timing().Quiet) {
+		for _, other := range t.reading() {
+			other.Until(0, func() bool { return other.Newest >= s.Newest })
+		}
+	}
 }
 
 // OverflowCase stalls a reader until its queue is full.
