@@ -52,6 +52,9 @@ type Case struct {
 	Monitored bool
 	// Long marks a case that takes seconds on a healthy target. Such cases start first, so that the run does not end by waiting for one.
 	Long bool
+	// Races marks a case that looks for a race in the target. go test plays it on real time, since on virtual time the target finishes
+	// all its work in the shortest pause.
+	Races bool
 	// Reuses lets the first attempt run in a testee process that an earlier case has kept; see [Testee.Keep]. Any verdict but pass and
 	// info is then repeated in a new process.
 	Reuses bool

@@ -3,6 +3,7 @@ package conformance
 import (
 	"slices"
 
+	"github.com/assay/assay/conformance/internal/defect/evidence"
 	"github.com/assay/assay/conformance/internal/runner/caseglob"
 	"github.com/assay/assay/conformance/internal/runner/plan"
 	"github.com/assay/assay/conformance/internal/runner/schedule"
@@ -45,11 +46,22 @@ func (e *environment) planCases() (cases []plan.Case) {
 	for i, in := range e.cases.all {
 		c := flagsOf(in)
 		c.Selected = e.cases.selected[i]
-		_, c.Unmet = e.unmet(in)
+		_, c.Unmet = e.withoutPlay(in)
 		c.SideBySide = slices.ContainsFunc(e.caps.SideBySide, func(glob string) bool { return caseglob.Match(glob, in.ID()) })
 		cases = append(cases, c)
 	}
 	return cases
+}
+
+// withoutPlay returns the result of an instance that the target cannot meet, or that is settled.
+func (e *environment) withoutPlay(in Instance) (res CaseResult, has bool) {
+	if res, unmet := e.unmet(in); unmet {
+		return evidence.Masked(res, e.masker), true
+	}
+	if i := slices.IndexFunc(e.cfg.Settled, func(c CaseResult) bool { return c.ID == in.ID() }); i >= 0 {
+		return e.cfg.Settled[i], true
+	}
+	return CaseResult{}, false
 }
 
 func (e *environment) planOptions() plan.Options {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/assay/assay/conformance/internal/connection/dial"
 	"github.com/assay/assay/conformance/internal/process/child"
+	"github.com/assay/assay/conformance/internal/process/gauge"
 	"github.com/assay/assay/conformance/internal/process/launch"
 
 	"github.com/assay/assay/conformance/adapter"
@@ -58,6 +59,10 @@ type Config struct {
 	Processes func() []int
 	// InProcess says that the target may run in this process, so that the group leak reads its goroutines and its live heap.
 	InProcess bool
+	// Gauges, if not nil, reads those of a target that is neither in this process nor among Processes.
+	Gauges gauge.Source
+	// Settled are results that another process has found for the same target. They are recorded, and their cases are not played.
+	Settled []CaseResult
 	// Progress, if not nil, is called after every case. It must not block.
 	Progress func(Progress)
 	// Phase, if not nil, is called whenever a campaign enters one, with the search so far. It must not block.

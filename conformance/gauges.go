@@ -39,6 +39,9 @@ func (e *environment) newMeter() (*gauge.Meter, error) {
 	if pids != nil {
 		m.Sources = append(m.Sources, gauge.OfProcesses(pids))
 	}
+	if e.cfg.Gauges != nil {
+		m.Sources = append(m.Sources, e.cfg.Gauges)
+	}
 	within := readingPatience * e.timing.Reply
 	if page, _ := leak.Page(); page != nil { // the profile is valid
 		source, err := e.pageSource(page, within)
@@ -94,7 +97,7 @@ func (e *environment) readInitialGauges(ctx context.Context) (err error) {
 	case err != nil:
 		return errors.New(e.masker.With(mask.Found, err.Error()))
 	}
-	onlyOwn := e.cfg.Profile.Leak.Metrics == "" && !e.meter.InProcess
+	onlyOwn := e.cfg.Profile.Leak.Metrics == "" && !e.meter.InProcess && e.cfg.Gauges == nil
 	isOwn := func(name string) bool { _, is := e.meter.Initial[name]; return is }
 	// A page may list a metric only once it has a value, so its names are checked when clients are connected.
 	if i := slices.IndexFunc(e.meter.Named, func(name string) bool { return !isOwn(name) }); i >= 0 && onlyOwn {

@@ -107,8 +107,8 @@ func (r *runner) judge(ctx context.Context) {
 	for i, in := range r.cases.all {
 		if why := plan.LeftOut(cases[i], options); why != "" {
 			r.recorder.record(blank(in, NotRun, why))
-		} else if res, unmet := r.unmet(in); unmet {
-			r.recorder.record(evidence.Masked(res, r.masker))
+		} else if res, has := r.withoutPlay(in); has {
+			r.recorder.record(res)
 		}
 	}
 	limited, cancel := r.limited(ctx)

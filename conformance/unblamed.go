@@ -3,9 +3,7 @@ package conformance
 import (
 	"context"
 	"fmt"
-	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/dustin/go-humanize/english"
 
@@ -38,13 +36,13 @@ func (s *supervisor) unblamed(cases []CaseResult) (own []CaseResult) {
 			f.Reason, f.Expected = "what has worked at the start of the run works at its end", d.Expected
 		}
 		if d.Suspects != nil {
-			addDoubt(&f, unknownTrigger(d.Suspects))
+			addDoubt(&f, liveness.UnknownTrigger(d.Suspects))
 		}
 		own = append(own, s.ofProcess(d.Name, CaseResult{Findings: []Finding{f}, Output: output}))
 	}
 	for _, c := range s.unreportedCrashes(slices.Concat(cases, own)) {
 		f := s.deathFinding(c.Symptom(), fmt.Sprintf("the process crashed %s (%s)", english.Plural(len(c.At), "time", ""), c.Status))
-		addDoubt(&f, unknownTrigger(c.Suspects))
+		addDoubt(&f, liveness.UnknownTrigger(c.Suspects))
 		own = append(own, s.ofProcess(c.Key, CaseResult{Findings: []Finding{f}, Output: s.crashOutput(c.Report)}))
 	}
 	return own
@@ -52,13 +50,6 @@ func (s *supervisor) unblamed(cases []CaseResult) (own []CaseResult) {
 
 func reportsDeathWithoutCrash(c CaseResult) bool {
 	return c.Verdict == Fail && slices.ContainsFunc(c.Findings, func(f Finding) bool { return f.Check == crash.Check && f.Crash == "" })
-}
-
-func unknownTrigger(suspects []string) string {
-	if suspects == nil {
-		return "Its trigger is not known"
-	}
-	return "Its trigger is not known; suspects, latest first: " + liveness.List(suspects)
 }
 
 func (s *supervisor) unreportedCrashes(cases []CaseResult) []crash.Seen {
@@ -98,10 +89,8 @@ func (p *player) unblamed(cases []CaseResult) (own []CaseResult) {
 	return own
 }
 
-var notInID = regexp.MustCompile(`[^a-z0-9]+`)
-
 func (e *environment) processID(name string) string {
-	return e.suite.Name + result.ProcessGroup + strings.Trim(notInID.ReplaceAllString(strings.ToLower(e.masker.Text(name)), "-"), "-")
+	return result.ProcessID(e.suite.Name, e.masker.Text(name))
 }
 
 // ofProcess completes a result with one finding that belongs to no case of the suite.

@@ -66,11 +66,22 @@ func (r *runner) trace(ctx context.Context, ids []string, key string) {
 
 // recordUnblamed records the crashes and hangs that no case reports.
 func (r *runner) recordUnblamed() {
-	for _, unblamed := range []func([]CaseResult) []CaseResult{r.player.unblamed, r.target.unblamed} {
+	for _, unblamed := range []func([]CaseResult) []CaseResult{r.player.unblamed, r.target.unblamed, r.settledOfProcess} {
 		for _, res := range unblamed(r.recorder.result.Cases) {
 			r.recorder.record(res)
 		}
 	}
+}
+
+// settledOfProcess returns the settled results that belong to no case, and that this run has not found again.
+func (r *runner) settledOfProcess(cases []CaseResult) (own []CaseResult) {
+	for _, res := range r.cfg.Settled {
+		if !slices.ContainsFunc(cases, func(c CaseResult) bool { return c.ID == res.ID }) {
+			res.OfRun = true
+			own = append(own, res)
+		}
+	}
+	return own
 }
 
 // doubtUnreported takes back the verdicts of the cases that have left a defect to others, if none of those has found one. A baseline

@@ -6,6 +6,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/databustest/internal/bridge"
 	"github.com/assay/assay/conformance/databustest/internal/tab"
+	"github.com/assay/assay/conformance/internal/gotest/suiterun"
 	"github.com/assay/assay/conformance/internal/suite/suitedef"
 	"github.com/assay/assay/conformance/suitetest"
 )
@@ -22,5 +23,5 @@ func TestRuntime(t *testing.T, f Factory, o suitetest.Options) {
 	}
 	cfg := o.Config(suitetest.InGo())
 	cfg.Adapter = bridge.Serve("a bus in Go", f, nil, bridge.Hooks{})
-	suitetest.Run(t, tab.Suite(), cfg)
+	suiterun.Run(t, tab.Suite(), cfg, suiterun.Library{})
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/deliverytest/internal/driver"
 	"github.com/assay/assay/conformance/deliverytest/internal/sweep"
+	"github.com/assay/assay/conformance/internal/gotest/suiterun"
 	"github.com/assay/assay/conformance/internal/suite/suitedef"
 	"github.com/assay/assay/conformance/suitetest"
 )
@@ -164,5 +165,5 @@ func SuiteFor(library Library) *conformance.Suite {
 func Test(t *testing.T, library Library, s Settings, o suitetest.Options) {
 	t.Helper()
 	o.Profile.Sections = append([]conformance.Section{Section{Delivery: s}}, o.Profile.Sections...)
-	suitetest.Run(t, SuiteFor(library), o.Config(suitetest.InGo()))
+	suiterun.Run(t, SuiteFor(library), o.Config(suitetest.InGo()), suiterun.Library{})
 }

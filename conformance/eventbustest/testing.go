@@ -7,6 +7,7 @@ import (
 	"github.com/assay/assay/conformance/eventbustest/internal/bridge"
 	"github.com/assay/assay/conformance/eventbustest/internal/bus"
 	"github.com/assay/assay/conformance/eventbustest/internal/server"
+	"github.com/assay/assay/conformance/internal/gotest/suiterun"
 	"github.com/assay/assay/conformance/internal/suite/suitedef"
 	"github.com/assay/assay/conformance/suitetest"
 )
@@ -22,7 +23,7 @@ func TestBus(t *testing.T, f Factory, o suitetest.Options) {
 	}
 	cfg := o.Config(suitetest.InGo())
 	cfg.Adapter = bridge.Serve("a bus in Go", f, bridge.Extras{})
-	suitetest.Run(t, bus.Suite(), cfg)
+	suiterun.Run(t, bus.Suite(), cfg, suiterun.Library{})
 }
 
 // TestServer tests an HTTP server of event streams. url is http://HOST:PORT or https://HOST:PORT or, if the profile has no events path,
@@ -32,5 +33,6 @@ func TestBus(t *testing.T, f Factory, o suitetest.Options) {
 // in [TestBus].
 func TestServer(t *testing.T, url string, o suitetest.Options) {
 	t.Helper()
-	suitetest.Run(t, server.Suite(), o.Config(suitetest.Target(t, url)))
+	cfg := o.Config(suitetest.Target(t, url))
+	suiterun.Run(t, server.Suite(), cfg, suiterun.AtURL(cfg.Target, ""))
 }

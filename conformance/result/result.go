@@ -4,6 +4,8 @@
 package result
 
 import (
+	"regexp"
+	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance/internal/defect/repro"
@@ -105,6 +107,13 @@ type CaseResult struct {
 
 // ProcessGroup is in the id of a result that reports a death for which no case is blamed, behind the name of the suite.
 const ProcessGroup = "/process/"
+
+var notInID = regexp.MustCompile(`[^a-z0-9]+`)
+
+// ProcessID returns the id of such a result, for the name of the death.
+func ProcessID(suite, name string) string {
+	return suite + ProcessGroup + strings.Trim(notInID.ReplaceAllString(strings.ToLower(name), "-"), "-")
+}
 
 // Crash returns the [Symptom.Crash] by which the case has failed; empty if there is none.
 func (c CaseResult) Crash() string {

@@ -1,6 +1,7 @@
 package ssetest
 
 import (
+	"context"
 	"net/http"
 	"net/url"
 	"testing"
@@ -9,6 +10,8 @@ import (
 	"github.com/assay/assay/conformance/adapters/sseclient"
 	"github.com/assay/assay/conformance/internal/connection/network"
 	"github.com/assay/assay/conformance/internal/gotest/gofuzz"
+	"github.com/assay/assay/conformance/internal/gotest/hosted"
+	"github.com/assay/assay/conformance/internal/gotest/suiterun"
 	"github.com/assay/assay/conformance/internal/selftest/virtual"
 	"github.com/assay/assay/conformance/ssetest/internal/client"
 	"github.com/assay/assay/conformance/ssetest/internal/sseproxy"
@@ -17,21 +20,40 @@ import (
 	"github.com/assay/assay/conformance/suitetest"
 )
 
-// TestServer serves h on loopback and tests the event stream at path, with one subtest per case. Delivery and replay are tested if the
-// profile has a [Section] that says how to publish. The group leak reads the goroutines and the live heap of this process.
+// TestServer serves h and tests the event stream at path, with one subtest per case. Delivery and replay are tested if the profile has a
+// [Section] that says how to publish.
+//
+// The test is run again in other processes of the test binary, up to this call, and the handlers of those are tested. So a panic or a
+// deadlock is a defect, and the run goes on, and the handler gets virtual time if it can live in a bubble of testing/synctest.
 //
 // A violated MUST or an inconclusive result fails the subtest. A violated SHOULD or an informational result is logged. Cases that do
 // not apply are skipped.
 func TestServer(t *testing.T, h http.Handler, path string, o suitetest.Options) {
 	t.Helper()
-	address, stop, err := sseserver.Serve(t.Context(), h)
+	start := func(ctx context.Context, t testing.TB, _ string) string { return serve(ctx, t, h) }
+	suiterun.Run(t, sseserver.Suite(), configAt(t, path, o), suiterun.Server{Start: start, Made: true, Instead: "ssetest.TestHandler"})
+}
+
+// TestHandler is [TestServer] for the handler that newHandler makes. Use it in a subtest or a parallel test, which cannot be run in a
+// bubble, and for a handler that connects to a database or a queue, of which only one must exist at a time.
+func TestHandler(t *testing.T, newHandler func(testing.TB) http.Handler, path string, o suitetest.Options) {
+	t.Helper()
+	start := func(ctx context.Context, t testing.TB, _ string) string { return serve(ctx, t, newHandler(t)) }
+	suiterun.Run(t, sseserver.Suite(), configAt(t, path, o), suiterun.Server{Start: start})
+}
+
+func configAt(t *testing.T, path string, o suitetest.Options) conformance.Config {
+	t.Helper()
+	return o.Config(suitetest.Target(t, "http://"+suiterun.AnyAddress+path))
+}
+
+func serve(ctx context.Context, t testing.TB, h http.Handler) (address string) {
+	address, stop, err := sseserver.Serve(ctx, hosted.NotingPanics(h))
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(stop)
-	cfg := o.Config(suitetest.Target(t, "http://"+address+path))
-	cfg.InProcess = true
-	suitetest.Run(t, sseserver.Suite(), cfg)
+	return address
 }
 
 // FuzzServer runs generated sessions against the event stream that h serves at path, on a network in memory. The profile needs a
@@ -61,14 +83,17 @@ func FuzzServer(f *testing.F, h http.Handler, path string, o suitetest.Options) 
 // /v1/messages or /responses marks an LLM gateway. Subtests pass and fail as in [TestServer].
 func TestProxy(t *testing.T, build func(upstream *url.URL) http.Handler, path string, o suitetest.Options) {
 	t.Helper()
-	proxy, err := sseproxy.Serve(t.Context(), build)
+	upstream, err := network.Listen(t.Context(), "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(proxy.Stop)
-	cfg := o.Config(suitetest.Target(t, "http://"+proxy.Address+path))
-	cfg.InProcess = true
-	suitetest.Run(t, sseproxy.Suite(proxy.Upstream), cfg)
+	t.Cleanup(func() { _ = upstream.Close() })
+	start := func(ctx context.Context, t testing.TB, upstream string) string {
+		return serve(ctx, t, build(&url.URL{Scheme: "http", Host: upstream}))
+	}
+	suiterun.Run(t, sseproxy.Suite(upstream), configAt(t, path, o), suiterun.Server{
+		Start: start, Argument: upstream.Addr().String(), NeedsSockets: "a relay dials its upstream on a socket",
+	})
 }
 
 // TestClient tests a Go event stream client. The cases act as its server on loopback. Subtests pass and fail as in [TestServer].
@@ -76,5 +101,5 @@ func TestClient(t *testing.T, library sseclient.Library, o suitetest.Options) {
 	t.Helper()
 	cfg := o.Config(suitetest.InGo())
 	cfg.Adapter = sseclient.Adapter(library)
-	suitetest.Run(t, client.Suite(), cfg)
+	suiterun.Run(t, client.Suite(), cfg, suiterun.Library{})
 }

@@ -1,20 +1,50 @@
 package stomptest
 
 import (
+	"context"
+	"net"
 	"testing"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/connection/network"
+	"github.com/assay/assay/conformance/internal/gotest/suiterun"
 	"github.com/assay/assay/conformance/stomptest/internal/client"
 	"github.com/assay/assay/conformance/stomptest/internal/server"
 	"github.com/assay/assay/conformance/suitetest"
 )
 
-// TestBroker tests the server at url (tcp://, tls://, ws:// or wss://), with one subtest per case. An empty url selects the reference
-// broker. Start the broker on a loopback address first. If it runs in this process, the group leak reads its goroutines and live heap.
+// TestListener tests the broker that serve runs on a listener, with one subtest per case. serve is called on a goroutine of its own, and
+// may block until the listener is closed. It should make the broker too, so that the broker can run on virtual time.
+//
+// The broker runs in a second process of the test binary, so a panic or a deadlock is a defect, and the run goes on.
 //
 // A violated MUST or an inconclusive result fails the subtest. A violated SHOULD or an informational result is logged. Cases that do
 // not apply are skipped. With [suitetest.Options.Scenarios] it plays those, and Assay's own cases only if Only selects them.
+func TestListener(t *testing.T, serve func(t testing.TB, l net.Listener), o suitetest.Options) {
+	t.Helper()
+	start := func(ctx context.Context, t testing.TB, _ string) string {
+		l, err := network.Listen(ctx, "127.0.0.1:0")
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { _ = l.Close() }) // the broker may have closed it
+		go serve(t, l)
+		return l.Addr().String()
+	}
+	suite, cfg := brokerRun(t, "tcp://"+suiterun.AnyAddress, o)
+	suiterun.Run(t, suite, cfg, suiterun.Server{Start: start})
+}
+
+// TestBroker is [TestListener] for the broker at url (tcp://, tls://, ws:// or wss://), on real time. An empty url selects the reference
+// broker. Start the broker on a loopback address first. If the test binary itself listens there, the test is run again in a second
+// process, up to this call, and the broker of that process is tested.
 func TestBroker(t *testing.T, url string, o suitetest.Options) {
+	t.Helper()
+	suite, cfg := brokerRun(t, url, o)
+	suiterun.Run(t, suite, cfg, suiterun.AtURL(cfg.Target, "stomptest.TestListener"))
+}
+
+func brokerRun(t *testing.T, url string, o suitetest.Options) (*conformance.Suite, conformance.Config) {
 	t.Helper()
 	suite := server.Suite()
 	if o.Scenarios != "" {
@@ -28,11 +58,11 @@ func TestBroker(t *testing.T, url string, o suitetest.Options) {
 	}
 	cfg := o.Config(suitetest.Target(t, url))
 	cfg.InProcess = true
-	suitetest.Run(t, suite, cfg)
+	return suite, cfg
 }
 
 // TestClient tests a client by acting as its broker. command is the program and arguments of a testee (spec/testee.md), which is
-// started once per case. An empty command selects the reference client. Subtests pass and fail as in [TestBroker].
+// started once per case. An empty command selects the reference client. Subtests pass and fail as in [TestListener].
 func TestClient(t *testing.T, command []string, o suitetest.Options) {
 	t.Helper()
 	if o.Scenarios != "" {

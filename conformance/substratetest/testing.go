@@ -7,6 +7,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/conformance/internal/gotest/gofuzz"
+	"github.com/assay/assay/conformance/internal/gotest/suiterun"
 	"github.com/assay/assay/conformance/internal/suite/suitedef"
 	"github.com/assay/assay/conformance/substratetest/internal/node"
 	"github.com/assay/assay/conformance/suitetest"
@@ -23,7 +24,8 @@ import (
 // not apply are skipped.
 func TestPeer(t *testing.T, url string, o suitetest.Options) {
 	t.Helper()
-	suitetest.Run(t, Suite(), o.Config(suitetest.Target(t, url)))
+	cfg := o.Config(suitetest.Target(t, url))
+	suiterun.Run(t, Suite(), cfg, suiterun.AtURL(cfg.Target, ""))
 }
 
 // TestNodes tests a substrate engine through serve, an adapter (spec/adapter.md) such as [ServeReference]. Subtests pass and fail as in
@@ -35,7 +37,7 @@ func TestNodes(t *testing.T, serve adapter.Adapter, o suitetest.Options) {
 	}
 	cfg := o.Config(suitetest.InGo())
 	cfg.Adapter = serve
-	suitetest.Run(t, node.Suite(), cfg)
+	suiterun.Run(t, node.Suite(), cfg, suiterun.Library{})
 }
 
 // TestStore checks a store against the contract that every substrate engine relies on. Each call of open must return an empty store,

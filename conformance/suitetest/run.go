@@ -7,22 +7,22 @@ package suitetest
 import (
 	"encoding/json"
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/gotest/goadvice"
+	"github.com/assay/assay/conformance/internal/gotest/suiterun"
 	"github.com/assay/assay/conformance/internal/selftest/virtual"
 	"github.com/assay/assay/conformance/internal/text/oneline"
 )
 
-// Options configures the test of a user's target. The zero value runs every case, without a baseline.
+// Options configures the test of a user's target. The zero value runs every case.
 type Options struct {
 	Profile conformance.Profile // credentials, names, deadlines and unsupported features; may be zero
 	Only    []string            // globs over case ids, or law ids; empty: all
-	// Baseline lists known deviations. A case that deviates as listed passes, and one that no longer deviates fails. If it is nil, no
-	// violation is excused.
+	// Baseline lists known deviations. A case that deviates as listed passes, and one that no longer deviates fails. If it is nil, the
+	// test reads testdata/assay/NAME.yaml, where NAME is its own name. ASSAY_WRITE_BASELINE=1 go test writes the file.
 	Baseline *conformance.Baseline
 	// Scenarios is a file or a folder of tests that are written as text (docs/scenarios.md). Only stomptest.TestBroker reads it.
 	Scenarios string
@@ -48,50 +48,14 @@ func Target(t testing.TB, text string) conformance.Target {
 // InGo returns the target for a run whose Config supplies an in-process adapter.
 func InGo() conformance.Target { return conformance.Target{Spec: "go", Scheme: "go"} }
 
-// Run runs a suite on a target and reports each case that ran as a subtest.
+// Run runs a suite in this process, and reports each case that ran as a subtest. It reads and writes a baseline as the helpers of the
+// suites do; see [Options].
 //
 // A violated MUST or an inconclusive result fails the subtest. A violated SHOULD or an informational result is logged. Cases that do
 // not apply are skipped. Only the cases that -run and -skip select are played.
 func Run(t *testing.T, suite *conformance.Suite, cfg conformance.Config) {
 	t.Helper()
-	waiting := subtests{}
-	defer waiting.skipRest(t)
-	if filtersSubtests() {
-		if cfg.Selection = (conformance.Selection{Only: waiting.start(t, suite, cfg)}); cfg.Selection.Only == nil {
-			return
-		}
-	}
-	res, terms := run(t, suite, cfg), goadvice.Of(suite)
-	if res.Footer.Stopped != "" {
-		t.Errorf("the run ended early: %s", oneline.Safe(terms.Text(res.Footer.Stopped)))
-	}
-	var red []string
-	if delta := res.Footer.Baseline; delta != nil {
-		red = slices.Concat(delta.New, delta.Changed, delta.Expired)
-		for _, id := range delta.Fixed {
-			t.Errorf("baseline: %s no longer deviates: its entry is stale", id)
-		}
-	}
-	for _, c := range res.Cases {
-		if c.Verdict == conformance.NotRun {
-			continue
-		}
-		waiting.run(t, c.ID, func(t *testing.T) {
-			c := terms.Result(c)
-			excused := cfg.Baseline != nil && !slices.Contains(red, c.ID)
-			switch {
-			case c.Verdict == conformance.Unsupported && slices.Contains(red, c.ID):
-				t.Errorf("baseline: it held, and can no longer be tested: %s", oneline.Safe(c.Reason))
-			case c.Verdict == conformance.Unsupported:
-				t.Skip(oneline.Safe(c.Reason))
-			case c.Verdict == conformance.Pass:
-			case c.Verdict == conformance.Lax || c.Verdict == conformance.Info || excused:
-				t.Log(Told(c))
-			default:
-				t.Error(Told(c))
-			}
-		})
-	}
+	suiterun.Run(t, suite, cfg, suiterun.AsConfigured{})
 }
 
 // One runs one instance of a case, named by its id with the version, and returns its result. A case that is meant for another kind of

@@ -52,7 +52,7 @@ func Dial(ctx context.Context, address string) (Conn, error) {
 	if n := From(ctx); n != nil {
 		return n.Dial(ctx, address)
 	}
-	c, err := (&net.Dialer{ControlContext: Prepare}).DialContext(ctx, "tcp", address)
+	c, err := (&net.Dialer{ControlContext: Prepare}).DialContext(ctx, "tcp", Current(address))
 	if err != nil {
 		return nil, err
 	}

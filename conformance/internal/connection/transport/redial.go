@@ -64,7 +64,7 @@ func (r *redialer) attempt(ctx context.Context, address string, least time.Durat
 		}
 	}
 	began := time.Now()
-	socket, err := dialer.DialContext(attempt, "tcp", address)
+	socket, err := dialer.DialContext(attempt, "tcp", network.Current(address))
 	c, _ = socket.(network.Conn)
 	if took := int64(time.Since(began)); err == nil && (fastest == 0 || took < fastest) {
 		r.fastest.Store(took)

@@ -53,6 +53,9 @@ var (
 	goGenerated = regexp.MustCompile(`\.(func|gowrap|deferwrap)?\d+\b|-range\d+|-fm$|\[\.\.\.\]|[(*)]`)
 )
 
+// InGoLibrary reports whether a function, named as on a stack, belongs to Go's runtime or standard library.
+func InGoLibrary(function string) bool { return goStandard.MatchString(function) }
+
 func goTrace(lines []string) *trace {
 	at, header := lastMatch(lines, goHeader)
 	end, _ := lastMatch(lines, goFile)
@@ -76,7 +79,7 @@ func goTrace(lines []string) *trace {
 		switch name := call[1] + call[2]; {
 		case name == "runtime/debug.Stack":
 			t.uncaught = false
-		case !goStandard.MatchString(name):
+		case !InGoLibrary(name):
 			t.frame = goGenerated.ReplaceAllString(path.Base(goMajorVersion.ReplaceAllString(name, ".")), "")
 		}
 	}

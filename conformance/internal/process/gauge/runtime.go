@@ -22,35 +22,39 @@ func OfRuntime(context.Context) (Reading, error) {
 	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 	metrics.Read(live)
 	return Reading{
-		Goroutines: {Value: float64(foreignGoroutines()), Meaning: Held},
+		Goroutines: {Value: float64(len(ForeignStacks())), Meaning: Held},
 		LiveHeap:   {Value: float64(live[0].Value.Uint64()), Meaning: Held, Bytes: true, Collected: true},
 	}, nil
 }
 
-// foreignGoroutines counts those that Assay has not started.
-func foreignGoroutines() (count int) {
-	var stacks []runtime.StackRecord
+// ForeignStacks returns the stack of each goroutine that Assay has not started.
+func ForeignStacks() (foreign [][]uintptr) {
+	var records []runtime.StackRecord
 	n, fits := runtime.NumGoroutine(), false
 	for !fits {
-		stacks = make([]runtime.StackRecord, n+n/4+10)
-		n, fits = runtime.GoroutineProfile(stacks)
+		records = make([]runtime.StackRecord, n+n/4+10)
+		n, fits = runtime.GoroutineProfile(records)
 	}
-	for _, record := range stacks[:n] {
-		if !isAssays(record.Stack()) {
-			count++
+	for i := range n {
+		if stack := records[i].Stack(); !IsAssays(entryOf(stack)) {
+			foreign = append(foreign, stack)
 		}
 	}
-	return count
+	return foreign
 }
 
-// isAssays reports whether the function with which a goroutine has begun belongs to the runner or a suite.
-func isAssays(stack []uintptr) bool {
-	var entry runtime.Frame
+// entryOf returns the function with which a goroutine has begun.
+func entryOf(stack []uintptr) (entry runtime.Frame) {
 	for frames, more := runtime.CallersFrames(stack), true; more; {
 		var frame runtime.Frame
 		if frame, more = frames.Next(); !strings.HasPrefix(frame.Function, "runtime.") && !strings.HasPrefix(frame.Function, "sync.") {
 			entry = frame
 		}
 	}
-	return strings.HasPrefix(entry.Function, "github.com/assay/assay/conformance") && !strings.HasSuffix(entry.File, "_test.go")
+	return entry
+}
+
+// IsAssays reports whether a function belongs to the runner or a suite.
+func IsAssays(f runtime.Frame) bool {
+	return strings.HasPrefix(f.Function, "github.com/assay/assay/conformance") && !strings.HasSuffix(f.File, "_test.go")
 }

@@ -27,6 +27,42 @@ func (p *printer) brief(t *view.Target) {
 		title += " (" + plain.Short(h.Software, 60) + ")"
 	}
 	p.line(p.paint(bold, t.Heading(title)))
+	p.opening(t, defects)
+	defects = slices.DeleteFunc(defects, func(d view.Defect) bool { return d.Known })
+	spaced := true
+	for i, d := range defects[:min(len(defects), briefInAll)] {
+		if spaced {
+			p.line("")
+		}
+		label := p.label(d)
+		spaced = i < briefInFull && (d.Verdict == conformance.Fail || len(defects) <= briefInFull)
+		if !spaced {
+			p.line(label + d.Headline + p.paint(dim, " ("+d.LawLine()+")"))
+			continue
+		}
+		p.line(label + p.paint(bold, d.Headline))
+		p.evidence(t, d)
+	}
+	if n := len(defects) - briefInAll; n > 0 {
+		p.line(fmt.Sprintf("… and %d more", n))
+	}
+	p.line("")
+	p.unconfirmed(t)
+	p.undecided(t)
+	if t.Exit != conformance.ExitHeld {
+		p.baseline(t)
+	}
+	if slices.ContainsFunc(defects, func(d view.Defect) bool { return d.Scenario != "" && p.m.ScriptCommand(t, d) != "" }) {
+		p.line(p.paint(dim, "A .stomp file beside a script is the same as a regression test, for --scenarios."))
+	}
+	if len(defects) > 0 {
+		p.line(p.paint(dim, "The HTML report has each exchange; --verbose lists every finding."))
+	}
+}
+
+// opening writes the outcome, and what the run has seen or could not test beside its defects.
+func (p *printer) opening(t *view.Target, defects []view.Defect) {
+	h := t.Header
 	p.line(view.Opening(t, defects))
 	for _, line := range slices.Concat(view.SearchLines(t), view.SweepLines(t), p.m.Remarks(t)) {
 		p.line(line)
@@ -51,36 +87,10 @@ func (p *printer) brief(t *view.Target) {
 		}
 	}
 	p.unexplained(t)
-	defects = slices.DeleteFunc(defects, func(d view.Defect) bool { return d.Known })
-	spaced := true
-	for i, d := range defects[:min(len(defects), briefInAll)] {
-		if spaced {
-			p.line("")
-		}
-		label := p.paint(hue(d.Verdict)+";"+bold, fmt.Sprintf("%-5s", strings.ToUpper(string(d.Verdict))))
-		spaced = i < briefInFull && (d.Verdict == conformance.Fail || len(defects) <= briefInFull)
-		if !spaced {
-			p.line(label + d.Headline + p.paint(dim, " ("+d.LawLine()+")"))
-			continue
-		}
-		p.line(label + p.paint(bold, d.Headline))
-		p.evidence(t, d)
-	}
-	if n := len(defects) - briefInAll; n > 0 {
-		p.line(fmt.Sprintf("… and %d more", n))
-	}
-	p.line("")
-	p.unconfirmed(t)
-	p.undecided(t)
-	if t.Exit != conformance.ExitHeld {
-		p.baseline(t)
-	}
-	if slices.ContainsFunc(defects, func(d view.Defect) bool { return d.Scenario != "" && p.m.ScriptCommand(t, d) != "" }) {
-		p.line(p.paint(dim, "A .stomp file beside a script is the same as a regression test, for --scenarios."))
-	}
-	if len(defects) > 0 {
-		p.line(p.paint(dim, "The HTML report has each exchange; --verbose lists every finding."))
-	}
+}
+
+func (p *printer) label(d view.Defect) string {
+	return p.paint(hue(d.Verdict)+";"+bold, fmt.Sprintf("%-5s", strings.ToUpper(string(d.Verdict))))
 }
 
 // maxHint bounds a line that says what to do, and so is not cut at the width of the terminal.

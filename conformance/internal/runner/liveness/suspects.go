@@ -110,3 +110,11 @@ func List(ids []string) string {
 	}
 	return fmt.Sprintf("%s and %d more", strings.Join(names[:maxNamed], ", "), len(names)-maxNamed)
 }
+
+// UnknownTrigger is the doubt about a death that no case has brought about again.
+func UnknownTrigger(suspects []string) string {
+	if len(suspects) == 0 {
+		return "Its trigger is not known"
+	}
+	return "Its trigger is not known; suspects, latest first: " + List(suspects)
+}

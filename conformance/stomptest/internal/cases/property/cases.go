@@ -91,7 +91,7 @@ func (p preset) dropsPrecautions() bool {
 func (p preset) asCase() conformance.Case {
 	c := conformance.Case{
 		ID: p.id, Title: p.title, Laws: p.laws(), Needs: p.needs, Run: p.run,
-		Explores: !p.sample, Last: p.sample, Endless: p.whole, Monitored: true, Idles: p.slow || p.once,
+		Explores: !p.sample, Last: p.sample, Races: p.sample && p.plan == nil, Endless: p.whole, Monitored: true, Idles: p.slow || p.once,
 	}
 	if p.once {
 		c.Waits = floodTime

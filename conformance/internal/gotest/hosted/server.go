@@ -1,0 +1,149 @@
+package hosted
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net"
+	"path/filepath"
+	"sync"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/connection/network"
+	"github.com/assay/assay/conformance/internal/process/child"
+	"github.com/assay/assay/conformance/internal/process/gauge"
+	"github.com/assay/assay/conformance/internal/process/service"
+	"github.com/assay/assay/conformance/internal/process/shell"
+)
+
+// How long a process gets for the test's cleanups: at the end, and when its server has stopped answering and may hang in them.
+const stopGrace, reviveGrace = 10 * time.Second, time.Second
+
+// answerTime is long enough for collecting a large heap on a busy machine.
+const answerTime = 20 * time.Second
+
+// A Server is the first process's handle of a server in a second one.
+type Server struct {
+	// Greeting is that of the first start. The server keeps that address for whoever dials through package network.
+	Greeting
+
+	service  *service.Service
+	listener *net.UnixListener
+	undoMove func()
+
+	mu      sync.Mutex
+	conn    net.Conn
+	answers *json.Decoder
+}
+
+// Start returns when a second process serves. start starts one that is to call [Serve] with that socket, which lies in folder. within
+// bounds each start.
+func Start(ctx context.Context, folder string, within time.Duration, start func(socket, variable string) (*child.Process, error)) (*Server, error) {
+	socket := filepath.Join(folder, "socket")
+	l, err := net.ListenUnix("unix", &net.UnixAddr{Name: socket})
+	if err != nil {
+		return nil, err
+	}
+	s := &Server{listener: l, undoMove: func() {}}
+	s.service = service.New(service.Command{
+		Start: func(variable string) (*child.Process, error) { return start(socket, variable) },
+		Ready: func(ctx context.Context, proc *child.Process) error {
+			ctx, cancel := context.WithTimeout(ctx, within)
+			defer cancel()
+			return s.awaitGreeting(ctx, proc)
+		},
+	})
+	if err := s.service.Start(ctx); err != nil {
+		return nil, errors.Join(err, l.Close())
+	}
+	return s, nil
+}
+
+func (s *Server) awaitGreeting(ctx context.Context, proc *child.Process) error {
+	const glance = 20 * time.Millisecond
+	var conn net.Conn
+	for conn == nil {
+		switch {
+		case !proc.Alive():
+			return fmt.Errorf("the test ends before it gets to the helper (%s)", proc.Exit().Status)
+		case ctx.Err() != nil:
+			return errors.New("the test does not get to the helper in time")
+		}
+		_ = s.listener.SetDeadline(time.Now().Add(glance)) // it is open
+		conn, _ = s.listener.Accept()                      // the next turn tells why not
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.conn != nil {
+		_ = s.conn.Close()
+	}
+	s.conn, s.answers = conn, json.NewDecoder(conn)
+	_ = conn.SetDeadline(time.Now().Add(answerTime)) // the read fails too
+	var g Greeting
+	if err := s.answers.Decode(&g); err != nil {
+		return fmt.Errorf("the test ends as soon as its server has started: %w", err)
+	}
+	if s.Greeting == (Greeting{}) {
+		s.Greeting = g
+	}
+	s.undoMove = network.Move(s.Address, g.Address)
+	return nil
+}
+
+func (s *Server) ask(question string, answer any) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	_ = s.conn.SetDeadline(time.Now().Add(answerTime)) // the write fails too
+	if err := json.NewEncoder(s.conn).Encode(question); err != nil {
+		return err
+	}
+	return s.answers.Decode(answer)
+}
+
+// Supervise lets a run with cfg restart the server, and read its gauges. The run cannot kill it on purpose, as one with --start does:
+// those cases need a server that comes back on the same data, and a new process of a test has new temporary folders.
+func (s *Server) Supervise(cfg *conformance.Config) {
+	cfg.Revive, cfg.Exits, cfg.Output, cfg.Gauges = s.revive, s.service.Exits, s.output, s.gauges
+}
+
+func (s *Server) revive(ctx context.Context) error {
+	grace, cancel := context.WithTimeout(ctx, reviveGrace)
+	defer cancel()
+	_ = s.service.Stop(grace) // that it had to be killed is no news
+	return s.service.Start(ctx)
+}
+
+func (s *Server) gauges(context.Context) (reading gauge.Reading, err error) {
+	if err := s.ask(askGauges, &reading); err != nil {
+		return nil, gauge.ErrEnded
+	}
+	return reading, nil
+}
+
+// output returns where a server that no longer answers is stuck, or else the last words of its process.
+func (s *Server) output() string {
+	var stacks string
+	if err := s.ask(askStacks, &stacks); err != nil || stacks == "" {
+		return s.service.Output()
+	}
+	return stacks + "(the process is still running)"
+}
+
+// Stop ends the server. It returns what the test has printed in its last process, if it has failed there.
+func (s *Server) Stop() (failure string) {
+	defer s.undoMove()
+	proc := s.service.Server()
+	wasAlive := proc.Alive()
+	_, _ = s.conn.Close(), s.listener.Close()
+	select {
+	case <-proc.Done():
+	case <-time.After(stopGrace):
+	}
+	s.service.Kill()
+	if !wasAlive || proc.ExitCode() <= 0 {
+		return ""
+	}
+	return shell.LastLines(proc)
+}

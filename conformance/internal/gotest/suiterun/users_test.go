@@ -1,0 +1,201 @@
+package suiterun_test
+
+import (
+	"bytes"
+	"crypto/rand"
+	"net"
+	"net/http"
+	"os"
+	"runtime"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/ssetest"
+	"github.com/assay/assay/conformance/stomptest"
+	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/impl/eventbus"
+	"github.com/assay/assay/impl/eventbus/sse"
+	"github.com/assay/assay/impl/stomp/broker"
+)
+
+// The tests in this file are those of a user. Each runs only in a test binary that another test has started with a quirk for its target.
+
+const quirkVariable = "SUITERUN_QUIRK"
+
+func quirkOf(t *testing.T) string {
+	if os.Getenv(quirkVariable) == "" {
+		t.Skip("another test runs this one")
+	}
+	return os.Getenv(quirkVariable)
+}
+
+// jobs has a worker that no test has started, and that therefore belongs to no bubble.
+var jobs = func() chan func() {
+	jobs := make(chan func())
+	go func() {
+		for job := range jobs {
+			job()
+		}
+	}()
+	return jobs
+}()
+
+func explode() { panic("a quirk") }
+
+// newFeed returns a handler whose publisher is a goroutine of its own.
+func newFeed(t testing.TB, quirk string) http.Handler {
+	bus, err := eventbus.New(eventbus.Config{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var lock sync.Mutex
+	texts := make(chan string)
+	go func() {
+		for text := range texts {
+			switch hasCR := strings.Contains(text, "\r"); {
+			case quirk == "panics" && hasCR:
+				explode()
+			case quirk == "trims", quirk == "trims on virtual time" && onVirtualTime():
+				text = strings.TrimLeft(text, " ")
+			}
+			bus.Publish(eventbus.Input{Type: "message", Value: text})
+		}
+	}()
+	stream, mux := sse.TextHandler(bus), http.NewServeMux()
+	mux.HandleFunc("/events", func(w http.ResponseWriter, r *http.Request) {
+		lock.Lock()
+		lock.Unlock() //lint:ignore SA2001 it waits for a publisher that holds the lock
+		stream.ServeHTTP(w, r)
+	})
+	mux.HandleFunc("/publish", func(_ http.ResponseWriter, r *http.Request) {
+		text := r.FormValue("text")
+		lock.Lock()
+		defer lock.Unlock()
+		switch hasCR := strings.Contains(text, "\r"); {
+		case quirk == "deadlocks" && hasCR:
+			lock.Lock()
+		case quirk == "complains" && hasCR:
+			t.Error("a complaint of the handler")
+		case quirk == "has a global worker":
+			done := make(chan struct{})
+			jobs <- func() { close(done) }
+			<-done
+		}
+		texts <- text
+		if quirk == "panics in a request" && strings.HasPrefix(text, " ") {
+			explode()
+		}
+	})
+	if quirk == "has a socket" {
+		l := listen(t)
+		go func() { _, _ = l.Accept() }()
+	}
+	return mux
+}
+
+func onVirtualTime() bool {
+	stack := make([]byte, 100)
+	return bytes.Contains(stack[:runtime.Stack(stack, false)], []byte("synctest bubble"))
+}
+
+func listen(t testing.TB) net.Listener {
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = l.Close() })
+	return l
+}
+
+func feedOptions(quirk string) suitetest.Options {
+	how := ssetest.HTTP{Publish: ssetest.Request{Method: "POST", Path: "/publish?text={text}"}}
+	if quirk == "has a new token" {
+		how.Publish.Path += "&token=" + rand.Text()
+	}
+	return suitetest.Options{
+		Only: []string{"sse/server/data/{line-feed,carriage-return,leading-spaces,large}"},
+		Profile: conformance.Profile{
+			Sections:  []conformance.Section{ssetest.Section{HTTP: how}},
+			Deadlines: conformance.ProfileDeadlines{Reply: conformance.Duration(500 * time.Millisecond), Close: conformance.Duration(500 * time.Millisecond)},
+		},
+	}
+}
+
+func TestUsersServer(t *testing.T) {
+	quirk := quirkOf(t)
+	switch quirk {
+	case "is parallel":
+		t.Parallel()
+	case "has a client":
+		c, err := net.Dial("tcp", os.Getenv("SUITERUN_QUEUE"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer c.Close()
+	case "has a fixed port":
+		l, err := net.Listen("tcp", os.Getenv("SUITERUN_PORT"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer l.Close()
+	}
+	ssetest.TestServer(t, newFeed(t, quirk), "/events", feedOptions(quirk))
+}
+
+func TestUsersHandlers(t *testing.T) {
+	quirk := quirkOf(t)
+	t.Run("a table", func(t *testing.T) {
+		t.Parallel()
+		for _, quirk := range []string{"sound", quirk} {
+			ssetest.TestHandler(t, func(t testing.TB) http.Handler { return newFeed(t, quirk) }, "/events", feedOptions(quirk))
+		}
+	})
+}
+
+// A touchyListener has connections that crash the process at a content-type.
+type touchyListener struct{ net.Listener }
+
+type touchyConn struct{ net.Conn }
+
+func (l touchyListener) Accept() (net.Conn, error) {
+	c, err := l.Listener.Accept()
+	return touchyConn{c}, err
+}
+
+func (c touchyConn) Read(p []byte) (int, error) {
+	n, err := c.Conn.Read(p)
+	if bytes.Contains(p[:n], []byte("content-type:")) {
+		go explode()
+		select {}
+	}
+	return n, err
+}
+
+func serveBroker(quirk string) func(testing.TB, net.Listener) {
+	return func(t testing.TB, l net.Listener) {
+		b, err := broker.New(broker.Config{})
+		if err != nil {
+			t.Error(err)
+			return
+		}
+		if quirk == "panics" {
+			l = touchyListener{l}
+		}
+		_ = b.Serve(t.Context(), l)
+	}
+}
+
+var brokerOptions = suitetest.Options{Only: []string{"stomp/server/**/{content-type-is-kept,commit-makes-visible}@1.2"}}
+
+func TestUsersListener(t *testing.T) {
+	stomptest.TestListener(t, serveBroker(quirkOf(t)), brokerOptions)
+}
+
+func TestUsersBroker(t *testing.T) {
+	quirk, l := quirkOf(t), listen(t)
+	go serveBroker(quirk)(t, l)
+	stomptest.TestBroker(t, "tcp://"+l.Addr().String(), brokerOptions)
+}
