@@ -70,6 +70,9 @@ func told(res result.CaseResult) string {
 
 // DeathMayCause reports whether the death of a process is enough to explain a symptom: something has ended or stayed away.
 func DeathMayCause(s result.Symptom) bool {
+	if s.BrokenOff {
+		return true
+	}
 	switch s.Kind {
 	case "", result.SymptomCloses, result.SymptomRefused, result.SymptomTruncated:
 		return true

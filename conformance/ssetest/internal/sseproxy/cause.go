@@ -32,7 +32,7 @@ func (x *exchange) difference() (b conformance.Break, broken bool) {
 func (x *exchange) described(b conformance.Break, with circumstance, control triage.Outcome) conformance.Break {
 	resp, evidence := &x.client.Resp, b.Symptom.Evidence
 	b.Symptom = x.symptom(b.Symptom, with, control)
-	b.Symptom.Evidence = evidence
+	b.Symptom.Evidence, b.Symptom.BrokenOff = evidence, x.relay.BrokeOff()
 	b.Symptom.Rare = slices.Contains(x.features, cr) || slices.Contains(x.features, byteOrderMark) // no server in use writes these
 	if !resp.End.Clean() || resp.Status != http.StatusOK {
 		b.Seen += fmt.Sprintf("; status %d, %s", resp.Status, resp.State())

@@ -211,7 +211,7 @@ func forwardsStatus(t *T, status int) {
 		t.Inconclusive("no answer within %v", 5*t.Timing().Reply)
 	}
 	s := misbehaves(conformance.SymptomChanged, "status", "Does not pass on the upstream's status").For(fmt.Sprint("for ", status))
-	s.Evidence = "HTTP/1."
+	s.Evidence, s.BrokenOff = "HTTP/1.", x.client.Resp.Status == 0 && !x.client.Resp.End.Malformed()
 	t.OnFailure(s)
 	t.Equal(lawForward, "the status is passed on", status, x.client.Resp.Status)
 	if status != http.StatusTooManyRequests || x.client.Resp.Status != status {

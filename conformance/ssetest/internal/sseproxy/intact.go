@@ -2,6 +2,7 @@ package sseproxy
 
 import (
 	"cmp"
+	"net/http"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -84,6 +85,9 @@ func intactCases() (cases []conformance.Case) {
 	}
 	return append(cases, newCase("intact/media-type", "the response is still an event stream", lawIntact, func(t *T) {
 		x := t.play(samples[0].script(t.format))
+		if x.client.Resp.Status != http.StatusOK {
+			x.needIntact() // no stream has come whose type could be judged
+		}
 		kind, _ := x.client.Resp.Field("Content-Type")
 		t.OnFailure(loses(conformance.SymptomChanged, "Content-Type", "Does not pass on Content-Type: text/event-stream, so that browsers refuse the stream"))
 		t.Check(x.client.Typed(), lawIntact, "the media type is passed on", "text/event-stream", cmp.Or(kind, "none"))

@@ -163,6 +163,18 @@ func (r *Relay) amount(events []eventdiff.Event) int {
 // Behind reports whether the client has less than the upstream has sent.
 func (r *Relay) Behind() bool { return r.amount(r.Got()) < r.amount(r.Want()) }
 
+// BrokeOff reports whether the client's connection has ended before all had come, and what did come is right.
+func (r *Relay) BrokeOff() bool {
+	if r.got.ending != traffic.Cut && r.got.ending != traffic.Closed || !r.Behind() {
+		return false
+	}
+	want, got := r.Want(), r.Got()
+	if r.Down.Joins() && len(got) > 0 {
+		return strings.HasPrefix(want[0].Data, got[0].Data)
+	}
+	return slices.Equal(got, want[:len(got)])
+}
+
 func (r *Relay) findings() (all []Finding) {
 	add := func(b conformance.Break, broken bool) {
 		if broken {
@@ -212,8 +224,9 @@ func (r *Relay) difference(want, got []eventdiff.Event) (b conformance.Break, br
 		Law: LawIntact, Reason: "events must arrive unchanged, once and in order", Expected: shownEvent(want, got, i), Seen: shownEvent(got, want, i),
 		Symptom: eventdiff.Compare(want, got), Timed: r.got.ending == traffic.Open && len(got) < len(want),
 	}
-	if r.Down.Joins() && b.Symptom.Kind == conformance.SymptomTruncated {
-		b.Symptom = eventdiff.Lost() // the text is that of many events
+	// The text is that of many events. If the last of them are only white space, their loss looks like trimming.
+	if r.Down.Joins() && (b.Symptom.Kind == conformance.SymptomTruncated || r.got.ending == traffic.Cut && r.BrokeOff()) {
+		b.Symptom = eventdiff.Lost()
 	}
 	if n := slices.IndexFunc(got[i:], func(e eventdiff.Event) bool { return e.Data != "" }); n >= 0 && !r.Down.Joins() {
 		// The evidence ends early, since the line may go on in another chunk.
