@@ -356,7 +356,8 @@ install_go-sse-server() { third_party_program gossed ./gossed; }
 
 install_spring-sse() { install_spring; }
 
-install_pocketbase() { go_release pocketbase github.com/pocketbase/pocketbase/examples/base v0.36.8; }
+# With the encoding/json of Go 1.27, this release's Collection.UnmarshalJSON calls itself until the stack overflows.
+install_pocketbase() { GOEXPERIMENT=nojsonv2 go_release pocketbase github.com/pocketbase/pocketbase/examples/base v0.36.8; }
 
 install_centrifugo() { go_release centrifugo github.com/centrifugal/centrifugo/v6 v6.9.1; }
 
