@@ -192,7 +192,7 @@ func TestTheManualQuotesFlagsAndKeysThatExist(t *testing.T) {
 		})
 	}
 	// Examples of what reports hide, and flags of other programs.
-	foreign := []string{"--api-key", "--port", "--ws", "--since"}
+	foreign := []string{"--api-key", "--port", "--ws"}
 	pages, _ := filepath.Glob("../../docs/*.md")
 	// An upgrade step names what is gone.
 	pages = slices.DeleteFunc(pages, func(page string) bool { return filepath.Base(page) == "changelog.md" })

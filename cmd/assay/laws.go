@@ -19,6 +19,7 @@ type lawsCommand struct {
 	Level     []string `help:"Only these levels: MUST, SHOULD, MAY, REFERENCE." placeholder:"L"`
 	Role      []string `help:"Only these roles, as in codec,server." placeholder:"R"`
 	Version   []string `help:"Only laws that hold in one of these protocol versions." placeholder:"V"`
+	Since     []string `help:"Only laws that came with one of these dialects, as in bounded." placeholder:"D"`
 	Judged    bool     `help:"Select every protocol that has a suite."`
 	Matrix    bool     `help:"Show what covers each law: case, machine, fuzz, mutant, monitor."`
 	Monitored bool     `help:"Only laws that a monitor checks in every case and in assay watch."`
@@ -78,7 +79,7 @@ func (c *lawsCommand) Run(s streams) error {
 }
 
 func (c *lawsCommand) filter(catalogue *spec.Catalogue) (spec.Filter, error) {
-	f := spec.Filter{Groups: c.Group, Roles: c.Role, Versions: c.Version}
+	f := spec.Filter{Groups: c.Group, Roles: c.Role, Versions: c.Version, Sinces: c.Since}
 	for _, l := range c.Level {
 		f.Levels = append(f.Levels, spec.Level(strings.ToUpper(l)))
 	}
