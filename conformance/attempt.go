@@ -47,10 +47,11 @@ func (e *environment) play(ctx context.Context, a attempt) (res CaseResult, faul
 }
 
 // outlasting lengthens the quiet window, so that stalls matter less beside it. The times that the target has to keep stay: a longer
-// wait could end by the target's own timeout, which would pass for its answer.
+// wait could end by the target's own timeout, which would pass for its answer. The reply deadline only keeps ahead of two quiet windows,
+// for which cases watch what need not come, since a silence of a whole reply deadline counts as a missed answer.
 func outlasting(t Timing, scale float64) Timing {
 	longer := t.Scaled(scale)
-	longer.Reply, longer.Close = max(t.Reply, min(longer.Reply, longer.Quiet)), t.Close
+	longer.Reply, longer.Close = max(t.Reply, min(longer.Reply, 5*longer.Quiet/2)), t.Close
 	return longer
 }
 
