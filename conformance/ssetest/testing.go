@@ -42,6 +42,13 @@ func TestHandler(t *testing.T, newHandler func(testing.TB) http.Handler, path st
 	suiterun.Run(t, sseserver.Suite(), configAt(t, path, o), suiterun.Server{Start: start})
 }
 
+// PublishAt returns the options for a handler that publishes an event at a POST of path. path has {text} in its query, as in
+// /publish?text={text}. For any other request, and for the other settings, use a [Section].
+func PublishAt(path string) suitetest.Options {
+	how := HTTP{Publish: Request{Method: http.MethodPost, Path: path}}
+	return suitetest.Options{Profile: conformance.Profile{Sections: []conformance.Section{Section{HTTP: how}}}}
+}
+
 func configAt(t *testing.T, path string, o suitetest.Options) conformance.Config {
 	t.Helper()
 	return o.Config(suitetest.Target(t, "http://"+suiterun.AnyAddress+path))

@@ -111,17 +111,14 @@ func listen(t testing.TB) net.Listener {
 }
 
 func feedOptions(quirk string) suitetest.Options {
-	how := ssetest.HTTP{Publish: ssetest.Request{Method: "POST", Path: "/publish?text={text}"}}
+	path := "/publish?text={text}"
 	if quirk == "has a new token" {
-		how.Publish.Path += "&token=" + rand.Text()
+		path += "&token=" + rand.Text()
 	}
-	return suitetest.Options{
-		Only: []string{"sse/server/data/{line-feed,carriage-return,leading-spaces,large}"},
-		Profile: conformance.Profile{
-			Sections:  []conformance.Section{ssetest.Section{HTTP: how}},
-			Deadlines: conformance.ProfileDeadlines{Reply: conformance.Duration(500 * time.Millisecond), Close: conformance.Duration(500 * time.Millisecond)},
-		},
-	}
+	o, deadline := ssetest.PublishAt(path), conformance.Duration(500*time.Millisecond)
+	o.Only = []string{"sse/server/data/{line-feed,carriage-return,leading-spaces,large}"}
+	o.Profile.Deadlines = conformance.ProfileDeadlines{Reply: deadline, Close: deadline}
+	return o
 }
 
 func TestUsersServer(t *testing.T) {
