@@ -58,6 +58,10 @@ func (e *environment) withoutPlay(in Instance) (res CaseResult, has bool) {
 	if res, unmet := e.unmet(in); unmet {
 		return evidence.Masked(res, e.masker), true
 	}
+	return e.settled(in)
+}
+
+func (e *environment) settled(in Instance) (res CaseResult, has bool) {
 	if i := slices.IndexFunc(e.cfg.Settled, func(c CaseResult) bool { return c.ID == in.ID() }); i >= 0 {
 		return e.cfg.Settled[i], true
 	}

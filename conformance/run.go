@@ -144,9 +144,12 @@ func (r *runner) recordUnprobed(ctx context.Context, probe *CaseResult) {
 	}
 	bearer := max(0, slices.IndexFunc(due, cites))
 	for i, in := range r.cases.all {
+		settled, isSettled := r.settled(in)
 		switch why := plan.LeftOut(cases[i], options); {
 		case why != "":
 			r.recorder.record(blank(in, NotRun, why))
+		case isSettled && (ctx.Err() != nil || confirm.Accuses(settled)):
+			r.recorder.record(settled)
 		case ctx.Err() != nil:
 			r.recorder.record(confirm.Interrupted(blank(in, Pass, "")))
 		case i == due[bearer]:
