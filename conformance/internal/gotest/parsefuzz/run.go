@@ -47,9 +47,6 @@ func RunStream(f *testing.F, protocol string, atLimits func() [][]byte, check St
 // noLimits is for a test that has no seeds at limits.
 func noLimits() [][]byte { return nil }
 
-// minimising is how many runs Go may spend on making one input smaller. That cuts most of a failing input, and keeps the fuzzer mutating.
-const minimising = "100x"
-
 // results are those of all inputs of one fuzz test.
 type results struct {
 	inputs, compared atomic.Int64
@@ -60,7 +57,6 @@ type results struct {
 func start(f *testing.F, seeds func() []seedrun.Seed) (r *results, wait func()) {
 	f.Helper()
 	r, count := &results{}, 0
-	seedrun.LimitMinimising(minimising)
 	wait = seedrun.Add(f, func() []seedrun.Seed {
 		f.Helper()
 		all := seeds()

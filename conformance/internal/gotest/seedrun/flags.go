@@ -3,6 +3,7 @@ package seedrun
 import (
 	"flag"
 	"regexp"
+	"sync"
 	"testing"
 )
 
@@ -23,12 +24,20 @@ func Fuzzing(f *testing.F) bool {
 // seconds.
 func IsWorker() bool { return flagValue("test.fuzzworker") == "true" }
 
-// LimitMinimising sets -fuzzminimizetime, unless the user has. By default Go spends up to a minute on each input with new coverage, and
-// mutates nothing meanwhile.
+const minimisingFlag = "test.fuzzminimizetime"
+
+// usualMinimising is how many runs Go may spend on making one input smaller. By default it spends up to a minute on each input with new
+// coverage, and mutates nothing meanwhile.
+const usualMinimising = "100x"
+
+// userLimitsMinimising remembers its first answer, since a flag that Assay has set looks like one that was given.
+var userLimitsMinimising = sync.OnceValue(func() bool { return given(minimisingFlag) })
+
+// LimitMinimising sets -fuzzminimizetime, unless the user has. [Add] sets the usual limit, so a helper that wants another calls this
+// after Add.
 func LimitMinimising(limit string) {
-	const name = "test.fuzzminimizetime"
-	if !given(name) {
-		_ = flag.Set(name, limit) // without such a flag there is nothing to limit
+	if !userLimitsMinimising() {
+		_ = flag.Set(minimisingFlag, limit) // without such a flag there is nothing to limit
 	}
 }
 

@@ -25,8 +25,8 @@ type Seed struct {
 // players has the wait function of each test that has a player. A test may add seeds more than once.
 var players sync.Map
 
-// Add adds the seeds to f. Under -fuzz it also starts the player, and wait returns once f has the player's verdict. Call wait after
-// f.Fuzz, while all that the test has set up is still there. Otherwise it is called as a cleanup.
+// Add adds the seeds to f. Under -fuzz it also bounds Go's minimising and starts the player, and wait returns once f has the player's
+// verdict. Call wait after f.Fuzz, while all that the test has set up is still there. Otherwise it is called as a cleanup.
 func Add(f *testing.F, seeds func() []Seed) (wait func()) {
 	f.Helper()
 	switch {
@@ -41,6 +41,7 @@ func Add(f *testing.F, seeds func() []Seed) (wait func()) {
 		}
 		return func() {}
 	}
+	LimitMinimising(usualMinimising)
 	if _, started := players.Load(f); !started {
 		players.Store(f, startPlayer(f))
 	}

@@ -25,6 +25,12 @@ func FuzzHelper(f *testing.F) {
 	wait := Add(f, func() []Seed {
 		return []Seed{{Values: []any{"first"}, Mutate: true}, {Values: []any{hidden}}, {Values: []any{alsoStarting}, Mutate: true}}
 	})
+	if mode == "minimises nothing" {
+		LimitMinimising("0x")
+	}
+	if Fuzzing(f) && !IsWorker() {
+		fmt.Println("minimising:", flagValue(minimisingFlag))
+	}
 	if mode != "fails, and leaves the wait to the cleanup" {
 		defer wait()
 	}
@@ -64,6 +70,9 @@ func TestVerdictUnderFuzz(t *testing.T) {
 	}{
 		{"passes", "-test.fuzztime=1x", "a remark of the player\nfuzz: all seeds pass", true},
 		{"passes", "-test.fuzztime=1x -test.parallel=1 -test.v -- an argument", "fuzz: all seeds pass", true},
+		{"passes", "-test.fuzztime=2x", "minimising: " + usualMinimising, true},
+		{"minimises nothing", "-test.fuzztime=1x", "minimising: 0s", true},
+		{"minimises nothing", "-test.fuzztime=1x -test.fuzzminimizetime=7x", "minimising: 7x", true},
 		{"fails", "-test.fuzztime=1x", failed, false},
 		{"fails", "-test.fuzztime=1ms", failed, false},
 		{"fails", "-test.fuzztime=1x -test.parallel=1", failed, false},
