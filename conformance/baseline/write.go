@@ -4,19 +4,14 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"path/filepath"
 
-	"github.com/goccy/go-yaml"
-	"github.com/google/renameio/v2/maybe"
-
-	"github.com/assay/assay/conformance/internal/files/filelock"
-	"github.com/assay/assay/conformance/internal/files/input"
+	"github.com/assay/assay/conformance/internal/files/yamlfile"
 )
 
 // UpdateFile applies update to the baseline that a file holds now, or to an empty one, and writes the result there. Runs that share the
 // file, as shards do, take turns, so that none overwrites what another has written meanwhile.
 func UpdateFile(file string, update func(*Baseline) *Baseline) (*Baseline, error) {
-	release, err := filelock.Await(filepath.Join(filepath.Dir(file), "."+filepath.Base(file)+".lock"))
+	release, err := yamlfile.Lock(file)
 	if err != nil {
 		return nil, fmt.Errorf("baseline %s: %w", file, err)
 	}
@@ -33,14 +28,7 @@ func UpdateFile(file string, update func(*Baseline) *Baseline) (*Baseline, error
 
 // Write writes b to a file atomically and preserves the file's comments.
 func (b *Baseline) Write(file string) error {
-	data, err := yaml.MarshalWithOptions(b, yaml.IndentSequence(false))
-	if err != nil {
-		return fmt.Errorf("baseline: %w", err)
-	}
-	if old, err := input.ReadFile(file, input.MaxYAML); err == nil {
-		data = input.KeepComments(old, data)
-	}
-	if err := maybe.WriteFile(file, data, 0o644); err != nil {
+	if err := yamlfile.Write(file, b); err != nil {
 		return fmt.Errorf("baseline: %w", err)
 	}
 	return nil
