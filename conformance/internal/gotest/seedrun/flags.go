@@ -2,6 +2,7 @@ package seedrun
 
 import (
 	"flag"
+	"reflect"
 	"regexp"
 	"sync"
 	"testing"
@@ -30,14 +31,26 @@ const minimisingFlag = "test.fuzzminimizetime"
 // coverage, and mutates nothing meanwhile.
 const usualMinimising = "100x"
 
-// userLimitsMinimising remembers its first answer, since a flag that Assay has set looks like one that was given.
-var userLimitsMinimising = sync.OnceValue(func() bool { return given(minimisingFlag) })
+// resetMinimising returns the function that gives the flag its first value again; nil if the user has set it. Once the flag has been set,
+// it looks like one that was given, and refuses 0x.
+var resetMinimising = sync.OnceValue(func() func() {
+	f := flag.Lookup(minimisingFlag)
+	if f == nil || given(minimisingFlag) {
+		return nil
+	}
+	value := reflect.ValueOf(f.Value).Elem()
+	first := reflect.ValueOf(value.Interface())
+	return func() { value.Set(first) }
+})
 
 // LimitMinimising sets -fuzzminimizetime, unless the user has. [Add] sets the usual limit, so a helper that wants another calls this
 // after Add.
 func LimitMinimising(limit string) {
-	if !userLimitsMinimising() {
-		_ = flag.Set(minimisingFlag, limit) // without such a flag there is nothing to limit
+	if reset := resetMinimising(); reset != nil {
+		reset()
+		if err := flag.Set(minimisingFlag, limit); err != nil {
+			panic(err) // the limits are constants
+		}
 	}
 }
 
