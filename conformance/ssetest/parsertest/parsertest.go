@@ -1,7 +1,7 @@
 // Package parsertest fuzzes a parser of server-sent events against Assay's model of the HTML standard, with go test and go test -fuzz.
 //
 // Start with [Fuzz]. [FuzzStream] also cuts the input into reads and demands that limits are enforced, and [FuzzDiff] compares two
-// parsers. The package needs no other module and little of Assay, so the first build is quick. docs/go-fuzz.md is the guide.
+// parsers. The package needs little of Assay and of other modules, so the first build is quick. docs/go-fuzz.md is the guide.
 package parsertest
 
 import (
@@ -27,8 +27,11 @@ type Options struct {
 	NoIDs, NoTypes bool
 }
 
-// Fuzz checks a parser against the model. parse returns the events of a body up to its end or first error; it may skip t for a known
-// defect. On a body that is not UTF-8, the only requirement is that the parser does not panic.
+// Fuzz checks a parser against the model. parse returns the events of a body up to its end or first error. On a body that is not UTF-8,
+// the only requirement is that the parser does not panic.
+//
+// Each defect is printed once, with its smallest input. ASSAY_WRITE_BASELINE=1 go test lists the defects in testdata/assay, after which
+// only new ones fail.
 //
 // An event that exceeds a limit of o may be rejected, but must not be truncated. Events at and just over each limit are added to the
 // seeds, for limits up to 64 MiB. To demand that the limits are enforced, use [FuzzStream].
@@ -43,7 +46,8 @@ func Fuzz(f *testing.F, o Options, parse func(t *testing.T, body []byte) []Event
 	parsefuzz.NoteUntried(f, "Line", o.Line, parsefuzz.MostBytes)
 	parsefuzz.NoteUntried(f, "Event", o.Event, parsefuzz.MostBytes)
 	limits, lacks := parsecheck.Limits{Line: o.Line, Event: o.Event}, parsecheck.Lacks{IDs: o.NoIDs, Types: o.NoTypes}
-	parsefuzz.Run(f, "sse", limits.Seeds, func(t *testing.T, input []byte) (int, *parsefuzz.Difference) {
+	parse = parsefuzz.Guarded(parse)
+	parsefuzz.Run(f, parsecheck.Protocol, limits.Seeds, func(t *testing.T, input []byte) (int, *parsefuzz.Difference) {
 		return parsecheck.Check(input, limits, lacks, func(body []byte) []Event { return parse(t, body) })
 	})
 }

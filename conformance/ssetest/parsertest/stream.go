@@ -28,7 +28,8 @@ type StreamOptions struct {
 func FuzzStream(f *testing.F, o StreamOptions, parse func(t *testing.T, r io.Reader) []Event) {
 	f.Helper()
 	stream := streamOf(f, Parser{Options: o, Parse: parse})
-	parsefuzz.RunStream(f, "sse", stream.Seeds, func(t *testing.T, input []byte, pieces parsefuzz.Pieces) (int, *parsefuzz.Difference) {
+	parse = parsefuzz.Guarded(parse)
+	parsefuzz.RunStream(f, parsecheck.Protocol, stream.Seeds, func(t *testing.T, input []byte, pieces parsefuzz.Pieces) (int, *parsefuzz.Difference) {
 		return stream.Check(input, pieces, func(r io.Reader) []Event { return parse(t, r) })
 	})
 }
@@ -54,7 +55,9 @@ type Diff struct {
 func FuzzDiff(f *testing.F, d Diff) {
 	f.Helper()
 	d.A.Name, d.B.Name = cmp.Or(d.A.Name, "A"), cmp.Or(d.B.Name, "B")
-	diff := parsecheck.Diff([2]parsecheck.Side{{Stream: streamOf(f, d.A), Read: d.A.Parse}, {Stream: streamOf(f, d.B), Read: d.B.Parse}})
+	diff := parsecheck.Diff([2]parsecheck.Side{
+		{Stream: streamOf(f, d.A), Read: parsefuzz.Guarded(d.A.Parse)}, {Stream: streamOf(f, d.B), Read: parsefuzz.Guarded(d.B.Parse)},
+	})
 	diff.Names, diff.OnlyDecided = [2]string{d.A.Name, d.B.Name}, d.OnlyDecided
 	diff.Run(f)
 }

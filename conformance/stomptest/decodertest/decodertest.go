@@ -1,7 +1,7 @@
 // Package decodertest fuzzes a STOMP 1.2 decoder against Assay's model, with go test and go test -fuzz.
 //
 // Start with [Fuzz]. [FuzzStream] also cuts the input into reads and demands that limits are enforced, and [FuzzDiff] compares two
-// decoders. The package needs no other module and little of Assay, so the first build is quick. docs/go-fuzz.md is the guide.
+// decoders. The package needs little of Assay and of other modules, so the first build is quick. docs/go-fuzz.md is the guide.
 package decodertest
 
 import (
@@ -27,7 +27,10 @@ type Options struct {
 }
 
 // Fuzz checks a decoder against the model. decode returns the frames of a stream up to its end or first error, without heart-beats.
-// It must accept both client and server commands and must not require any header. It may skip t for a known defect.
+// It must accept both client and server commands and must not require any header.
+//
+// Each defect is printed once, with its smallest input. ASSAY_WRITE_BASELINE=1 go test lists the defects in testdata/assay, after which
+// only new ones fail.
 //
 // The valid frames at the start of each input must decode as they do in the model. The decoder may accept or reject the rest, but must
 // not panic. Only the first value of a repeated header is compared, and content-length may be omitted.
@@ -45,7 +48,8 @@ func Fuzz(f *testing.F, o Options, decode func(t *testing.T, stream []byte) []Fr
 	limits := decodecheck.Limits(o)
 	limits.NoteUntried(f)
 	guard := &decodecheck.Guard{Lax: parsefuzz.Lax(f, "")}
-	parsefuzz.Run(f, "stomp", limits.Seeds, func(t *testing.T, input []byte) (int, *parsefuzz.Difference) {
+	decode = parsefuzz.Guarded(decode)
+	parsefuzz.Run(f, decodecheck.Protocol, limits.Seeds, func(t *testing.T, input []byte) (int, *parsefuzz.Difference) {
 		return decodecheck.Check(input, limits, guard, func(stream []byte) []Frame { return decode(t, stream) }, t.Log)
 	})
 }

@@ -32,7 +32,8 @@ type StreamOptions struct {
 func FuzzStream(f *testing.F, o StreamOptions, decode func(t *testing.T, r io.Reader) []Frame) {
 	f.Helper()
 	stream := streamOf(f, Decoder{Options: o, Decode: decode})
-	parsefuzz.RunStream(f, "stomp", stream.Seeds, func(t *testing.T, input []byte, pieces parsefuzz.Pieces) (int, *parsefuzz.Difference) {
+	decode = parsefuzz.Guarded(decode)
+	parsefuzz.RunStream(f, decodecheck.Protocol, stream.Seeds, func(t *testing.T, input []byte, pieces parsefuzz.Pieces) (int, *parsefuzz.Difference) {
 		return stream.Check(input, pieces, func(r io.Reader) []Frame { return decode(t, r) }, t.Log)
 	})
 }
@@ -58,7 +59,9 @@ type Diff struct {
 func FuzzDiff(f *testing.F, d Diff) {
 	f.Helper()
 	d.A.Name, d.B.Name = cmp.Or(d.A.Name, "A"), cmp.Or(d.B.Name, "B")
-	diff := decodecheck.Diff([2]decodecheck.Side{{Stream: streamOf(f, d.A), Read: d.A.Decode}, {Stream: streamOf(f, d.B), Read: d.B.Decode}})
+	diff := decodecheck.Diff([2]decodecheck.Side{
+		{Stream: streamOf(f, d.A), Read: parsefuzz.Guarded(d.A.Decode)}, {Stream: streamOf(f, d.B), Read: parsefuzz.Guarded(d.B.Decode)},
+	})
 	diff.Names, diff.OnlyDecided = [2]string{d.A.Name, d.B.Name}, d.OnlyDecided
 	diff.Run(f)
 }

@@ -49,7 +49,7 @@ func allocatedSoFar() uint64 {
 func Lax(f *testing.F, name string) func(*Difference) {
 	var printed sync.Map
 	return func(d *Difference) {
-		if _, again := printed.LoadOrStore(d.kind(), true); !again {
+		if _, again := printed.LoadOrStore(d.Law+d.Problem, true); !again {
 			fmt.Fprintf(os.Stdout, "%s: lax: %s\n", strings.TrimSpace(f.Name()+" "+name), d)
 		}
 	}

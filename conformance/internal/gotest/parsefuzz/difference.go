@@ -5,6 +5,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/assay/assay/conformance/internal/gotest/defects"
 )
 
 // A Difference is the first place where a reader departs from the model.
@@ -19,7 +21,8 @@ type Difference struct {
 	Input          []byte // the item as it was written
 	Notes          []string
 
-	features string
+	// ID names the defect in a baseline, if the difference is about a stated limit or option. Any other is known by its triggers.
+	ID string
 }
 
 // Headline names the item, the field and the law.
@@ -37,22 +40,45 @@ func (d *Difference) Headline() string {
 	return fmt.Sprintf("%s %s (%s)", subject, d.Problem, d.Law)
 }
 
-// kind is the same for the differences that one defect causes.
-func (d *Difference) kind() string { return d.Field + d.Law + d.Problem + d.features }
+// failure returns nil for nil.
+func (d *Difference) failure() *failure {
+	if d == nil {
+		return nil
+	}
+	f := &failure{law: d.Law, subject: "Misreads"}
+	if d.ID != "" {
+		f.Key, f.ownInput = d.ID, len(d.Input) > 0
+		f.headline, f.text = strings.ToUpper(d.Headline()[:1])+d.Headline()[1:], strings.Join(d.evidence(d.Input), "\n")
+		return f
+	}
+	f.Identity = defects.Identity{Key: misreads + ":" + d.Law, Kind: misreads}
+	f.headline, f.text = "Misreads a plain stream ("+d.Law+")", d.withoutInput()
+	return f
+}
+
+// misreads is the kind of all differences that have no ID. One bug shows now as a missing item and now as a wrong field.
+const misreads = "misreads"
 
 // String is the whole failure. Its length does not depend on that of the input.
 func (d *Difference) String() string {
-	lines := []string{d.Headline()}
+	return strings.Join(append([]string{d.Headline()}, d.evidence(d.Input)...), "\n")
+}
+
+func (d *Difference) withoutInput() string {
+	return strings.Join(append([]string{d.Headline()}, d.evidence(nil)...), "\n")
+}
+
+func (d *Difference) evidence(input []byte) (lines []string) {
+	if len(input) > 0 {
+		lines = append(lines, "input:    "+excerpt(string(input), 0, 120))
+	}
 	if d.Expected != "" {
 		lines = append(lines, "expected: "+d.Expected)
 	}
 	if d.Seen != "" {
 		lines = append(lines, "seen:     "+d.Seen)
 	}
-	if len(d.Input) > 0 {
-		lines = append(lines, "input:    "+excerpt(string(d.Input), 0, 120))
-	}
-	return strings.Join(append(lines, d.Notes...), "\n")
+	return append(lines, d.Notes...)
 }
 
 // Values records two different values of the field, clipped around their first difference.
@@ -99,26 +125,6 @@ func excerpt(value string, at, width int) string {
 		text += "…"
 	}
 	return fmt.Sprintf("%s (%d bytes)", text, len(value))
-}
-
-// A Feature is something unusual that an input may have, with its law.
-type Feature struct {
-	Present bool
-	Text    string
-}
-
-// NoteFeatures lists what is unusual about the item. Why a reader left it out cannot be seen from outside, so these are only leads.
-func (d *Difference) NoteFeatures(features ...Feature) {
-	var present []string
-	for _, f := range features {
-		if f.Present {
-			present = append(present, f.Text)
-		}
-	}
-	d.features = strings.Join(present, ", ")
-	if present != nil {
-		d.Notes = append(d.Notes, "It has "+d.features+".")
-	}
 }
 
 // SmallItem is a size in bytes up to which a limit is not a likely reason for a refusal.

@@ -47,9 +47,6 @@ func (p Pieces) size(n int, rest []byte) int {
 }
 
 func (p Pieces) describe(input []byte) string {
-	if len(p) == 0 {
-		return "The input came in one piece."
-	}
 	var sizes []string
 	for n := 0; len(input) > 0 && n < 8; n++ {
 		size := p.size(n, input)

@@ -3,11 +3,13 @@
 package parsefuzz
 
 import (
-	"sync"
-	"sync/atomic"
+	"context"
+	"runtime/pprof"
 	"testing"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/gotest/defects"
+	"github.com/assay/assay/conformance/internal/gotest/second"
 	"github.com/assay/assay/conformance/internal/gotest/seedrun"
 )
 
@@ -15,14 +17,14 @@ import (
 type Check func(t *testing.T, input []byte) (compared int, d *Difference)
 
 // Run fuzzes with the corpus of a protocol and the seeds at the stated limits.
-func Run(f *testing.F, protocol string, atLimits func() [][]byte, check Check) {
+func Run(f *testing.F, p Protocol, atLimits func() [][]byte, check Check) {
 	f.Helper()
-	results, wait := start(f, func() []seedrun.Seed { return wholeSeeds(f, protocol, atLimits()) })
-	defer wait()
-	f.Fuzz(func(t *testing.T, input []byte) {
-		results.begin(t, input)
-		compared, d := check(t, input)
-		results.add(t, compared, d)
+	x := &fuzzer{protocol: p, judge: func(t *testing.T, in Input) (int, *failure) {
+		compared, d := check(t, in.Bytes)
+		return compared, d.failure()
+	}}
+	x.run(f, func() []seedrun.Seed { return wholeSeeds(f, p.Name, atLimits()) }, func(t *testing.T, input []byte) {
+		x.play(t, Input{Bytes: input})
 	})
 }
 
@@ -30,70 +32,97 @@ func Run(f *testing.F, protocol string, atLimits func() [][]byte, check Check) {
 type StreamCheck func(t *testing.T, input []byte, pieces Pieces) (compared int, d *Difference)
 
 // RunStream is [Run] with pieces that the fuzzer chooses.
-func RunStream(f *testing.F, protocol string, atLimits func() [][]byte, check StreamCheck) {
+func RunStream(f *testing.F, p Protocol, atLimits func() [][]byte, check StreamCheck) {
 	f.Helper()
-	results, wait := start(f, func() []seedrun.Seed { return streamSeeds(f, protocol, atLimits()) })
-	defer wait()
-	f.Fuzz(func(t *testing.T, input, pieces []byte) {
-		results.begin(t, input)
-		compared, d := check(t, input, pieces)
-		if d != nil {
-			d.Notes = append(d.Notes, Pieces(pieces).describe(input))
-		}
-		results.add(t, compared, d)
-	})
+	x := &fuzzer{protocol: p, judge: func(t *testing.T, in Input) (int, *failure) {
+		compared, d := check(t, in.Bytes, in.Pieces)
+		return compared, d.failure()
+	}}
+	x.runStream(f, atLimits)
 }
 
 // noLimits is for a test that has no seeds at limits.
 func noLimits() [][]byte { return nil }
 
-// results are those of all inputs of one fuzz test.
-type results struct {
-	inputs, compared atomic.Int64
-	explained        sync.Map
+// An Input is what a reader gets.
+type Input struct {
+	Bytes  []byte
+	Pieces Pieces
 }
 
-// start adds the seeds. wait is as for [seedrun.Add].
-func start(f *testing.F, seeds func() []seedrun.Seed) (r *results, wait func()) {
+// A fuzzer plays the inputs of one fuzz test.
+type fuzzer struct {
+	protocol Protocol
+	judge    func(t *testing.T, in Input) (compared int, f *failure)
+
+	list     *defects.List
+	inputs   int
+	compared int // frames or events of the inputs that have passed
+}
+
+func (x *fuzzer) runStream(f *testing.F, atLimits func() [][]byte) {
 	f.Helper()
-	r, count := &results{}, 0
-	wait = seedrun.Add(f, func() []seedrun.Seed {
+	x.run(f, func() []seedrun.Seed { return streamSeeds(f, x.protocol.Name, atLimits()) }, func(t *testing.T, input, pieces []byte) {
+		x.play(t, Input{input, pieces})
+	})
+}
+
+func (x *fuzzer) run(f *testing.F, seeds func() []seedrun.Seed, target any) {
+	f.Helper()
+	call := second.Enter(f)
+	if call.Role() != second.First {
+		return
+	}
+	x.list = defects.Open(f, call)
+	defer x.list.Conclude()
+	count := 0
+	wait := seedrun.Add(f, func() []seedrun.Seed {
 		f.Helper()
 		all := seeds()
 		count = len(all)
 		return all
 	})
-	f.Cleanup(func() {
-		// With fewer inputs the user has picked some with -run.
-		if !seedrun.Fuzzing(f) && !f.Failed() && r.inputs.Load() >= int64(count) && r.compared.Load() == 0 {
-			f.Error("nothing was compared: every valid input was skipped, or is beyond the stated limits")
-		}
-	})
-	return r, wait
+	defer wait()
+	f.Fuzz(target)
+	// With fewer inputs the user has picked some with -run.
+	if !seedrun.Fuzzing(f) && !f.Failed() && x.inputs >= count && x.compared == 0 {
+		f.Error("nothing was compared: every valid input was skipped, is beyond the stated limits, or meets a known defect")
+	}
 }
 
-func (r *results) begin(t *testing.T, input []byte) {
-	r.inputs.Add(1)
-	// Twice what Go allows, and more for a large input: the time of a correct reader may grow with the square of the size.
-	seedrun.Watch(t, 20*time.Second+time.Duration(len(input)>>12)*time.Second)
-}
-
-func (r *results) add(t *testing.T, compared int, d *Difference) {
-	r.compared.Add(int64(compared))
-	if d == nil {
+func (x *fuzzer) play(t *testing.T, in Input) {
+	x.inputs++
+	if !seedrun.IsWorker() {
+		// Nothing recovers from a fatal error such as a stack overflow. Go prints this label above its stack.
+		pprof.SetGoroutineLabels(pprof.WithLabels(context.Background(), pprof.Labels("input", t.Name())))
+	}
+	found := x.try(t, in)
+	if found == nil {
 		return
 	}
-	if first, again := r.seen(t, d.kind()); again {
-		t.Fatalf("%s; like %s", d.Headline(), first)
+	met := x.sort(t, found)
+	// The test has failed of that defect already. A failure for each seed would bury the reports.
+	if pointer := x.list.Pointer(met); pointer != "" && !t.Failed() {
+		t.Skip(pointer)
 	}
-	t.Fatal(d)
 }
 
-// seen returns the first test that has failed in that way. One defect fails many seeds. A fuzzer prints only its last failure, so
-// there each has to be whole.
-func (r *results) seen(t *testing.T, kind string) (first any, again bool) {
-	first, again = r.explained.LoadOrStore(kind, t.Name())
-	return first, again && !seedrun.IsWorker()
+// try plays one input, and returns nil if it passes.
+func (x *fuzzer) try(t *testing.T, in Input) (found *finding) {
+	// Twice what Go allows, and more for a large input: the time of a correct reader may grow with the square of the size.
+	defer seedrun.Watch(t, 20*time.Second+time.Duration(len(in.Bytes)>>12)*time.Second)()
+	var (
+		compared int
+		failed   *failure
+	)
+	if p := caught(func() { compared, failed = x.judge(t, in) }); p != nil {
+		failed = panicFailure(p)
+	}
+	if failed == nil {
+		x.compared += compared
+		return nil
+	}
+	return &finding{Identity: failed.Identity, Input: in, Detail: failed}
 }
 
 // Beyond reports whether a size is over a limit, of which 0 means none.

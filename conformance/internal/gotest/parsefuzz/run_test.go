@@ -13,7 +13,7 @@ func FuzzHelper(f *testing.F) {
 	if mode == "" {
 		f.Skip("TestRun runs it")
 	}
-	Run(f, "sse", noLimits, func(t *testing.T, _ []byte) (int, *Difference) {
+	Run(f, Protocol{Name: "sse", Triggers: func([]byte) []Trigger { return nil }}, noLimits, func(t *testing.T, _ []byte) (int, *Difference) {
 		if mode == "skips" {
 			t.Skip()
 		}

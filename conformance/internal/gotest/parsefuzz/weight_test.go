@@ -27,20 +27,25 @@ func list(t *testing.T, format string, arguments ...string) []string {
 // The first go test -fuzz compiles, with instrumentation, all that a helper imports. That includes the standard library.
 func TestHelpersStayLight(t *testing.T) {
 	const (
-		mostLines = 5000
+		mostLines = 8000
 		standard  = "{{if .Standard}}{{.ImportPath}}{{end}}"
 		modules   = "{{with .Module}}{{.Path}}{{end}}"
 	)
 	inEveryTest := list(t, standard, "testing", "testing/internal/testdeps")
-	small := []string{"embed", "maps", "runtime/metrics"}
+	small := []string{"embed", "maps", "math/big", "math/rand/v2", "net/netip", "net/url", "runtime/metrics", "unique", "weak"}
+	// A baseline is a YAML file that several processes write.
+	imported := []string{
+		"github.com/agnivade/levenshtein", "github.com/dustin/go-humanize", "github.com/goccy/go-yaml", "github.com/gofrs/flock",
+		"github.com/google/renameio/v2", module, "golang.org/x/sys", "golang.org/x/text",
+	}
 	// go mod tidy also follows the tests of each imported package. Before adding a module here, see what tidy makes of it in a user's
 	// go.sum: the go.mod of gopter predates the pruning of module graphs, and brings 150 others.
-	inTheirTests := []string{module, "github.com/goccy/go-yaml", "github.com/google/go-cmp", "pgregory.net/rapid"}
+	inTheirTests := append([]string{"github.com/google/go-cmp", "go.uber.org/goleak", "pgregory.net/rapid"}, imported...)
 
 	for _, helper := range []string{module + "/conformance/stomptest/decodertest", module + "/conformance/ssetest/parsertest"} {
 		t.Run(filepath.Base(helper), func(t *testing.T) {
-			if got := list(t, modules, helper); !slices.Equal(got, []string{module}) {
-				t.Fatalf("it imports the modules %v; want only Assay", got)
+			if got := list(t, modules, helper); !slices.Equal(got, imported) {
+				t.Fatalf("it imports the modules %v; want %v", got, imported)
 			}
 			for _, p := range list(t, standard, helper) {
 				if !slices.Contains(inEveryTest, p) && !slices.Contains(small, p) {
@@ -49,7 +54,7 @@ func TestHelpersStayLight(t *testing.T) {
 			}
 
 			lines := 0
-			for _, file := range list(t, "{{if .Module}}{{range .GoFiles}}{{$.Dir}}/{{.}}\n{{end}}{{end}}", helper) {
+			for _, file := range list(t, "{{if and .Module .Module.Main}}{{range .GoFiles}}{{$.Dir}}/{{.}}\n{{end}}{{end}}", helper) {
 				text, err := os.ReadFile(file)
 				if err != nil {
 					t.Fatal(err)
@@ -60,7 +65,7 @@ func TestHelpersStayLight(t *testing.T) {
 				t.Errorf("it brings %d lines of Assay; want at most %d", lines, mostLines)
 			}
 
-			own := list(t, "{{if .Module}}{{.ImportPath}}{{end}}", helper)
+			own := list(t, "{{if and .Module .Module.Main}}{{.ImportPath}}{{end}}", helper)
 			for _, m := range list(t, modules, append([]string{"-test"}, own...)...) {
 				if !slices.Contains(inTheirTests, m) {
 					t.Errorf("the tests of its packages add %s to a user's go.sum", m)

@@ -65,14 +65,14 @@ func addStartingSeeds(f *testing.F, seeds []Seed) {
 // IsPlayer reports whether this process is the player. Its code is instrumented, and so several times slower than that of plain go test.
 func IsPlayer() bool { return os.Getenv(playerVariable) != "" }
 
-// Watch ends the player, with the stacks of all goroutines, if t lasts longer than limit. Go watches only the inputs of its workers.
-func Watch(t *testing.T, limit time.Duration) {
+// Watch ends the player, with the stacks of all goroutines, unless stop is called within limit. Go watches only the inputs of its workers.
+func Watch(t *testing.T, limit time.Duration) (stop func()) {
 	if !IsPlayer() {
-		return
+		return func() {}
 	}
 	timer := time.AfterFunc(limit, func() {
 		debug.SetTraceback("all")
 		panic(fmt.Sprintf("%s has not returned after %v: the code under test hangs, or is too slow to fuzz", t.Name(), limit))
 	})
-	t.Cleanup(func() { timer.Stop() })
+	return func() { timer.Stop() }
 }

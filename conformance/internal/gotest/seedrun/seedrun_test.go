@@ -49,7 +49,7 @@ func FuzzHelper(f *testing.F) {
 		case "exits":
 			os.Exit(3)
 		case "hangs":
-			Watch(t, time.Millisecond)
+			defer Watch(t, time.Millisecond)()
 			time.Sleep(time.Hour)
 		case "passes":
 			fmt.Println("a remark of the player")

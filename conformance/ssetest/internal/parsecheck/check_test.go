@@ -150,7 +150,7 @@ func TestSeedsFindFaults(t *testing.T) {
 		"cuts ids":                         {cuts("id", 64<<10), Limits{}, "LastEventID is cut short (SSE-WHATWG-017)"},
 		"cuts types":                       {cuts("event", 255), Limits{}, "Type is cut short (SSE-WHATWG-014)"},
 		"drops a long line of an event":    {parser{longestLine: 5000}, Limits{Line: 5000}, "(SSE-WHATWG-038)"},
-		"knows no lone CR":                 {parser{split: bufio.ScanLines}, Limits{}, "SSE-WHATWG-003"},
+		"knows no lone CR":                 {parser{split: bufio.ScanLines}, Limits{}, `\r`},
 		"trims values":                     {changes("data", strings.TrimSpace), Limits{}, "(SSE-WHATWG-006)"},
 		"keeps the type":                   {parser{keepsType: true}, Limits{}, "Type differs (SSE-WHATWG-01"},
 		"forgets the id":                   {parser{forgetsID: true}, Limits{}, "LastEventID differs (SSE-WHATWG-017)"},
@@ -163,7 +163,7 @@ func TestSeedsFindFaults(t *testing.T) {
 		}), Limits{}, "LastEventID differs"},
 		"parts CRLF between reads": {inPieces(32<<10, func(b []byte) []byte {
 			return bytes.ReplaceAll(bytes.ReplaceAll(b, []byte("\r\n"), []byte("\n")), []byte("\r"), []byte("\n"))
-		}), Limits{}, "CRLF line endings (SSE-WHATWG-003)"},
+		}), Limits{}, "Data is cut short"},
 		"parts characters between reads": {inPieces(64<<10, func(b []byte) []byte { return bytes.ToValidUTF8(b, []byte("\ufffd")) }), Limits{}, "(SSE-WHATWG-004)"},
 	} {
 		t.Run(name, func(t *testing.T) {

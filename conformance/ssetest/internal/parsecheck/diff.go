@@ -26,16 +26,16 @@ func Diff(sides [2]Side) parsefuzz.Diff[ssestream.StreamEvent] {
 	a, b := sides[0].Stream.lacks, sides[1].Stream.lacks
 	either := Lacks{IDs: a.IDs || b.IDs, Types: a.Types || b.Types}
 	return parsefuzz.Diff[ssestream.StreamEvent]{
-		Protocol: "sse", Describe: describe,
+		Protocol: Protocol, Describe: describe,
 		Same: func(a, b ssestream.StreamEvent) bool {
 			a, b = either.strip(a), either.strip(b)
 			return typeOf(a) == typeOf(b) && a.Data == b.Data && a.LastEventID == b.LastEventID
 		},
-		Model: func(input []byte) (events []ssestream.StreamEvent, fault string) {
+		Model: func(input []byte) (events []ssestream.StreamEvent, open parsefuzz.Open) {
 			if !utf8.Valid(input) {
-				fault = "the input is not UTF-8"
+				open = parsefuzz.Open{ID: "not-utf-8", Text: "the input is not UTF-8"}
 			}
-			return ssestream.ParseStream(input).Events, fault
+			return ssestream.ParseStream(input).Events, open
 		},
 		Read: func(t *testing.T, input []byte, pieces parsefuzz.Pieces) (both [2][]ssestream.StreamEvent, ok bool) {
 			for i, s := range sides {

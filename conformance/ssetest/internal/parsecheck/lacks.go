@@ -25,9 +25,9 @@ func (l Lacks) contradictedBy(events []ssestream.StreamEvent) *parsefuzz.Differe
 		d := &parsefuzz.Difference{Item: "an event"}
 		switch {
 		case l.IDs && e.LastEventID != "":
-			d.Field, d.Problem = "LastEventID", "is set, although the options state NoIDs"
+			d.ID, d.Field, d.Problem = "option:NoIDs", "LastEventID", "is set, although the options state NoIDs"
 		case l.Types && typeOf(e) != "message":
-			d.Field, d.Problem = "Type", "is set, although the options state NoTypes"
+			d.ID, d.Field, d.Problem = "option:NoTypes", "Type", "is set, although the options state NoTypes"
 		default:
 			continue
 		}

@@ -37,21 +37,6 @@ func (r reporter) about(i int) *parsefuzz.Difference {
 	return d
 }
 
-func noteFeatures(d *parsefuzz.Difference) {
-	text := string(d.Input)
-	starts := func(prefix string) bool {
-		return strings.HasPrefix(text, prefix) || strings.Contains(text, "\n"+prefix) || strings.Contains(text, "\r"+prefix)
-	}
-	d.NoteFeatures(
-		parsefuzz.Feature{Present: strings.Contains(text, byteOrderMark), Text: "a byte order mark (SSE-WHATWG-002)"},
-		parsefuzz.Feature{Present: strings.Contains(text, "\r\n"), Text: "CRLF line endings (SSE-WHATWG-003)"},
-		parsefuzz.Feature{Present: strings.Count(text, "\r") > strings.Count(text, "\r\n"), Text: "a lone CR as line ending (SSE-WHATWG-003)"},
-		parsefuzz.Feature{Present: starts(":"), Text: "a comment (SSE-WHATWG-005)"},
-		parsefuzz.Feature{Present: starts("data\n") || starts("id\n") || starts("event\n"), Text: "a field without a colon (SSE-WHATWG-007)"},
-		parsefuzz.Feature{Present: starts("retry"), Text: "a retry field (SSE-WHATWG-024)"},
-	)
-}
-
 const stateItsLimit = "If the parser refuses such a size on purpose, state its limit in parsertest.Options."
 
 func (r reporter) missing(i int) *parsefuzz.Difference {
@@ -60,7 +45,6 @@ func (r reporter) missing(i int) *parsefuzz.Difference {
 	if r.events[i].Data == "" {
 		d.Law = "SSE-WHATWG-013"
 	}
-	noteFeatures(d)
 	line, size := 0, 0
 	for _, b := range r.leadingTo(i) {
 		line, size = max(line, b.longestLine), max(size, len(b.wire))
@@ -85,7 +69,6 @@ func (r reporter) extra(i int, got ssestream.StreamEvent) *parsefuzz.Difference 
 	case got.Data == "":
 		d.Problem, d.Law = "was returned that has no data field", "SSE-WHATWG-012"
 	}
-	noteFeatures(d)
 	return d
 }
 
@@ -121,8 +104,6 @@ func (r reporter) changed(i int, got ssestream.StreamEvent) *parsefuzz.Differenc
 		d.Law = "SSE-WHATWG-006"
 	case strings.Count(seen, string(utf8.RuneError)) > strings.Count(want, string(utf8.RuneError)):
 		d.Law = "SSE-WHATWG-004"
-	default:
-		noteFeatures(d)
 	}
 	returnedBefore := func(has func(event) bool) bool { return slices.ContainsFunc(r.events[:i], has) }
 	switch {

@@ -150,6 +150,7 @@ func (p play) explain(d *parsefuzz.Difference) *parsefuzz.Difference {
 			if len(d.Input) > b.limit/2 && !split([]byte(event), p.within)[0].beyond && !taken(event) && taken(b.events(min(b.limit/2, 40))[i]) {
 				return &parsefuzz.Difference{
 					Item: "an event", Problem: "within the limit " + b.name + " is refused", Law: exactLaw, Input: []byte(event),
+					ID:       "refused-within:" + b.name,
 					Expected: fmt.Sprintf("%s of up to %d", b.name, b.limit), Seen: fmt.Sprintf("%d is refused", b.limit),
 				}
 			}
@@ -173,7 +174,7 @@ func (p play) checkRefusal(event block) *parsefuzz.Difference {
 			Expected: fmt.Sprintf("%s of up to %d, and no event beyond", b.name, b.limit),
 		}
 		if len(p.parse(event.wire)) > 0 {
-			d.Problem, d.Seen = "is accepted", fmt.Sprintf("%d is returned", size)
+			d.ID, d.Problem, d.Seen = "accepted-over:"+b.name, "is accepted", fmt.Sprintf("%d is returned", size)
 			return d
 		}
 		return p.checkEarly(d, b)
@@ -194,6 +195,6 @@ func (p play) checkEarly(d *parsefuzz.Difference, b bound) *parsefuzz.Difference
 		return nil // it stops, or drops the event as that comes
 	}
 	d.Problem, d.Input = "is not refused before the rest has come", []byte(b.start+b.filler+b.filler+b.filler)
-	d.Seen = fmt.Sprintf("the parser reads %d bytes of it", further)
+	d.ID, d.Seen = "refused-late:"+b.name, fmt.Sprintf("the parser reads %d bytes of it", further)
 	return d
 }

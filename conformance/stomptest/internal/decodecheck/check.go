@@ -30,7 +30,6 @@ func checkValid(valid []byte, all []frame, limits Limits, decode Decode, log fun
 	var stream []byte
 	for _, f := range all {
 		if !limits.exceededBy(f) && !f.refusable() {
-			f.afterEOL = len(required) > 0 && len(required[len(required)-1].eols) > 0
 			required, stream = append(required, f), append(append(stream, f.wire...), f.eols...)
 		}
 	}

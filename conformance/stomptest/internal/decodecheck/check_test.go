@@ -75,7 +75,7 @@ func TestSeedsFindFaults(t *testing.T) {
 		"refuses the line of its limit":   {decoder{limits: Limits{Line: 4999}}, Limits{Line: 5000}, "Line: 5000"},
 		"refuses the frame of its limit":  {decoder{limits: Limits{Frame: 4999}}, Limits{Frame: 5000}, "Frame: 5000"},
 		"refuses the headers of a limit":  {decoder{limits: Limits{Headers: 49}}, Limits{Headers: 50}, "Headers: 50"},
-		"reads a length as octal":         {decoder{lengthBase: 8}, Limits{}, "leading zeros in content-length (STOMP-BODY-010)"},
+		"reads a length as octal":         {decoder{lengthBase: 8}, Limits{}, "was not returned"},
 		"knows no CRLF":                   {decoder{onlyLF: true}, Limits{}, "STOMP-FRAME-0"},
 		"returns heart-beats":             {decoder{heartBeats: true}, Limits{}, "(STOMP-FRAME-010)"},
 		"does not unescape":               {decoder{verbatim: []string{"CONNECT", "CONNECTED", "SEND"}}, Limits{}, "(STOMP-ESC-001)"},
@@ -172,9 +172,9 @@ func TestFailureNamesFrameFieldAndLaw(t *testing.T) {
 	input := "SEND\n\n\x00MESSAGE\n\n" + strings.Repeat("0123456789", 7000) + "\x00"
 	_, d := Check([]byte(input), Limits{}, &Guard{}, cutsBodies(4096).decode, t.Log)
 	want := `frame 2 of 2 (MESSAGE): body is cut short (STOMP-BODY-005)
+input:    "MESSAGE\n\n` + strings.Repeat("0123456789", 11) + `0"… (70010 bytes)
 expected: …"234567890123456789012345678901234567890123456789"… (70000 bytes)
 seen:     …"234567890123456789012345" (4096 bytes)
-input:    "MESSAGE\n\n` + strings.Repeat("0123456789", 11) + `0"… (70010 bytes)
 The first difference is at byte 4096 of the value.`
 	if fmt.Sprint(d) != want {
 		t.Errorf("got:\n%v\nwant:\n%s", d, want)

@@ -26,7 +26,7 @@ func (s Side) play(t *testing.T, pieces parsefuzz.Pieces) play {
 // Diff returns the comparison of two decoders. It leaves out what is over a limit of either, since the user knows of that difference.
 func Diff(sides [2]Side) parsefuzz.Diff[stompcodec.Frame] {
 	return parsefuzz.Diff[stompcodec.Frame]{
-		Protocol: "stomp", Same: same, Describe: describe, Model: modelled,
+		Protocol: Protocol, Same: same, Describe: describe, Model: modelled,
 		Read: func(t *testing.T, input []byte, pieces parsefuzz.Pieces) (both [2][]stompcodec.Frame, ok bool) {
 			if sides[0].Stream.overLimit(input) || sides[1].Stream.overLimit(input) {
 				return both, false
@@ -59,7 +59,7 @@ func (s *Stream) overLimit(input []byte) bool {
 	return fault != nil && framelimits.ByRule[fault.Rule] != ""
 }
 
-func modelled(input []byte) (frames []stompcodec.Frame, fault string) {
+func modelled(input []byte) (frames []stompcodec.Frame, open parsefuzz.Open) {
 	all, end := validFrames(input)
 	for _, f := range all {
 		frames = append(frames, f.Frame)
@@ -67,13 +67,13 @@ func modelled(input []byte) (frames []stompcodec.Frame, fault string) {
 	decoded, _ := stompcodec.Decode(unlimited, [][]byte{input}, true) // the settings are constant
 	switch e := decoded.Err; {
 	case bytes.HasPrefix(input[end:], []byte("CONNECTED")), len(all) > 0 && end < len(input) && asksForOlderVersion(all[len(all)-1].Frame):
-		fault = "a handshake is not for version 1.2"
+		open = parsefuzz.Open{ID: "other-version", Text: "a handshake is not for version 1.2"}
 	case e != nil:
-		fault = fmt.Sprintf("the input is invalid (%s, %s)", e.Rule, e.Rule.Law())
+		open = parsefuzz.Open{ID: fmt.Sprint(e.Rule), Text: fmt.Sprintf("the input is invalid (%s, %s)", e.Rule, e.Rule.Law())}
 	case slices.ContainsFunc(all, func(f frame) bool { return f.refusable() || len(f.readings()) > 1 }):
-		fault = "a decoder has a choice here"
+		open = parsefuzz.Open{ID: "choice", Text: "a decoder has a choice"}
 	}
-	return frames, fault
+	return frames, open
 }
 
 func describe(f stompcodec.Frame) string {

@@ -12,9 +12,8 @@ import (
 // A frame is the model's reading of a valid frame, and how it was written.
 type frame struct {
 	stompcodec.Frame
-	wire     []byte // from the command to the NUL
-	eols     []byte // behind the NUL
-	afterEOL bool
+	wire []byte // from the command to the NUL
+	eols []byte // behind the NUL
 }
 
 var unlimited = stompcodec.CodecConfig{Version: stompcodec.V12, Pinned: true, Line: math.MaxInt, Headers: math.MaxInt, Body: math.MaxInt, Events: math.MaxInt}

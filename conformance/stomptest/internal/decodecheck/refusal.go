@@ -48,12 +48,13 @@ func (p play) checkRefusal(frame []byte, whole bool) *parsefuzz.Difference {
 	if whole {
 		switch got := p.decode(slices.Concat(frame, []byte(marker))); {
 		case len(got) > 0 && !isMarker(got[0]):
+			about.ID = "accepted-over:" + field(name)
 			about.Problem, about.Seen = "is accepted", fmt.Sprintf("no error at byte %d", fault.Offset)
 			return &about
 		case len(got) > 0:
 			about.Problem, about.Seen = "is skipped without an error", "the next frame is returned"
 			if p.limits.MoonSTOMP {
-				about.Law = "STOMP-FRAME-018"
+				about.ID, about.Law = "skipped-over:"+field(name), "STOMP-FRAME-018"
 				return &about
 			}
 			p.lax(&about)
@@ -114,7 +115,7 @@ func (p play) checkEarly(about parsefuzz.Difference, name framelimits.Name, star
 		return nil // it drops the frame as it comes
 	}
 	about.Problem, about.Law, about.Input = "is not refused before the rest has come", earlyLaw, quick.Start
-	about.Seen = fmt.Sprintf("the decoder reads at least %d bytes more", further)
+	about.ID, about.Seen = "refused-late:"+field(name), fmt.Sprintf("the decoder reads at least %d bytes more", further)
 	return &about
 }
 
@@ -133,9 +134,10 @@ func (p play) checkEvents() *parsefuzz.Difference {
 		}
 		switch {
 		case n == limit && !taken:
-			d.Problem = "within the limit Events is refused"
+			d.ID, d.Problem = "refused-within:Events", "within the limit Events is refused"
 			return d
 		case n > limit && taken && first.reads == 1:
+			d.ID = "accepted-over:Events"
 			d.Problem, d.Notes = "over the limit Events is accepted", []string{"If the decoder is not fed one read at a time, set Events to 0."}
 			return d
 		}

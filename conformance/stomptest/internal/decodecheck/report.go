@@ -25,21 +25,6 @@ func (r reporter) about(i int) *parsefuzz.Difference {
 func (r reporter) missing(i int) *parsefuzz.Difference {
 	f, d := r.frames[i], r.about(i)
 	d.Problem = "is valid but was not returned"
-	length, counted := f.Get("content-length")
-	has := func(is func(stompcodec.Header) bool) bool { return slices.ContainsFunc(f.Headers, is) }
-	d.NoteFeatures(
-		parsefuzz.Feature{Present: f.afterEOL, Text: "an EOL before it (STOMP-FRAME-010)"},
-		parsefuzz.Feature{Present: bytes.Contains(f.head(), []byte("\r")), Text: "CRLF line endings (STOMP-FRAME-006)"},
-		parsefuzz.Feature{Present: len(f.Headers) == 0, Text: "no header (STOMP-FRAME-015)"},
-		parsefuzz.Feature{Present: utf8.RuneCount(f.head()) < len(f.head()), Text: "headers that are not ASCII (STOMP-FRAME-014)"},
-		parsefuzz.Feature{Present: has(func(h stompcodec.Header) bool { return h.Value == "" }), Text: "an empty header value (STOMP-HDR-002)"},
-		parsefuzz.Feature{Present: has(func(h stompcodec.Header) bool { return padded(h.Name) || padded(h.Value) }), Text: "spaces around a name or value (STOMP-HDR-007)"},
-		parsefuzz.Feature{Present: has(func(h stompcodec.Header) bool { return len(f.values(h.Name)) > 1 }), Text: "a repeated header (STOMP-HDR-009)"},
-		parsefuzz.Feature{Present: f.hasBackslash(), Text: "escapes (STOMP-ESC-001)"},
-		parsefuzz.Feature{Present: f.isConnect() && has(func(h stompcodec.Header) bool { return strings.Contains(h.Value, ":") }), Text: "a colon in a value (STOMP-ESC-007)"},
-		parsefuzz.Feature{Present: counted && len(length) > 1 && length[0] == '0', Text: "leading zeros in content-length (STOMP-BODY-010)"},
-		parsefuzz.Feature{Present: bytes.IndexByte(f.Body, 0) >= 0, Text: "a NUL in its body (STOMP-BODY-003)"},
-	)
 	if len(f.wire) > parsefuzz.SmallItem {
 		d.Notes = append(d.Notes,
 			f.sizes(f.longestLine()),
@@ -155,5 +140,3 @@ func (f frame) textLaw(want, seen string) string {
 	}
 	return "STOMP-HDR-001"
 }
-
-func padded(text string) bool { return strings.Trim(text, " \t") != text }

@@ -83,7 +83,7 @@ func (s *Stream) Check(input []byte, pieces parsefuzz.Pieces, read Read, log fun
 	}
 	if reserves := s.guard.reserves; reserves != nil && s.boundsBodies() && dangerousLength(input[end:]) >= 0 {
 		d := *reserves
-		d.Problem, d.Law = "allocates a declared length that is over its limit Body or Frame", earlyLaw
+		d.ID, d.Problem, d.Law = "allocates-declared", "allocates a declared length that is over its limit Body or Frame", earlyLaw
 		return required, &d
 	}
 	if n := s.limits.Events; n > 0 && len(all) > 0 && bytes.Count(input, []byte{'\n'}) >= n {
@@ -129,6 +129,7 @@ func (p play) explain(d *parsefuzz.Difference, all []frame) *parsefuzz.Differenc
 		if size := sizes[name]; size <= p.limits.Of(name) && p.refusesForSize(name, size) {
 			return &parsefuzz.Difference{
 				Item: "a frame", Problem: "within the limit " + field(name) + " is refused", Law: exactLaw, Input: f.wire,
+				ID:       "refused-within:" + field(name),
 				Expected: fmt.Sprintf("%s of up to %d", field(name), p.limits.Of(name)), Seen: fmt.Sprintf("%d is refused", size),
 			}
 		}
