@@ -55,7 +55,7 @@ func tableVariants() (all []variant) {
 	add("FNV of the joined key", timed, dedupemodel.Collides, parts.MaxCount)
 	add("clears at 10000", timed, dedupemodel.Forgets, 10_002)
 	add("repeat deletes", timed, dedupemodel.Forgets, 3)
-	add("whole seconds", timed, dedupemodel.Forgets, 4)
+	add("whole seconds", timed, dedupemodel.Forgets, 5)
 	add("sweep clears", timed, dedupemodel.Forgets, 4)
 	add("expired key keeps its time", timed, dedupemodel.Forgets, 5)
 	add("repeat does not renew", sliding, dedupemodel.Forgets, 5)

@@ -23,9 +23,17 @@
 // A law about time passes only if the part was seen to forget as the test's clock moved. Otherwise a stated time of up to five seconds
 // is waited for in real time, and a longer one is not tested.
 //
-// # Crashes
+// A part that cannot run in a bubble falls back to real time, and the test prints a line about it.
 //
-// Go cannot recover from a panic on a goroutine that the part has started. Set ASSAY_TRACE=1 to print each call before it is made.
+// # The second process
+//
+// The factory and the part run in a second process of the test binary, which runs the test up to the call of this package. So a panic on a
+// goroutine of the part, or a fatal error, is a defect like any other. ASSAY_IN_PROCESS=1 keeps the part in the test's own process, as
+// does a build for a debugger.
+//
+// # Known defects
+//
+// ASSAY_WRITE_BASELINE=1 go test lists the defects of a test in testdata/assay, after which only new ones fail.
 package partstest
 
 import (

@@ -63,6 +63,14 @@ func firstFailure(t *testing.T, x *tester, sequences int, skip string) *parts.Fa
 	return nil
 }
 
+// report returns why an input fails, or "".
+func (x *tester) report(t *testing.T, out parts.Outcome) string {
+	if out.Failure != nil {
+		return x.describe(t, x.shrink(t, out.Failure))
+	}
+	return whyUntestable(t, x.Role, out)
+}
+
 func TestBugsAreFoundAndShrunk(t *testing.T) {
 	for _, v := range variants() {
 		if v.fault == legal {

@@ -26,6 +26,9 @@ func (s *session) together(threads [][]Call, rule errorRule) (history []operatio
 	s.mu.Lock()
 	s.threads = threads
 	s.mu.Unlock()
+	if s.journal != nil {
+		s.journal(progress{Played: s.played, Threads: encodeThreads(threads)})
+	}
 	if s.control {
 		s.playControl()
 		return nil

@@ -1,7 +1,6 @@
 package parts
 
 import (
-	"fmt"
 	"reflect"
 	"regexp"
 	"runtime"
@@ -54,13 +53,26 @@ func (g goroutine) inspect() (self goroutine, others []goroutine) {
 
 // othersWait reports whether no other goroutine of g's bubble is active. The runtime takes a goroutine out of its bubble while that
 // starts or assists the collector, so one outside all bubbles counts too if it may be doing so.
+//
+// If g has no bubble, any goroutine may be one of the part, and one that waits for I/O may be about to get an event.
 func (g goroutine) othersWait() bool {
 	return !slices.ContainsFunc(allGoroutines(), func(other goroutine) bool {
-		if other.bubble != "" {
-			return other.bubble == g.bubble && other.id != g.id && other.active()
+		switch {
+		case other.id == g.id:
+			return false
+		case other.bubble != "":
+			return other.bubble == g.bubble && other.active()
+		case g.bubble == "":
+			return !other.belongsToGo() && (other.mayCollect() || other.inIO())
 		}
 		return other.mayCollect() && other.creator() != "" && !strings.HasPrefix(other.creator(), "testing.")
 	})
+}
+
+// belongsToGo reports whether Go has started g for its own purposes.
+func (g goroutine) belongsToGo() bool {
+	creator, own := g.creator(), []string{"testing.", "runtime.", "runtime/", "os/signal.", "internal/", "unique."}
+	return creator == "" || slices.ContainsFunc(own, func(prefix string) bool { return strings.HasPrefix(creator, prefix) })
 }
 
 // mayCollect reports whether g waits for nothing that a program can wait for.
@@ -106,23 +118,9 @@ func (g goroutine) creator() string {
 // strangers reports whether goroutines run outside all bubbles that neither Go nor Assay has started, nor a factory that has also
 // started one of own. Such a goroutine may keep a clock.
 func strangers(own []goroutine) bool {
-	known := []string{"testing.", "runtime.", "runtime/", "os/signal.", "internal/", "unique.", reflect.TypeFor[goroutine]().PkgPath() + "."}
 	return slices.ContainsFunc(allGoroutines(), func(g goroutine) bool {
 		creator := g.creator()
-		return g.bubble == "" && creator != "" &&
-			!slices.ContainsFunc(known, func(prefix string) bool { return strings.HasPrefix(creator, prefix) }) &&
+		return g.bubble == "" && !g.belongsToGo() && !strings.HasPrefix(creator, reflect.TypeFor[goroutine]().PkgPath()+".") &&
 			!slices.ContainsFunc(own, func(other goroutine) bool { return other.creator() == creator })
 	})
-}
-
-// panicSite returns where the panic that is being recovered was raised.
-func panicSite() string {
-	var callers [32]uintptr
-	frames := runtime.CallersFrames(callers[:runtime.Callers(3, callers[:])])
-	for {
-		frame, more := frames.Next()
-		if !more || !strings.HasPrefix(frame.Function, "runtime.") && !strings.HasPrefix(frame.Function, "internal/") {
-			return fmt.Sprintf("%s:%d", frame.File, frame.Line)
-		}
-	}
 }

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"runtime"
 	"sync/atomic"
+
+	"github.com/assay/assay/conformance/internal/process/panics"
 )
 
 // An Instance makes calls on a part in this process.
@@ -18,7 +20,8 @@ func (in Instance) Call(call Call) (result Result, err error) {
 func guard(f func()) (err error) {
 	defer func() {
 		if value := recover(); value != nil {
-			err = &Crash{Panics, fmt.Sprintf("panic: %.200q at %s", fmt.Sprint(value), panicSite())}
+			p := panics.Recovered(value)
+			err = &Crash{Fault: Panics, Seen: fmt.Sprintf("panic: %s in %s", p.Value, p.Stack[0]), Site: Site{Key: p.Key, Stack: p.Stack[1:]}}
 		}
 	}()
 	f()

@@ -3,12 +3,12 @@ package parts
 import (
 	"errors"
 	"fmt"
-	"io"
 	"runtime/metrics"
 	"slices"
 	"testing"
 	"time"
 
+	"github.com/assay/assay/model/partlaw"
 	"github.com/assay/assay/model/queuemodel"
 )
 
@@ -17,8 +17,10 @@ import (
 type Local struct {
 	Contract
 	// New makes a part. hasClock says that it takes the call Advance. A part without a size answers Size with an error.
-	New   func(testing.TB) (in Instance, hasClock bool, err error)
-	Trace io.Writer // if not nil, gets each call before it is made
+	New func(testing.TB) (in Instance, hasClock bool, err error)
+	// KeepsParts says that no part of a bubble is ever collected. Its finalizer would run outside the bubble, and Go ends a process that
+	// uses a channel or a timer of a bubble from there.
+	KeepsParts bool
 
 	// Goroutines is how many goroutines subscriber queues run for one subscriber. Each may hold an event.
 	Goroutines int
@@ -27,12 +29,19 @@ type Local struct {
 	// onMutexes says that the part's goroutines wait on mutexes, for which synctest.Wait would wait for ever.
 	onMutexes bool
 	spinning  int // abandoned goroutines that still use a processor
+
+	// These are set in a process that a [Supervisor] has started.
+	supervised bool
+	admit      func([]Step) bool // is asked before each sequence; one that it refuses counts as ending the process
+	journal    func(progress)
 }
 
 // Limits bound one sequence in real time.
 type Limits struct {
 	Deadline time.Time     // after which no call begins
 	Patience time.Duration // after which a call counts as hanging
+	// Traced says that the sequence is expected to end its process, so that a [Supervisor] follows each of its calls.
+	Traced bool
 }
 
 // ErrOnMutexes ends a sequence in which virtual time cannot pass.
@@ -74,7 +83,7 @@ type purpose struct{ first, control bool }
 
 func (l *Local) start(t *testing.T, steps []Step, p purpose) *localRun {
 	r := &localRun{Local: *l, first: p.first, done: make(chan struct{})}
-	r.session = &session{Contract: l.Contract, target: r, steps: steps, control: p.control}
+	r.session = &session{Contract: l.Contract, target: r, steps: steps, control: p.control, journal: l.journal}
 	go r.main(t)
 	return r
 }
@@ -82,6 +91,9 @@ func (l *Local) start(t *testing.T, steps []Step, p purpose) *localRun {
 func (l *Local) run(t *testing.T, steps []Step, limits Limits, p purpose) (*localRun, Outcome) {
 	if time.Now().After(limits.Deadline) {
 		return nil, Outcome{Undecided: ErrTooSlow}
+	}
+	if !l.admits(steps) {
+		return nil, Outcome{Failure: &Failure{Violation: partlaw.Violation{Fault: Exits}}}
 	}
 	r := l.start(t, steps, p)
 	out := l.watch(r, limits)
@@ -92,6 +104,8 @@ func (l *Local) run(t *testing.T, steps []Step, limits Limits, p purpose) (*loca
 	}
 	return r, out
 }
+
+func (l *Local) admits(steps []Step) bool { return l.admit == nil || l.admit(steps) }
 
 // tick is the watchdog's unit. It counts ticks and not time, so that a process which stood still accuses nobody.
 const tick = 10 * time.Millisecond
@@ -127,8 +141,12 @@ func (l *Local) watch(r *localRun, limits Limits) Outcome {
 			continue
 		}
 		if phase == calling && heapBytes() > heap+1<<30 {
+			out := r.session.aborted(r.hang("it keeps running, and has allocated over 1 GiB"))
+			if l.supervised {
+				return out // a process is ended after each hang
+			}
 			// A goroutine cannot be stopped, and this one would take the machine with it.
-			panic("a call does not return, and has allocated over 1 GiB:\n\n" + l.Code(r.session.aborted(&Crash{Fault: Hangs}).Failure, "newPart"))
+			panic("a call does not return, and has allocated over 1 GiB:\n\n" + l.Code(out.Failure, "newPart"))
 		}
 		if impatient := stuck >= limits.Patience; impatient || stuck%(10*tick) == tick {
 			if err := l.diagnose(r, phase, impatient); err != nil && r.progress.Load() == last {
@@ -162,9 +180,9 @@ func (l *Local) diagnose(r *localRun, phase int32, impatient bool) error {
 		return ErrOnMutexes // the holder of the mutex may be the one that sleeps
 	case slices.ContainsFunc(all, goroutine.running):
 		l.spinning++
-		return &Crash{Hangs, "it keeps running"}
+		return r.hang("it keeps running")
 	}
-	return &Crash{Hangs, fmt.Sprintf("it waits (%s)", self.state)}
+	return r.hang(fmt.Sprintf("it waits (%s)", self.state))
 }
 
 func heapBytes() uint64 {

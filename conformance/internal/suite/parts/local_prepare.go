@@ -11,15 +11,16 @@ import (
 
 // Prepare makes a few parts, to find out how the others have to be run.
 func (l *Local) Prepare(t *testing.T, limits Limits) error {
-	l.bubble = l.Role == Queues
+	l.bubble = l.Role == Queues && !l.RealTime
 	var steps []Step
-	if l.bubble {
+	if l.Role == Queues {
+		l.onMutexes = l.RealTime // either way, only a look at each goroutine tells that the part is idle
 		steps = []Step{subscribe(1), publish(min(l.queueCap(), 1))}
 	}
 	r, out := l.run(t, steps, limits, purpose{first: true})
 	if out.Undecided != nil || out.Failure != nil {
 		// A failure is found again, and shrunk, by the first check.
-		l.bubble = l.bubble || l.Timed()
+		l.bubble = l.bubble || l.Timed() && !l.RealTime
 		return out.Undecided
 	}
 	l.Goroutines = len(r.goroutines)
@@ -48,22 +49,40 @@ func (l *Local) Prepare(t *testing.T, limits Limits) error {
 		// A bubble does not suit sockets, and Go ends the test if a channel of the bubble reaches a shared client.
 		Advances: func() bool { return r.hasClock || l.VirtualTime || !l.networked },
 		Trusted: func() bool {
-			return !l.networked && (r.hasClock || runtime.NumCgoCall() == cgoCalls && !strangers(last.goroutines))
+			return !l.networked && (r.hasClock || runtime.NumCgoCall() == cgoCalls && (last == nil || !strangers(last.goroutines)))
 		},
 	})
 	l.bubble = l.needsBubble(l.Contract, r.hasClock)
 	return nil
 }
 
+// WarmUp makes the first part of a process outside any bubble, as [Local.Prepare] does. What a package starts at its first use would
+// else belong to that bubble.
+func (l *Local) WarmUp(t *testing.T, limits Limits) {
+	if !l.bubble || l.Role == Queues {
+		return
+	}
+	trial := *l
+	trial.bubble, trial.Clock = false, NoClock
+	trial.run(t, l.Role.traffic(trial.Contract, 1), limits, purpose{})
+}
+
+// InBubble reports whether the prepared part runs under testing/synctest.
+func (l *Local) InBubble() bool { return l.bubble }
+
 func (l *Local) needsBubble(c Contract, hasClock bool) bool {
-	return c.Role == Queues || c.advances() && !hasClock
+	return c.Role == Queues && !c.RealTime || c.advances() && !hasClock
 }
 
 // seesNetwork looks at the goroutine that calls the part, a few dozen times.
 func (l *Local) seesNetwork(t *testing.T, c Contract, limits Limits) (seen bool) {
 	trial := *l
 	trial.Contract, trial.bubble = c, false
-	r := trial.start(t, c.Role.traffic(c, MaxCount), purpose{})
+	steps := c.Role.traffic(c, MaxCount)
+	if !l.admits(steps) {
+		return false
+	}
+	r := trial.start(t, steps, purpose{})
 	for looks, tries := 0, 0; looks < 30 && tries < 1000 && !seen && r.outcome.Load() == nil; tries++ {
 		time.Sleep(100 * time.Microsecond)
 		if r.phase.Load() == calling {

@@ -9,6 +9,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/assay/assay/conformance/internal/process/panics"
 )
 
 // What the goroutine of a run is doing, for the watchdog.
@@ -71,7 +73,7 @@ func (r *localRun) main(t *testing.T) {
 		}
 		out := Outcome{Undecided: errFactory}
 		if r.phase.Load() != making {
-			out = r.session.aborted(&Crash{Hangs, "it waits, as do all other goroutines of the part"})
+			out = r.session.aborted(r.hang("it waits, as do all other goroutines of the part"))
 		}
 		r.outcome.Store(&out)
 	}()
@@ -79,9 +81,6 @@ func (r *localRun) main(t *testing.T) {
 }
 
 func (r *localRun) play(t *testing.T) {
-	if r.Trace != nil {
-		fmt.Fprintln(r.Trace, "// a new part")
-	}
 	if r.Role == Queues {
 		r.callers, r.left = map[any]*caller{}, map[uint64]bool{}
 		r.publisher = r.callerOf(firstTopic)
@@ -94,9 +93,9 @@ func (r *localRun) play(t *testing.T) {
 		self := currentGoroutine()
 		r.goroutine.Store(&self)
 		defer r.cleanUp()
-		ours := r.bubbleGoroutines()
+		ours := r.partGoroutines()
 		out := r.playOnNewPart()
-		r.goroutines = slices.DeleteFunc(r.bubbleGoroutines(), func(g goroutine) bool {
+		r.goroutines = slices.DeleteFunc(r.partGoroutines(), func(g goroutine) bool {
 			return slices.ContainsFunc(ours, func(own goroutine) bool { return own.id == g.id }) || strings.Contains(g.creator(), "(*localRun)")
 		})
 		r.outcome.Store(&out)
@@ -110,6 +109,9 @@ func (r *localRun) makePart() (err error) {
 	if crash := guard(func() { r.instance, r.hasClock, err = r.New(r.scope) }); crash != nil {
 		return fmt.Errorf("the factory: %v", crash)
 	}
+	if r.KeepsParts && r.bubble {
+		keep(r.instance)
+	}
 	r.background = runtime.NumGoroutine() > before
 	return err
 }
@@ -122,12 +124,41 @@ func (r *localRun) playOnNewPart() Outcome {
 		r.settle(settling)
 	}
 	r.enter(judging)
-	return r.session.play()
+	out := r.session.play()
+	if r.journal != nil && !r.bubble {
+		r.linger()
+	}
+	return out
 }
 
-func (r *localRun) bubbleGoroutines() []goroutine {
-	if !r.first || !r.bubble {
+// linger gives the goroutines of the part the time to die of its last calls, before the cleanup can stop them.
+func (r *localRun) linger() {
+	for range 200 {
+		time.Sleep(time.Millisecond)
+		if r.goroutine.Load().othersWait() {
+			return
+		}
+	}
+}
+
+// hang describes a call that does not return, with the stack of the goroutine that makes it.
+func (r *localRun) hang(seen string) *Crash {
+	self, others := r.goroutine.Load().inspect()
+	crash := &Crash{Fault: Hangs, Seen: seen}
+	all := append([]goroutine{self}, others...)
+	if i := slices.IndexFunc(all, func(g goroutine) bool { return strings.Contains(g.trace, ".Instance.Call(") }); i >= 0 {
+		crash.Stack = panics.Stack(all[i].trace)
+	}
+	return crash
+}
+
+// partGoroutines returns those among which the part's own are.
+func (r *localRun) partGoroutines() []goroutine {
+	if !r.first || !r.bubble && r.Role != Queues {
 		return nil
+	}
+	if !r.bubble {
+		return slices.DeleteFunc(allGoroutines(), goroutine.belongsToGo)
 	}
 	_, others := r.goroutine.Load().inspect()
 	return others
@@ -156,10 +187,6 @@ func (r *localRun) Call(calls []Call) (Result, error) {
 	}
 	defer r.enter(judging)
 	call := calls[0]
-	if r.Trace != nil && call.Method != Size && call.Method != Measure {
-		syntax, _ := r.syntax()
-		fmt.Fprintln(r.Trace, strings.Join(syntax.statement(call, call), "\n"))
-	}
 	switch {
 	case call.Method == Measure:
 		return Result{usage: r.measure()}, nil
@@ -190,9 +217,6 @@ func (r *localRun) Call(calls []Call) (Result, error) {
 
 func (r *localRun) Together(threads [][]Call) ([][]Result, error) {
 	defer r.enter(judging)
-	if r.Trace != nil {
-		fmt.Fprintln(r.Trace, strings.Join(goThreads(threads), "\n"))
-	}
 	r.enter(calling)
 	results, err := Instance(func(call Call) Result {
 		defer r.progress.Add(1)

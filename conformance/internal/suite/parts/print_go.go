@@ -93,7 +93,7 @@ func (l *Local) syntax() (syntax *Language, waits bool) {
 	if blocks {
 		syntax.calls[Publish] = "go part.Publish($text)"
 	}
-	if !blocks && l.Goroutines == 0 && l.Delay == 0 && !l.BlockingReader {
+	if !blocks && l.Goroutines == 0 && l.Delay == 0 && !l.BlockingReader && !l.onMutexes {
 		return syntax, false
 	}
 	wait := "\nsynctest.Wait()"
@@ -113,7 +113,7 @@ func goAssertion(f *Failure, call Call) []string {
 	text, results := goSyntax().statement(call, call)[0], goResults[call.Method]
 	wrong := cmp.Or(f.Wrong, map[partlaw.Fault]string{queuemodel.Refused: "err != nil", queuemodel.OverLimit: "err == nil"}[f.Fault])
 	switch {
-	case f.Fault == Panics || f.Fault == Hangs:
+	case f.Fault == Panics || f.Fault == Hangs || f.Fault == Exits:
 		return []string{text}
 	case wrong == "":
 		return []string{"t.Log(" + text + ") // expected: " + f.Expected}

@@ -24,6 +24,13 @@ var (
 type Crash struct {
 	partlaw.Fault
 	Seen string
+	Site
+}
+
+// A Site says where in its code a part in Go has panicked, died or hung.
+type Site struct {
+	Key   string // the kind of a panic or a fatal error, and its function; empty for a hang
+	Stack []string
 }
 
 func (c *Crash) Error() string { return c.Seen }
@@ -39,6 +46,9 @@ type Failure struct {
 	Threads [][]Call // concurrent calls after Calls
 	// Wrong is a Go condition that holds of the last call's wrong results; empty if there is no simple one.
 	Wrong string
+	Site
+	// Untraced says that the process has died, and did not die again of the same calls.
+	Untraced bool
 
 	played    int  // how many of Steps were begun
 	contended bool // it is the error of a concurrent call
@@ -82,6 +92,8 @@ type session struct {
 
 	// A control makes the concurrent calls one at a time, and only notes whether any is refused.
 	control, refusesAlone bool
+
+	journal func(progress) // if not nil, is told of each printed call before that is made
 
 	// mu lets a watchdog read the calls of a session that hangs.
 	mu      sync.Mutex
@@ -144,6 +156,9 @@ func (s *session) do(judge judge, calls ...Call) {
 		}
 		s.begun++
 		s.mu.Unlock()
+		if s.journal != nil {
+			s.journal(progress{Played: s.played, Calls: encodeCalls(calls[i : i+1])})
+		}
 		switch result, err := s.call(calls[i:]); {
 		case err != nil:
 			s.abort(err)
@@ -196,7 +211,9 @@ func (s *session) abort(err error) {
 // aborted returns the outcome of a session whose current call has ended with err. Any goroutine may call it.
 func (s *session) aborted(err error) Outcome {
 	if crash, ok := errors.AsType[*Crash](err); ok {
-		return Outcome{Failure: s.failureOf(crash.With("the call returns", crash.Seen))}
+		f := s.failureOf(crash.With("the call returns", crash.Seen))
+		f.Site = crash.Site
+		return Outcome{Failure: f}
 	}
 	return Outcome{Undecided: err}
 }

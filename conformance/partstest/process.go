@@ -1,0 +1,70 @@
+package partstest
+
+import (
+	"errors"
+	"fmt"
+	"path/filepath"
+	"testing"
+
+	"github.com/assay/assay/conformance/internal/gotest/second"
+	"github.com/assay/assay/conformance/internal/gotest/seedrun"
+	"github.com/assay/assay/conformance/internal/process/child"
+	"github.com/assay/assay/conformance/internal/suite/parts"
+)
+
+// supervise has the part made in second processes of the test binary, unless those are unwanted.
+func (x *tester) supervise(tb testing.TB, call second.Call) {
+	if why := second.Unwanted(); why != "" {
+		x.stayInProcess(tb, why)
+		return
+	}
+	starter := call.NewStarter()
+	// With -test.v the process prints why it skips its test. A test that runs only under -fuzz has to see that flag.
+	cfg := child.Config{LogPath: filepath.Join(tb.ArtifactDir(), "part.log"), Args: []string{"-test.v=true", "-test.fuzzworker=false"}}
+	if seedrun.IsPlayer() || seedrun.IsWorker() {
+		cfg.Args = append(cfg.Args, "-test.fuzz=^$")
+	}
+	supervisor := &parts.Supervisor{
+		Local: &x.Local, Folder: starter.Folder(),
+		Start: func(socket string) (*child.Process, error) { return starter.Start(socket, cfg) },
+		Knows: func(key string) bool { return x.list.Knows(func(known string) bool { return known == deathKey(key) }) },
+	}
+	tb.Cleanup(supervisor.Stop)
+	x.supervisor = supervisor
+}
+
+func (x *tester) stayInProcess(tb testing.TB, why string) {
+	// Nothing could try out whether the part has a finalizer. Under -fuzz there are too many parts to keep.
+	x.supervisor, x.KeepsParts = nil, !seedrun.IsWorker()
+	fmt.Fprintf(tb.Output(), "the part runs in the test's own process, and may end it: %s\n", why)
+}
+
+func (x *tester) prepare(t *testing.T) error {
+	if err := x.Validate(); err != nil {
+		return fmt.Errorf("the contract is invalid: %w", err)
+	}
+	limits := func() parts.Limits { return within(x.budget.search+x.budget.confirm, x.budget.confirm) }
+	if x.supervisor != nil {
+		err := x.supervisor.Prepare(t, limits())
+		if !errors.Is(err, parts.ErrNoProcess) {
+			return err
+		}
+		x.stayInProcess(t, err.Error())
+	}
+	return x.Prepare(t, limits())
+}
+
+func (x *tester) play(t *testing.T, steps []parts.Step, limits parts.Limits) parts.Outcome {
+	if x.supervisor != nil {
+		return x.supervisor.Play(t, steps, limits)
+	}
+	return x.Play(t, steps, limits)
+}
+
+// noteBubble says once that the part has fallen back to real time. The log of a test that passes would show only with -v, and the checks
+// that are skipped for it would go unnoticed.
+func (x *tester) noteBubble(test string) {
+	if x.supervisor != nil && x.supervisor.LeftBubble {
+		fmt.Println(test + ": the part runs in real time, since it shares channels, timers or goroutines with code outside its factory")
+	}
+}
