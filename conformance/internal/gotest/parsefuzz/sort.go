@@ -1,6 +1,7 @@
 package parsefuzz
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -19,6 +20,13 @@ type failure struct {
 	law      string
 	text     string
 	ownInput bool // text has an input that is as small as its limit allows
+}
+
+func (f *failure) breaks() string {
+	if f.law == "" {
+		return ""
+	}
+	return ", which breaks " + f.law
 }
 
 type (
@@ -70,6 +78,7 @@ func (x *fuzzer) sort(t *testing.T, found *finding) (met []defects.Defect) {
 // diagnose describes a new defect by its smallest input.
 func (x *fuzzer) diagnose(t *testing.T, found *finding, deadline time.Time) defects.Report {
 	var needs, lines []string
+	first := found
 	if !found.Detail.ownInput {
 		found = x.shrink(t, found, deadline)
 		needs = x.search(nil, deadline).Needs(found)
@@ -79,6 +88,10 @@ func (x *fuzzer) diagnose(t *testing.T, found *finding, deadline time.Time) defe
 	lines = append(lines, f.text)
 	if len(found.Input.Pieces) > 0 {
 		lines = append(lines, found.Input.Pieces.describe(found.Input.Bytes))
+	}
+	// Go names a seed by its number, and any other input by its file.
+	if !strings.Contains(t.Name(), "/seed#") && found != first {
+		lines = append(lines, fmt.Sprintf("Shrunk from %s%s.", excerpt(string(first.Input.Bytes), 0, 120), first.Detail.breaks()))
 	}
 	r := defects.Report{Identity: f.Identity, Needs: needs, Headline: f.headline, Law: f.law, Details: strings.Join(lines, "\n")}
 	if f.Kind != "" && needs != nil {

@@ -78,6 +78,9 @@ var edits = []parsefuzz.Edit[draft]{
 	{Name: "white space around a name or value", Alone: "SEND\n k : v \n\n\x00", Without: eachText(parsefuzz.Unpadded)},
 	{Name: "a colon in a value", Without: withoutCharacters(func(r rune) bool { return r == ':' })},
 	{Name: "a header that is not ASCII", Alone: "SEND\nk:\u00e9\n\n\x00", Without: withoutCharacters(parsefuzz.NotASCII)},
+	{Name: "punctuation in a header", Without: withoutCharacters(func(r rune) bool {
+		return parsefuzz.Sign(r) && !unicode.IsSpace(r) && r != ':' && r != '\\'
+	})},
 	{Name: "a capital in a header", Alone: "SEND\nK:V\n\n\x00", Without: withoutCharacters(func(r rune) bool { return r >= 'A' && r <= 'Z' })},
 }
 
