@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/internal/gotest/defects"
+	"github.com/assay/assay/conformance/internal/gotest/seedrun"
 	"github.com/assay/assay/conformance/internal/suite/parts"
 )
 
@@ -49,12 +50,15 @@ const mostDefects = 8
 func (x *tester) sift(t *testing.T, f *parts.Failure, play func([]parts.Step) parts.Outcome, deadline time.Time) (goOn bool) {
 	for range mostDefects {
 		unknown, met := x.experiments(play, deadline).Unknown(findingOf(f))
-		x.met = append(x.met, met...)
+		x.met, x.cutShort = append(x.met, met...), x.cutShort || play != nil && time.Now().After(deadline)
 		if unknown == nil {
 			return x.list.Pointer(met) == ""
 		}
 		if !x.list.Add(t, x.diagnose(t, unknown.Detail)) {
 			return false
+		}
+		if seedrun.IsWorker() {
+			break // Go gives an input ten seconds, and another will show what is left
 		}
 	}
 	return true
@@ -87,6 +91,8 @@ func (x *tester) diagnose(t *testing.T, f *parts.Failure) defects.Report {
 	} else if f.Threads != nil {
 		r.Needs = []string{parts.ConcurrentCalls}
 	}
+	// Whether a call comes at the moment that shows it depends on the machine.
+	r.Intermittent = r.Intermittent || x.Clock == parts.RealClock && !f.Shrinks()
 	switch {
 	case f.Key != "":
 		r.Headline = "Crashes with a " + f.Key

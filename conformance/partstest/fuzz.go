@@ -115,6 +115,9 @@ func (z *fuzzer) testInput(t *testing.T, input []byte) {
 	if z.standby != nil && z.inputs%256 == 0 && parts.ProcessIsFull() {
 		z.supervisor, z.standby = z.standby, nil
 	}
+	if z.Spinning() && !seedrun.IsWorker() {
+		t.Skip("not tested: calls that do not return keep the processors busy")
+	}
 	out := z.playSeedOrInput(t, input)
 	if errors.Is(out.Undecided, parts.ErrLeftBubble) {
 		out = z.playSeedOrInput(t, input)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/assay/assay/conformance/internal/gotest/second"
 	"github.com/assay/assay/conformance/internal/gotest/seedrun"
@@ -31,11 +32,26 @@ func (x *tester) supervise(tb testing.TB, call second.Call) {
 	}
 	tb.Cleanup(supervisor.Stop)
 	x.supervisor = supervisor
+	if seedrun.IsWorker() {
+		x.connectInWorker(tb)
+	}
+}
+
+// workerStartTime lets a few processes start within the ten seconds that Go gives an input.
+const workerStartTime = 3 * time.Second
+
+// connectInWorker starts the first process before Go watches the time, since the test may be slow to get to its helper.
+func (x *tester) connectInWorker(tb testing.TB) {
+	began := time.Now()
+	if err := x.supervisor.Connect(); err != nil || time.Since(began) > workerStartTime {
+		x.supervisor.Stop()
+		x.stayInProcess(tb, "a second process does not start in time")
+	}
 }
 
 func (x *tester) stayInProcess(tb testing.TB, why string) {
-	// Nothing could try out whether the part has a finalizer. Under -fuzz there are too many parts to keep.
-	x.supervisor, x.KeepsParts = nil, !seedrun.IsWorker()
+	// Nothing could try out whether the part has a finalizer.
+	x.supervisor, x.KeepsParts = nil, true
 	fmt.Fprintf(tb.Output(), "the part runs in the test's own process, and may end it: %s\n", why)
 }
 

@@ -208,14 +208,18 @@ func (s *Supervisor) trace(t *testing.T, d *death, limits Limits) *Failure {
 	return last.diedOf(d)
 }
 
+// Connect starts a process, unless there is one. The other methods do so when they need to.
+func (s *Supervisor) Connect() (err error) {
+	if s.process == nil {
+		s.process, err = startProcess(filepath.Join(s.Folder, "parts"), s.Start)
+	}
+	return err
+}
+
 // ask returns an answer, or else the death of the process, or else why there is no process.
 func (s *Supervisor) ask(t *testing.T, r request, follow func(progress)) (*answer, *death, error) {
-	if s.process == nil {
-		started, err := startProcess(filepath.Join(s.Folder, "parts"), s.Start)
-		if err != nil {
-			return nil, nil, err
-		}
-		s.process = started
+	if err := s.Connect(); err != nil {
+		return nil, nil, err
 	}
 	p := s.process
 	a := p.ask(r, follow)
