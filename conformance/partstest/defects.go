@@ -20,7 +20,7 @@ const deathPrefix = "crash:"
 func deathKey(site string) string { return deathPrefix + cmp.Or(site, parts.Exits.ID) }
 
 // findingOf returns nil for nil.
-func findingOf(f *parts.Failure) *finding {
+func (x *tester) findingOf(f *parts.Failure) *finding {
 	if f == nil {
 		return nil
 	}
@@ -31,14 +31,22 @@ func findingOf(f *parts.Failure) *finding {
 	case parts.Panics:
 		id = defects.Identity{Key: f.Key}
 	}
+	// One missing lock gives now a wrong result, now a panic and now a fatal error, and a baseline must match them all.
+	if id.Kind == "" && f.Threads != nil && !x.knows(id.Key) {
+		id = defects.Identity{Key: parts.NotLinearizable.ID, Kind: parts.NotLinearizable.ID}
+	}
 	return &finding{Identity: id, Input: f.Steps, Detail: f}
+}
+
+func (x *tester) knows(key string) bool {
+	return x.list != nil && x.list.Knows(func(known string) bool { return known == key })
 }
 
 // experiments tell defects apart until a deadline.
 func (x *tester) experiments(play func([]parts.Step) parts.Outcome, deadline time.Time) defects.Search[[]parts.Step, *parts.Failure] {
 	return defects.Search[[]parts.Step, *parts.Failure]{
 		List: cmp.Or(x.list, &defects.List{}), Triggers: x.Triggers,
-		Play: func(steps []parts.Step) *finding { return findingOf(play(steps).Failure) },
+		Play: func(steps []parts.Step) *finding { return x.findingOf(play(steps).Failure) },
 		More: func() bool { return !x.Spinning() && time.Now().Before(deadline) },
 	}
 }
@@ -49,7 +57,7 @@ const mostDefects = 8
 // sift reports the new defect that a failure shows. It returns whether the search goes on, as it does behind a defect of the baseline.
 func (x *tester) sift(t *testing.T, f *parts.Failure, play func([]parts.Step) parts.Outcome, deadline time.Time) (goOn bool) {
 	for range mostDefects {
-		unknown, met := x.experiments(play, deadline).Unknown(findingOf(f))
+		unknown, met := x.experiments(play, deadline).Unknown(x.findingOf(f))
 		x.met, x.cutShort = append(x.met, met...), x.cutShort || play != nil && time.Now().After(deadline)
 		if unknown == nil {
 			return x.list.Pointer(met) == ""
@@ -66,7 +74,7 @@ func (x *tester) sift(t *testing.T, f *parts.Failure, play func([]parts.Step) pa
 
 // isKnown reports whether a known defect may explain a failure.
 func (x *tester) isKnown(f *parts.Failure) bool {
-	return f != nil && x.experiments(nil, time.Time{}).IsKnown(findingOf(f))
+	return f != nil && x.experiments(nil, time.Time{}).IsKnown(x.findingOf(f))
 }
 
 // siftStrays reports the deaths that belong to no sequence of a check, unless a check has shown them too.
@@ -83,7 +91,7 @@ func (x *tester) siftStrays(t *testing.T) {
 
 func (x *tester) diagnose(t *testing.T, f *parts.Failure) defects.Report {
 	f = x.shrink(t, f)
-	found := findingOf(f)
+	found := x.findingOf(f)
 	r := defects.Report{Identity: found.Identity, Headline: f.Headline, Law: f.Law, Details: x.describe(t, f), Intermittent: x.isIntermittent(t, f)}
 	// An experiment that passes says nothing about a failure that comes by chance.
 	if !r.Intermittent {
@@ -140,7 +148,7 @@ func (x *tester) shrink(t *testing.T, f *parts.Failure) *parts.Failure {
 	shrunk := f
 	// Triggers go first, since that takes few tries and a baseline depends on it.
 	for before := []parts.Step(nil); !slices.Equal(before, shrunk.Steps); {
-		found := search.Simplify(findingOf(shrunk))
+		found := search.Simplify(x.findingOf(shrunk))
 		if before != nil && found.Detail == shrunk {
 			break
 		}

@@ -161,7 +161,7 @@ func (z *fuzzer) isSafeInWorker(t *testing.T) bool {
 	}
 	limits := within(z.budget.search, z.budget.suspect)
 	for _, input := range startingInputs() {
-		if f := z.play(t, parts.Decode(z.Contract, input), limits).Failure; f != nil && endsProcess(findingOf(f).Key) {
+		if f := z.play(t, parts.Decode(z.Contract, input), limits).Failure; f != nil && endsProcess(z.findingOf(f).Key) {
 			return false
 		}
 	}

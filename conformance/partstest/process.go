@@ -28,7 +28,7 @@ func (x *tester) supervise(tb testing.TB, call second.Call) {
 	supervisor := &parts.Supervisor{
 		Local: &x.Local, Folder: starter.Folder(),
 		Start: func(socket string) (*child.Process, error) { return starter.Start(socket, cfg) },
-		Knows: func(key string) bool { return x.list.Knows(func(known string) bool { return known == deathKey(key) }) },
+		Knows: func(key string) bool { return x.knows(deathKey(key)) },
 	}
 	tb.Cleanup(supervisor.Stop)
 	x.supervisor = supervisor

@@ -6,6 +6,7 @@ import (
 	"runtime"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -51,13 +52,22 @@ func userTable(setup string) (func(testing.TB) DedupeTable, DedupeContract) {
 	if has("timed") {
 		c.Retention = time.Hour
 	}
+	c.Concurrent = has("overlap")
 	return func(t testing.TB) DedupeTable {
 		if has("skips") {
 			t.Skip("there is no server")
 		}
 		sound := newTable(t, "", c)
+		var running atomic.Int32
 		var claim claimFunc = func(scope, id string) (first bool, err error) {
-			switch {
+			running.Add(1)
+			defer running.Add(-1)
+			runtime.Gosched()
+			switch overlaps := running.Load() > 1; {
+			case has("overlap is fatal") && overlaps:
+				new(sync.Mutex).Unlock()
+			case has("overlap is wrong") && overlaps:
+				return true, nil
 			case has("refuses"):
 				return false, errors.New("no")
 			case has("dies") && id == "a%20b", has("stillborn"):
@@ -172,6 +182,15 @@ func TestTheBaselineOfAPart(t *testing.T) {
 	p.Run("folds", wholeTest+"/repeats").Passes()
 	p.Write("folds", wholeTest).Passes("dropped: " + dies)
 	p.Run("folds", wholeTest).Passes()
+}
+
+func TestARaceIsOneDefect(t *testing.T) {
+	testtier.Long(t)
+	const concurrent = wholeTest + "/concurrent"
+	p := rerun.NewPackage(t)
+	p.Run("overlap is fatal", concurrent).Fails("FAIL  Crashes with a fatal error", "wg.Wait()")
+	p.Write("overlap is wrong", concurrent).Passes("added: ")
+	p.Run("overlap is fatal", concurrent).Passes()
 }
 
 func TestAKnownDefectDoesNotStopTheFuzzer(t *testing.T) {

@@ -29,7 +29,7 @@ func withBugs(setup string) func(*testing.T, []byte) []Event {
 			panic("on purpose")
 		case has("overflow") && bytes.Contains(body, []byte("retry")):
 			debug.SetMaxStack(1 << 20)
-			recurse(0)
+			t.Log(recurse(0))
 		}
 		if has("cr") {
 			body = loneCR.ReplaceAll(body, []byte("x$1"))
