@@ -100,8 +100,12 @@ func partsOf(suite *conformance.Suite, selection conformance.Selection) (parts [
 // rehearsePart returns the result of a whole run, or why there is none. The beginning of a run is of no use, since a case that has passed
 // may have caused what ended it.
 func (s Server) rehearsePart(r *run, selection conformance.Selection) (res *conformance.Result, whyNot string) {
-	// A race in there may come from making the server twice. If it is the server's own, the run on real time reports it.
-	a, err := r.delegate(orders{Selection: selection}, "GORACE="+os.Getenv("GORACE"))
+	var env []string
+	if s.Made {
+		// A data race may come from making the server twice, so it only ends the rehearsal. The run on real time reports its own.
+		env = []string{"GORACE=" + os.Getenv("GORACE")}
+	}
+	a, err := r.delegate(orders{Selection: selection}, env...)
 	switch {
 	case err != nil:
 		return nil, err.Error()
