@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/gotest/rerun"
 	"github.com/assay/assay/conformance/internal/gotest/second"
+	"github.com/assay/assay/conformance/internal/selftest/rerun"
 	"github.com/assay/assay/spec/testtier"
 )
 

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/assay/assay/conformance/internal/gotest/rerun"
 	"github.com/assay/assay/conformance/internal/gotest/seedrun"
+	"github.com/assay/assay/conformance/internal/selftest/rerun"
 	"github.com/assay/assay/spec/testtier"
 )
 

@@ -1,13 +1,13 @@
 package hosted
 
 import (
-	"fmt"
 	"net/http"
 	"os"
 	"path/filepath"
-	"runtime"
 	"sync"
 	"sync/atomic"
+
+	"github.com/assay/assay/conformance/internal/process/panics"
 )
 
 // net/http recovers from the panic of a handler, so the server goes on, and the cases judge what clients have lost by it. It also logs the
@@ -32,8 +32,7 @@ func NotingPanics(h http.Handler) http.Handler {
 				return
 			}
 			if folder := panicFolder.Load(); folder != nil && value != http.ErrAbortHandler {
-				stack := make([]uintptr, 64)
-				text := fmt.Sprintf("  panic: %v\n%s", value, placeOf(stack[:runtime.Callers(0, stack)]).frames)
+				text := panics.Recovered(value).String()
 				firstPanic.Do(func() { _ = os.WriteFile(filepath.Join(*folder, panicFile), []byte(text), 0o600) }) // the log has it too
 			}
 			panic(value)

@@ -2,54 +2,19 @@ package suiterun_test
 
 import (
 	"os"
-	"os/exec"
 	"path/filepath"
 	"runtime"
 	"strings"
 	"testing"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/selftest/rerun"
 	"github.com/assay/assay/spec/testtier"
 )
 
-// A usersRun is what go test has printed for a test in users_test.go.
-type usersRun struct {
-	t      *testing.T
-	output string
-	passed bool
-}
-
-// runUsers runs a test of a user in a folder. Each of more is a flag or a variable.
-func runUsers(t *testing.T, folder, test, quirk string, more ...string) usersRun {
-	t.Helper()
-	binary, err := os.Executable()
-	if err != nil {
-		t.Fatal(err)
-	}
-	cmd := exec.CommandContext(t.Context(), binary, "-test.v", "-test.run=^"+test+"$")
-	cmd.Dir, cmd.Env = folder, append(os.Environ(), quirkVariable+"="+quirk)
-	for _, word := range more {
-		if strings.HasPrefix(word, "-") {
-			cmd.Args = append(cmd.Args, word)
-		} else {
-			cmd.Env = append(cmd.Env, word)
-		}
-	}
-	output, err := cmd.CombinedOutput()
-	return usersRun{t, string(output), err == nil}
-}
-
-// ends requires an outcome, and each text exactly once.
-func (r usersRun) ends(passed bool, texts ...string) {
-	r.t.Helper()
-	for _, text := range texts {
-		if n := strings.Count(r.output, text); n != 1 {
-			r.t.Errorf("%q is printed %d times", text, n)
-		}
-	}
-	if r.passed != passed || r.t.Failed() {
-		r.t.Fatalf("passed: %t\n%s", r.passed, r.output)
-	}
+// runUsers runs a test of users_test.go in a new folder.
+func runUsers(t *testing.T, test, quirk string) rerun.Output {
+	return rerun.NewPackage(t).Run(quirk, "-test.v", "-test.run=^"+test+"$")
 }
 
 const (
@@ -59,8 +24,7 @@ const (
 
 func TestASoundHandlerPassesWhereverItHasToRun(t *testing.T) {
 	testtier.Slow(t)
-	taken := listen(t).Addr().String()
-	free := listen(t)
+	taken, free := listen(t), listen(t)
 	_ = free.Close()
 	for quirk, remark := range map[string]string{
 		"sound":                 onVirtual,
@@ -69,32 +33,35 @@ func TestASoundHandlerPassesWhereverItHasToRun(t *testing.T) {
 		"is parallel":           "try ssetest.TestHandler",
 		"trims on virtual time": "since on virtual time sse/server/data/leading-spaces is fail, and not pass (Trims",
 		"has a new token":       "its profile or path is different in each process",
-		"has a fixed port":      "the test ends before it gets to the helper",
-		"has a client":          "which a second copy of it would share",
+		"asks to stay":          "ASSAY_IN_PROCESS is set",
+
+		"has a fixed port at " + free.Addr().String(): "the test ends before it gets to the helper",
+		"has a client at " + taken.Addr().String():    "which a second copy of it would share",
 	} {
-		t.Run(quirk, func(t *testing.T) {
-			if quirk == "has a client" && runtime.GOOS == "windows" {
+		name, _, _ := strings.Cut(quirk, " at ")
+		t.Run(name, func(t *testing.T) {
+			if name == "has a client" && runtime.GOOS == "windows" {
 				t.Skip("a process cannot list its sockets")
 			}
 			t.Parallel()
-			runUsers(t, t.TempDir(), "TestUsersServer", quirk, "SUITERUN_QUEUE="+taken, "SUITERUN_PORT="+free.Addr().String()).
-				ends(true, remark, "No defects. Decided 4 of 4")
+			runUsers(t, "TestUsersServer", quirk).Passes(remark, "No defects. Decided 4 of 4")
 		})
 	}
 }
 
 func TestTheRunOutlivesItsTarget(t *testing.T) {
 	testtier.Slow(t)
+	const crash = "FAIL Crashes with panic in suiterun_test.explode"
 	for name, want := range map[string][]string{
-		"TestUsersServer panics":    {"FAIL Crashes with panic in suiterun_test.explode", "| panic: a quirk", "PASS: TestUsersServer/sse/server/data/large "},
+		"TestUsersServer panics":    {crash, "| panic: a quirk", "PASS: TestUsersServer/sse/server/data/large "},
 		"TestUsersServer complains": {"a complaint of the handler"},
-		"TestUsersListener panics":  {"FAIL Crashes with panic in suiterun_test.explode", "> SEND", "--- PASS: TestUsersListener/stomp/server/transaction/commit"},
-		"TestUsersBroker panics":    {"FAIL Crashes with panic in suiterun_test.explode", "> SEND", "--- PASS: TestUsersBroker/stomp/server/transaction/commit"},
+		"TestUsersListener panics":  {crash, "> SEND", "PASS: TestUsersListener/stomp/server/transaction/commit"},
+		"TestUsersBroker panics":    {crash, "> SEND", "PASS: TestUsersBroker/stomp/server/transaction/commit"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			test, quirk, _ := strings.Cut(name, " ")
-			runUsers(t, t.TempDir(), test, quirk).ends(false, want...)
+			runUsers(t, test, quirk).Fails(want...)
 		})
 	}
 }
@@ -102,45 +69,31 @@ func TestTheRunOutlivesItsTarget(t *testing.T) {
 func TestADeadlockShowsItsStack(t *testing.T) {
 	testtier.Long(t) // a hang is confirmed for half a minute
 	t.Parallel()
-	runUsers(t, t.TempDir(), "TestUsersServer", "deadlocks").
-		ends(false, "FAIL Hangs", "| 1 goroutine, waiting for a mutex", "PASS: TestUsersServer/sse/server/data/large ")
+	runUsers(t, "TestUsersServer", "deadlocks").Fails("FAIL Hangs", "| 1 goroutine, waiting for a mutex", "PASS: TestUsersServer/sse/server/data/large ")
 }
 
 func TestARecoveredPanicIsShown(t *testing.T) {
 	testtier.Slow(t)
 	t.Parallel()
-	runUsers(t, t.TempDir(), "TestUsersServer", "panics in a request").ends(true, "net/http has recovered", "suiterun_test.explode at")
+	runUsers(t, "TestUsersServer", "panics in a request").Passes("net/http has recovered", "suiterun_test.explode at")
 }
 
 func TestAFactoryGetsVirtualTimeAnywhere(t *testing.T) {
 	testtier.Slow(t)
 	t.Parallel()
-	runUsers(t, t.TempDir(), "TestUsersListener", "sound").ends(true, onVirtual)
-	run := runUsers(t, t.TempDir(), "TestUsersHandlers", "trims")
-	run.ends(false, "No defects.", trimming)
-	if n := strings.Count(run.output, onVirtual); n != 2 {
-		t.Errorf("%d calls had virtual time\n%s", n, run.output)
-	}
-}
-
-func TestATargetStaysInTheProcessOnRequest(t *testing.T) {
-	testtier.Slow(t)
-	t.Parallel()
-	runUsers(t, t.TempDir(), "TestUsersServer", "trims", "ASSAY_IN_PROCESS=1").ends(false, trimming, "ran in the test's own process")
+	runUsers(t, "TestUsersListener", "sound").Passes(onVirtual)
+	runUsers(t, "TestUsersHandlers", "trims").Fails("No defects.", trimming).Has(2, onVirtual)
 }
 
 func TestFromADefectToAGreenBaseline(t *testing.T) {
 	testtier.Slow(t)
 	t.Parallel()
-	const again = "^TestUsersServer$/sse/server/data/^leading-spaces$"
-	folder := t.TempDir()
-	run := func(quirk string, more ...string) usersRun {
-		return runUsers(t, folder, "TestUsersServer", quirk, more...)
-	}
+	const whole, again = "-test.run=^TestUsersServer$", "^TestUsersServer$/sse/server/data/^leading-spaces$"
+	user := rerun.NewPackage(t)
 
-	first := run("trims", "-test.artifacts", "-test.outputdir="+folder)
-	first.ends(false, trimming, "go test -run '"+again+"'", "ASSAY_WRITE_BASELINE=1 go test", "The whole report:")
-	_, page, _ := strings.Cut(first.output, "The whole report: ")
+	first := user.Run("trims", whole, "-test.artifacts", "-test.outputdir="+user.Folder)
+	first.Fails(trimming, "go test -run '"+again+"'", "ASSAY_WRITE_BASELINE=1 go test")
+	_, page, _ := strings.Cut(first.Text, "The whole report: ")
 	page, _, _ = strings.Cut(page, "\n")
 	if text, err := os.ReadFile(page); err != nil || !strings.Contains(string(text), "Trims white space") {
 		t.Errorf("the page lacks the defect: %v", err)
@@ -148,10 +101,10 @@ func TestFromADefectToAGreenBaseline(t *testing.T) {
 	if _, err := conformance.ReadResultFile(filepath.Join(filepath.Dir(page), "result.jsonl")); err != nil {
 		t.Error(err)
 	}
-	run("trims", "-test.run="+again).ends(false, trimming, "Decided 1 of 1")
+	user.Run("trims", "-test.run="+again).Fails(trimming, "Decided 1 of 1")
 
-	run("trims on virtual time", "ASSAY_WRITE_BASELINE=1").ends(true, "it excuses 0 cases")
-	run("trims", "ASSAY_WRITE_BASELINE=1").ends(true, "Wrote "+filepath.Join("testdata", "assay", "TestUsersServer.yaml")+": it excuses 1 case")
-	run("trims").ends(true, "known: Trims")
-	run("sound").ends(false, "no longer deviates", "To bring the baseline up to date")
+	user.Write("trims on virtual time", whole, "-test.v").Passes("it excuses 0 cases")
+	user.Write("trims", whole, "-test.v").Passes("Wrote " + filepath.Join("testdata", "assay", "TestUsersServer.yaml") + ": it excuses 1 case")
+	user.Run("trims", whole, "-test.v").Passes("known: Trims")
+	user.Run("sound", whole).Fails("no longer deviates", "To bring the baseline up to date")
 }

@@ -5,7 +5,6 @@ import (
 	"crypto/rand"
 	"net"
 	"net/http"
-	"os"
 	"runtime"
 	"strings"
 	"sync"
@@ -13,6 +12,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/selftest/rerun"
 	"github.com/assay/assay/conformance/ssetest"
 	"github.com/assay/assay/conformance/stomptest"
 	"github.com/assay/assay/conformance/suitetest"
@@ -22,15 +22,6 @@ import (
 )
 
 // The tests in this file are those of a user. Each runs only in a test binary that another test has started with a quirk for its target.
-
-const quirkVariable = "SUITERUN_QUIRK"
-
-func quirkOf(t *testing.T) string {
-	if os.Getenv(quirkVariable) == "" {
-		t.Skip("another test runs this one")
-	}
-	return os.Getenv(quirkVariable)
-}
 
 // jobs has a worker that no test has started, and that therefore belongs to no bubble.
 var jobs = func() chan func() {
@@ -122,18 +113,20 @@ func feedOptions(quirk string) suitetest.Options {
 }
 
 func TestUsersServer(t *testing.T) {
-	quirk := quirkOf(t)
+	quirk, address, _ := strings.Cut(rerun.Setup(t), " at ")
 	switch quirk {
 	case "is parallel":
 		t.Parallel()
+	case "asks to stay":
+		t.Setenv("ASSAY_IN_PROCESS", "1")
 	case "has a client":
-		c, err := net.Dial("tcp", os.Getenv("SUITERUN_QUEUE"))
+		c, err := net.Dial("tcp", address)
 		if err != nil {
 			t.Fatal(err)
 		}
 		defer c.Close()
 	case "has a fixed port":
-		l, err := net.Listen("tcp", os.Getenv("SUITERUN_PORT"))
+		l, err := net.Listen("tcp", address)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -143,7 +136,7 @@ func TestUsersServer(t *testing.T) {
 }
 
 func TestUsersHandlers(t *testing.T) {
-	quirk := quirkOf(t)
+	quirk := rerun.Setup(t)
 	t.Run("a table", func(t *testing.T) {
 		t.Parallel()
 		for _, quirk := range []string{"sound", quirk} {
@@ -188,11 +181,11 @@ func serveBroker(quirk string) func(testing.TB, net.Listener) {
 var brokerOptions = suitetest.Options{Only: []string{"stomp/server/**/{content-type-is-kept,commit-makes-visible}@1.2"}}
 
 func TestUsersListener(t *testing.T) {
-	stomptest.TestListener(t, serveBroker(quirkOf(t)), brokerOptions)
+	stomptest.TestListener(t, serveBroker(rerun.Setup(t)), brokerOptions)
 }
 
 func TestUsersBroker(t *testing.T) {
-	quirk, l := quirkOf(t), listen(t)
+	quirk, l := rerun.Setup(t), listen(t)
 	go serveBroker(quirk)(t, l)
 	stomptest.TestBroker(t, "tcp://"+l.Addr().String(), brokerOptions)
 }
