@@ -9,14 +9,11 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
 	"github.com/assay/assay/conformance/internal/connection/network"
-	"github.com/assay/assay/conformance/internal/gotest/gofuzz"
 	"github.com/assay/assay/conformance/internal/gotest/hosted"
 	"github.com/assay/assay/conformance/internal/gotest/suiterun"
-	"github.com/assay/assay/conformance/internal/selftest/virtual"
 	"github.com/assay/assay/conformance/ssetest/internal/client"
 	"github.com/assay/assay/conformance/ssetest/internal/sseproxy"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver"
-	"github.com/assay/assay/conformance/ssetest/internal/sseserver/session"
 	"github.com/assay/assay/conformance/suitetest"
 )
 
@@ -61,29 +58,6 @@ func serve(ctx context.Context, t testing.TB, h http.Handler) (address string) {
 	}
 	t.Cleanup(stop)
 	return address
-}
-
-// FuzzServer runs generated sessions against the event stream that h serves at path, on a network in memory. The profile needs a
-// [Section] that says how to publish. The fuzz input selects the generator and each step of one session, so coverage of h guides the
-// search. Only a violated MUST fails the test.
-//
-// [suitetest.Options.Only] selects generators; `assay fuzz sse-server --list` lists them. Under -fuzz those that take seconds or have
-// no input run only if no other is selected.
-func FuzzServer(f *testing.F, h http.Handler, path string, o suitetest.Options) {
-	f.Helper()
-	inputs := gofuzz.Inputs{SeedBytes: 100, Slow: session.Slow, OnlyByID: session.OnlyByID, Network: virtual.Network()}
-	inputs.SeedCount = func(in conformance.Instance) int {
-		if session.Slow(in) {
-			return 1
-		}
-		return 4
-	}
-	address, stop, err := sseserver.Serve(network.ForTarget(network.With(f.Context(), inputs.Network)), h)
-	if err != nil {
-		f.Fatal(err)
-	}
-	f.Cleanup(stop)
-	inputs.Fuzz(f, sseserver.Suite(), o.Config(suitetest.Target(f, "http://"+address+path)))
 }
 
 // TestProxy tests the relay that build makes for an upstream. Streams are requested at path; one that ends in /chat/completions,
