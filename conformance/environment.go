@@ -57,6 +57,7 @@ type environment struct {
 	throttle *pool.Throttle
 
 	dictionary *words.Dictionary // nil under a Fuzzer, whose inputs alone decide their sessions
+	fuzzer     *Fuzzer           // nil unless one plays the cases
 }
 
 const maxParallel = 64

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"math/rand/v2"
+	"slices"
 	"time"
 
 	"github.com/assay/assay/conformance/internal/runner/confirm"
@@ -12,6 +13,9 @@ import (
 // A Fuzzer probes a target once and then runs one generated session for each input, so that a coverage-guided fuzzer can choose the
 // sessions. It is not safe for concurrent use.
 type Fuzzer struct {
+	// Known, if not nil, reports whether a failure needs no report. It is then neither shrunk nor repeated. It must be safe for concurrent use.
+	Known func(Finding) bool
+
 	r      *runner
 	stop   func()
 	played int
@@ -32,16 +36,21 @@ func NewFuzzer(ctx context.Context, suite *Suite, cfg Config) (*Fuzzer, error) {
 	if err != nil {
 		return nil, err
 	}
-	r.dictionary = nil
-	stop, err := r.connect(ctx)
-	if err != nil {
+	f := &Fuzzer{r: r}
+	r.dictionary, r.fuzzer = nil, f
+	if f.stop, err = r.connect(ctx); err != nil {
 		return nil, err
 	}
 	if failed, alive := r.probe(ctx); !alive {
-		stop()
+		f.stop()
 		return nil, errors.New(failed.Reason)
 	}
-	return &Fuzzer{r: r, stop: stop}, nil
+	return f, nil
+}
+
+// passesOver reports whether a finding would not fail a fuzz test.
+func (f *Fuzzer) passesOver(found Finding) bool {
+	return found.Verdict != Fail || f.Known != nil && f.Known(found)
 }
 
 // Generators returns the selected generators that the target supports.
@@ -55,7 +64,8 @@ func (f *Fuzzer) Generators() (usable []Instance) {
 }
 
 // Play runs the session that input determines. The first attempt has short deadlines; if it fails or is undecided, the session is
-// repeated with longer ones. An error means that the target has stopped responding, or is a [*FaultError].
+// repeated with longer ones, unless all its failures are [Fuzzer.Known]. An error means that the target has stopped responding, or is a
+// [*FaultError].
 func (f *Fuzzer) Play(ctx context.Context, generator Instance, input []byte) (CaseResult, error) {
 	if res, unmet := f.r.unmet(generator); unmet {
 		return res, nil
@@ -74,7 +84,8 @@ func (f *Fuzzer) Play(ctx context.Context, generator Instance, input []byte) (Ca
 	if first.Verdict != Fail && !confirm.Unsure(first) {
 		return first, nil
 	}
-	if err := f.checkHealth(ctx); err != nil {
+	// A known symptom may also be that of a target which has stopped responding.
+	if err := f.checkHealth(ctx); err != nil || first.Verdict == Fail && f.r.allListed(first) {
 		return first, err
 	}
 	if first.Verdict == Fail {
@@ -90,6 +101,13 @@ func (f *Fuzzer) Play(ctx context.Context, generator Instance, input []byte) (Ca
 		return confirm.Moved(first, again, "undecided at first, then fail"), nil
 	}
 	return again, nil
+}
+
+// Explain returns a failure that Play has confirmed as the command would report it: each finding with the headline that experiments have
+// given it, and with its smallest exchange. Findings keep their places, and stay as they are if ctx ends first.
+func (f *Fuzzer) Explain(ctx context.Context, res CaseResult) CaseResult {
+	res.Findings = slices.Clone(res.Findings)
+	return f.r.explainer.explained(ctx, res)
 }
 
 // cleanUpIfDue reports false if ctx ends before the cleanup does. The next input then waits for the rest of it, since Go would take this

@@ -11,12 +11,18 @@ import (
 
 // listed reports whether the baseline excuses a finding, whatever conditions shrinking would give it.
 func (e *environment) listed(f Finding) bool {
+	if e.fuzzer != nil {
+		return e.fuzzer.passesOver(f)
+	}
 	if e.cfg.For == 0 {
 		return false
 	}
 	how := e.cfg.Baseline.Knows(f)
 	return how == baseline.SameDefect || how == baseline.SameSymptom && !e.cfg.Accept
 }
+
+// Listed reports whether the baseline of a search excuses what [T.Broken] would record, so that it is not worth shrinking.
+func (t *T) Listed(b Break) bool { return t.env.listed(t.findingOf(b, t.levelVerdict(b.Law))) }
 
 // allListed reports whether a result has deviations, and only listed ones.
 func (e *environment) allListed(res CaseResult) bool {

@@ -97,7 +97,6 @@ func (t *T) add(b Break, v Verdict) {
 
 // keep is add for a law that the case of a trial has cited.
 func (t *T) keep(b Break, v Verdict) {
-	law, _ := t.env.laws.Law(b.Law)
 	if t.ctx.Err() != nil && !b.Recorded {
 		// Every wait returns at once by now, so what is missing is not the target's fault.
 		return
@@ -106,12 +105,19 @@ func (t *T) keep(b Break, v Verdict) {
 		if b.Symptom == (Symptom{}) && v.Deviation() {
 			b.Symptom = f.onFailure
 		}
-		f.add(Finding{
-			Law: b.Law, Level: string(law.Level), Verdict: v, Step: f.step, Check: checkID(b), Reason: b.Reason,
-			Expected: clip(b.Expected), Seen: clip(b.Seen), Timed: b.Timed, Monitored: b.Monitored || t.inst.Case.Monitored, Symptom: t.symptomOf(b, v),
-		})
+		found := t.findingOf(b, v)
+		found.Step = f.step
+		f.add(found)
 		f.worsen(v, b.Reason)
 	})
+}
+
+func (t *T) findingOf(b Break, v Verdict) Finding {
+	law, _ := t.env.laws.Law(b.Law)
+	return Finding{
+		Law: b.Law, Level: string(law.Level), Verdict: v, Check: checkID(b), Reason: b.Reason,
+		Expected: clip(b.Expected), Seen: clip(b.Seen), Timed: b.Timed, Monitored: b.Monitored || t.inst.Case.Monitored, Symptom: t.symptomOf(b, v),
+	}
 }
 
 // checkID returns what tells a check from the others of its law in a case; empty if it has nothing but its words and its place.

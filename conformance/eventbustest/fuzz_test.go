@@ -28,8 +28,7 @@ func configFor(f eventbustest.Factory, only ...string) conformance.Config {
 	return cfg
 }
 
-// randomInputs returns a function that plays one more fuzz input.
-func randomInputs(tb testing.TB, f eventbustest.Factory) func() conformance.CaseResult {
+func newFuzzer(tb testing.TB, f eventbustest.Factory) *conformance.Fuzzer {
 	fuzzer, err := conformance.NewFuzzer(tb.Context(), bus.Suite().Campaign(), configFor(f))
 	if err != nil {
 		tb.Fatal(err)
@@ -39,6 +38,11 @@ func randomInputs(tb testing.TB, f eventbustest.Factory) func() conformance.Case
 			tb.Error(err)
 		}
 	})
+	return fuzzer
+}
+
+// randomInputs returns a function that plays one more fuzz input.
+func randomInputs(tb testing.TB, fuzzer *conformance.Fuzzer) func() conformance.CaseResult {
 	r, generators := rand.NewChaCha8([32]byte{}), fuzzer.Generators()
 	return func() conformance.CaseResult {
 		input := make([]byte, 60)
@@ -58,7 +62,7 @@ func TestAFaultHasOneKeyWhateverInputFindsIt(t *testing.T) {
 		"short ring": "changed:replay", "silent gap": "changed:replay", "panics": "refused:next",
 	} {
 		t.Run(bug, func(t *testing.T) {
-			play := randomInputs(t, portChoices{bug: bug}.newBus)
+			play := randomInputs(t, newFuzzer(t, portChoices{bug: bug}.newBus))
 			for inputs, found := 0, 0; found < testtier.Pick(2, 10); inputs++ {
 				if inputs == 1000 {
 					t.Fatalf("%d of %d inputs fail", found, inputs)
@@ -126,7 +130,7 @@ func TestAChoiceThatShowsInTheCountIsAllowed(t *testing.T) {
 func TestFuzzingAccusesNoAllowedChoice(t *testing.T) {
 	testtier.Slow(t)
 	for _, choices := range everyChoice() {
-		play := randomInputs(t, choices.newBus)
+		play := randomInputs(t, newFuzzer(t, choices.newBus))
 		for range testtier.Pick(15, 1500) {
 			if res := play(); res.Verdict != conformance.Pass {
 				t.Fatalf("%+v: %s", choices, suitetest.Told(res))
@@ -188,7 +192,7 @@ func TestEveryLawHasAHeadline(t *testing.T) {
 
 // BenchmarkFuzzBus plays inputs of 20 moves. Its peer is one round of every generator, which a stored uint64 input plays.
 func BenchmarkFuzzBus(b *testing.B) {
-	play := randomInputs(b, eventbustest.Reference)
+	play := randomInputs(b, newFuzzer(b, eventbustest.Reference))
 	for b.Loop() {
 		if res := play(); res.Verdict != conformance.Pass {
 			b.Fatal(suitetest.Told(res))

@@ -117,7 +117,7 @@ func unreported(t *conformance.T, res conformance.CaseResult) []conformance.Find
 func (g Inputs[I]) report(t *conformance.T, input I, res conformance.CaseResult, alone bool) {
 	first := unreported(t, res)[0]
 	// Later inputs avoid nothing that shrinking finds here, so a listed defect is not worth the time.
-	if searching(t) && allListed(t, unreported(t, res)) {
+	if (searching(t) || t.Input() != nil) && allListed(t, unreported(t, res)) {
 		t.Steps([]I{input})
 		t.Adopt(res, unreported(t, res)...)
 		return

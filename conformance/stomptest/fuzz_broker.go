@@ -1,6 +1,7 @@
 package stomptest
 
 import (
+	"net"
 	"path"
 	"slices"
 	"strings"
@@ -8,6 +9,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/gotest/gofuzz"
+	"github.com/assay/assay/conformance/internal/selftest/virtual"
 	"github.com/assay/assay/conformance/suitetest"
 )
 
@@ -18,14 +20,38 @@ import (
 // [suitetest.Options.Only] selects generators; `assay fuzz stomp --list` lists them. Under -fuzz the generators that take seconds
 // play only their seeds, unless no other is selected. An input in testdata/fuzz names its generator, and go test plays it whatever is
 // selected.
+//
+// A defect that the baseline lists does not fail the test. That is [suitetest.Options.Baseline], or else testdata/assay/<test>.yaml, which
+// ASSAY_WRITE_BASELINE=1 writes.
 func FuzzBroker(f *testing.F, url string, o suitetest.Options) {
+	f.Helper()
+	brokerInputs.Fuzz(f, fuzzedSuite(), o.Config(suitetest.Target(f, url)))
+}
+
+// FuzzListener is [FuzzBroker] for a broker that takes a [net.Listener]. Its connections are in memory, which is faster and needs no port.
+// serve is called once, on a goroutine of its own, and may block. The listener is closed when the test ends. Go forbids most methods of
+// t once inputs are played, so serve should use it only to set the broker up.
+func FuzzListener(f *testing.F, serve func(t testing.TB, l net.Listener), o suitetest.Options) {
+	f.Helper()
+	inputs := brokerInputs
+	inputs.Network = virtual.Network()
+	l, err := inputs.Network.Target().Listen(conformance.DefaultListen)
+	if err != nil {
+		f.Fatal(err)
+	}
+	f.Cleanup(func() { _ = l.Close() }) // the broker may have closed it
+	go serve(f, l)
+	inputs.Fuzz(f, fuzzedSuite(), o.Config(suitetest.Target(f, "tcp://"+l.Addr().String())))
+}
+
+func fuzzedSuite() *conformance.Suite {
 	suite := Server()
 	// No input changes what the first three play. The others try each setting before they begin, which takes seconds.
 	fixed := func(c conformance.Case) bool {
 		return named("growth", "overflow", "at-the-end", "settings", "features")(conformance.Instance{Case: &c})
 	}
 	suite.Cases, suite.Generators = slices.DeleteFunc(suite.Cases, fixed), slices.DeleteFunc(suite.Generators, fixed)
-	brokerInputs.Fuzz(f, suite, o.Config(suitetest.Target(f, url)))
+	return suite
 }
 
 var brokerInputs = gofuzz.Inputs{

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/gotest/fuzzdefect"
 	"github.com/assay/assay/conformance/internal/gotest/parsefuzz"
 	"github.com/assay/assay/conformance/internal/gotest/seedrun"
 	"github.com/assay/assay/conformance/internal/text/oneline"
@@ -19,15 +20,18 @@ func AddSeeds(f *testing.F, protocol string) {
 	seedrun.Add(f, func() []seedrun.Seed { return parsefuzz.CorpusSeeds(f, protocol) })
 }
 
-// Fuzz runs a few sessions of each of a suite's generators for every seed that the fuzzer picks. A baseline lists only fixed cases and
-// has no effect here; use [Options.Only] to select generators that avoid a known defect.
+// Fuzz runs a few sessions of each of a suite's generators for every seed that the fuzzer picks. A defect that the baseline lists does
+// not fail the test. That is cfg.Baseline, or else testdata/assay/<test>.yaml, which ASSAY_WRITE_BASELINE=1 writes.
 func Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Config) {
-	cfg.Baseline = nil
+	defects := fuzzdefect.Open(f, cfg.Baseline, Told)
+	defer defects.Close(f)
 	wait := seedrun.Add(f, func() []seedrun.Seed { return []seedrun.Seed{{Values: []any{uint64(1)}, Mutate: true}} })
 	defer wait()
+	// A seed that differs a little plays a wholly different round.
+	seedrun.LimitMinimising("0x")
 	f.Fuzz(func(t *testing.T, seed uint64) {
 		// One short round: the fuzzer gives an input ten seconds.
-		cfg.Seed, cfg.For, cfg.Sessions = seed, time.Nanosecond, 3
+		cfg.Seed, cfg.For, cfg.Sessions, cfg.Baseline = seed, time.Nanosecond, 3, defects.Baseline()
 		ctx, cancel := InputContext(t)
 		defer cancel()
 		res, err := conformance.Run(ctx, suite.Campaign(), cfg)
@@ -37,7 +41,7 @@ func Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Config) {
 		for _, c := range res.Cases {
 			// What there was no time to confirm is shown too, or it would never be seen.
 			if c.Verdict == conformance.Fail || ctx.Err() != nil && slices.ContainsFunc(c.Findings, certainFail) {
-				t.Errorf("%s: %s", c.ID, Told(c))
+				defects.Judge(t, c, nil)
 			}
 		}
 		if ctx.Err() != nil && !t.Failed() {

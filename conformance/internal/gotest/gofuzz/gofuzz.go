@@ -14,8 +14,11 @@ import (
 	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/conformance/internal/connection/network"
 	"github.com/assay/assay/conformance/internal/files/oldid"
+	"github.com/assay/assay/conformance/internal/gotest/fuzzdefect"
 	"github.com/assay/assay/conformance/internal/gotest/goadvice"
 	"github.com/assay/assay/conformance/internal/gotest/seedrun"
+	"github.com/assay/assay/conformance/internal/runner/confirm"
+	"github.com/assay/assay/conformance/internal/selftest/virtual"
 	"github.com/assay/assay/conformance/suitetest"
 )
 
@@ -29,7 +32,7 @@ type Inputs struct {
 	OnlyByID func(conformance.Instance) bool
 	// MustDecide fails an input that is not judged, as when a call hangs. It is for targets that have no timing to excuse that.
 	MustDecide bool
-	// Network is where the target listens; nil: on that of the machine.
+	// Network is where the target listens; nil: on that of the machine. The reference always listens in memory.
 	Network network.Network
 }
 
@@ -40,7 +43,7 @@ var Lockstep = Inputs{
 	Slow:      func(conformance.Instance) bool { return false },
 }
 
-// Fuzz plays one session for each input. Only a violated MUST fails the test.
+// Fuzz plays one session for each input. Only a violated MUST that the baseline does not list fails the test.
 func (p Inputs) Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Config) {
 	if file := savedSeed(f.Name()); file != "" && p.Network == nil {
 		// Go refuses a saved input of another type, and it must go on being a regression test.
@@ -48,7 +51,12 @@ func (p Inputs) Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Con
 		suitetest.Fuzz(f, suite, cfg)
 		return
 	}
+	if cfg.Target.Reference() {
+		p.Network = virtual.Network()
+	}
 	terms := goadvice.Of(suite)
+	defects := fuzzdefect.Open(f, cfg.Baseline, suitetest.Told)
+	defer defects.Close(f)
 	whole := network.With(f.Context(), p.Network)
 	fuzzer, err := conformance.NewFuzzer(whole, suite.Campaign(), cfg)
 	if err != nil {
@@ -59,6 +67,7 @@ func (p Inputs) Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Con
 			f.Error(err)
 		}
 	}()
+	fuzzer.Known = defects.Knows
 	generators := fuzzer.Generators()
 	if len(generators) == 0 {
 		f.Fatal("the target has the features for none of the selected generators")
@@ -89,17 +98,22 @@ func (p Inputs) Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Con
 			ctx, stop = context.WithDeadline(ctx, deadline.Add(-2*adapter.DefaultGrace))
 			defer stop()
 		}
-		res, err := fuzzer.Play(network.With(journal.follow(ctx, generator), p.Network), generator, steps)
-		res = terms.Result(res)
+		ctx = network.With(journal.follow(ctx, generator), p.Network)
+		res, err := fuzzer.Play(ctx, generator, steps)
 		played++
-		if res.Verdict.Decided() {
+		if isJudged(res) {
 			decided++
 		}
+		if err == nil && res.Verdict == conformance.Fail {
+			defects.Judge(t, res, func(res conformance.CaseResult) conformance.CaseResult { return terms.Result(fuzzer.Explain(ctx, res)) })
+			if t.Failed() {
+				return
+			}
+		}
+		res = terms.Result(res)
 		if err != nil {
 			res.Findings = nil
 			t.Fatalf("%v\n%s was last: %s", err, res.ID, suitetest.Told(res))
-		} else if res.Verdict == conformance.Fail {
-			t.Fatalf("%s: %s", res.ID, suitetest.Told(res))
 		} else if p.MustDecide && !res.Verdict.Decided() && res.Verdict != conformance.Unsupported {
 			t.Fatalf("%s could not be judged (if its last request has no reply, that call hangs): %s", res.ID, suitetest.Told(res))
 		} else if played-decided >= 50 && decided == 0 {
@@ -111,6 +125,11 @@ func (p Inputs) Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Con
 	if played > 1 && decided == 0 {
 		f.Error("no session could be judged")
 	}
+}
+
+// isJudged is false for a known failure that rests on a deadline. It is not repeated, and a target that sends nothing would show it too.
+func isJudged(res conformance.CaseResult) bool {
+	return res.Verdict.Decided() && (res.Verdict != conformance.Fail || res.Attempts > 1 || !confirm.Timed(res))
 }
 
 // cutID splits an input into the id of its generator, in today's form, and its steps.

@@ -15,7 +15,6 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/suite/casecontext"
-	"github.com/assay/assay/spec"
 )
 
 // A Play is one sequence in progress. If it has a method Close(), that is called when the sequence is over.
@@ -67,9 +66,10 @@ func (c Campaign[S, M]) Judge(t *conformance.T) {
 		}
 		r.again(steps)
 	} else if input := t.Input(); input != nil {
-		if r.fails(c.decode(input)) && casecontext.EvidenceOf(t.Context()).Level(r.worst.Law) == spec.Must {
-			r.minimise()
+		if !r.fails(c.decode(input)) || t.Listed(r.worst.Break) {
+			return
 		}
+		r.minimise()
 	} else {
 		r.generate()
 	}

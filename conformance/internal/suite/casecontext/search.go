@@ -28,7 +28,8 @@ type Search struct {
 	Bound campaign.Bound
 	// Earlier is set for the cases that come last.
 	Earlier Earlier
-	// Listed reports whether the baseline of a campaign excuses a finding, whatever it turns out to need.
+	// Listed reports whether the baseline of a campaign excuses a finding, whatever it turns out to need. Under a fuzz helper it also
+	// holds for what the test has shown already, and for what does not fail it.
 	Listed func(result.Finding) bool
 }
 

@@ -104,6 +104,15 @@ func (x *search) failureOf(o outcome) *failure {
 
 // pursue shrinks the first failure of a session, and reports it unless it has turned out to be known or a delay.
 func (x *search) pursue(o outcome) (reported bool) {
+	if x.t.Input() != nil {
+		// A listed failure must not hide another of its session, and is not worth any experiment.
+		unlisted := slices.DeleteFunc(slices.Clone(o.found), x.shared.Listed)
+		if len(unlisted) == 0 {
+			x.report(counterexample{Moves: o.moves, Law: o.found[0].Law}, o.res, o.found[0])
+			return true
+		}
+		o.found = unlisted
+	}
 	seen := o
 	o = x.withoutNeedlessSettings(x.steadier(o))
 	if x.settings != nil && !sendsSettings(o.moves) {
