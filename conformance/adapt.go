@@ -69,7 +69,10 @@ func (t *T) startAdapter() (*adapted, error) {
 	if ref := t.env.reference; local == nil && ref != nil {
 		local = ref.Adapter
 	}
-	switch {
+	switch f := t.env.fuzzer; {
+	case f != nil && f.Direct != nil && t.attempt == 1:
+		a.conn = adapter.Direct(f.Direct, cfg)
+		return a, nil
 	case local != nil:
 		// In this process the race detector and a busy machine slow both sides down.
 		cfg.Timeout = t.Deadline()

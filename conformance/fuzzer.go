@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/conformance/internal/runner/confirm"
 )
 
@@ -15,6 +16,9 @@ import (
 type Fuzzer struct {
 	// Known, if not nil, reports whether a failure needs no report. It is then neither shrunk nor repeated. It must be safe for concurrent use.
 	Known func(Finding) bool
+	// Direct, if not nil, has the handler of Config.Adapter. A first attempt then reaches it through [adapter.Direct], and has no
+	// transcript. The repeat of a failure has one.
+	Direct adapter.Opener
 
 	r      *runner
 	stop   func()

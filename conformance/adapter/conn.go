@@ -24,7 +24,10 @@ type Conn struct {
 	quit     chan struct{}
 	workers  sync.WaitGroup
 	closing  sync.Once
+	hangUp   func()                          // what Close does first
 	after    func(grace time.Duration) error // what Close does at the very end
+
+	direct *direct // if it is not nil, there are no pipes
 
 	mu     sync.Mutex
 	fault  error // ends the conversation
@@ -35,6 +38,16 @@ type Conn struct {
 // Read, and closing w a Write, as with the pipes of os and io. New panics if cfg is invalid. The caller must Close the
 // Conn, which closes r and w but does not manage the adapter's process.
 func New(r io.ReadCloser, w io.WriteCloser, cfg Config) *Conn {
+	c := newConn(cfg)
+	c.r, c.w, c.hangUp = r, w, c.closePipes
+	c.requests, c.lines, c.quit = make(chan outgoing), make(chan incoming), make(chan struct{})
+	c.workers.Add(2)
+	go c.write()
+	go c.read()
+	return c
+}
+
+func newConn(cfg Config) *Conn {
 	if err := cfg.Validate(); err != nil {
 		panic(err)
 	}
@@ -50,14 +63,7 @@ func New(r io.ReadCloser, w io.WriteCloser, cfg Config) *Conn {
 	if cfg.Record == nil {
 		cfg.Record = func(byte, []byte) {}
 	}
-	c := &Conn{
-		cfg: cfg, r: r, w: w, after: func(time.Duration) error { return nil },
-		requests: make(chan outgoing), lines: make(chan incoming), quit: make(chan struct{}),
-	}
-	c.workers.Add(2)
-	go c.write()
-	go c.read()
-	return c
+	return &Conn{cfg: cfg, after: func(time.Duration) error { return nil }}
 }
 
 // Call sends one request and waits for its reply. request is a struct, a map or nil; its fields are added to the
@@ -72,6 +78,9 @@ func (c *Conn) Call(ctx context.Context, op string, request, reply any) error {
 	if err := c.broken(); err != nil {
 		return err
 	}
+	if c.direct != nil {
+		return c.callDirectly(ctx, op, request, reply)
+	}
 	line, err := requestLine(c.n+1, op, request)
 	if err != nil {
 		return fmt.Errorf("request %q: %w", op, err)
@@ -84,6 +93,11 @@ func (c *Conn) Call(ctx context.Context, op string, request, reply any) error {
 	if err != nil {
 		return c.end(err)
 	}
+	return c.decode(op, r, reply)
+}
+
+// decode returns the error of r, or decodes its ok into reply.
+func (c *Conn) decode(op string, r reply, reply any) error {
 	if r.bad != nil {
 		err := r.err(op)
 		if _, ok := errors.AsType[*FaultError](err); ok {
@@ -231,13 +245,7 @@ func (c *Conn) Close() error {
 		c.mu.Lock()
 		c.closed = true
 		c.mu.Unlock()
-		close(c.quit)
-		_ = c.w.Close()
-		c.drain()
-		_ = c.r.Close()
-		for range c.lines { // until the reader has seen that r is closed
-		}
-		c.workers.Wait()
+		c.hangUp()
 		if err := c.after(c.cfg.Grace); err != nil {
 			_ = c.end(err)
 		}
@@ -246,6 +254,16 @@ func (c *Conn) Close() error {
 		return fault
 	}
 	return nil
+}
+
+func (c *Conn) closePipes() {
+	close(c.quit)
+	_ = c.w.Close()
+	c.drain()
+	_ = c.r.Close()
+	for range c.lines { // until the reader has seen that r is closed
+	}
+	c.workers.Wait()
 }
 
 // drain reads to the end of the output, or of the grace; a line is a fault.

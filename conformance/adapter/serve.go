@@ -20,7 +20,8 @@ type Request struct {
 	N  int64
 	Op string
 
-	raw []byte
+	raw   []byte // nil if it has come through [Direct]
+	value any    // what the caller of such a connection has passed
 }
 
 // Decode decodes the request into v, a pointer to a struct with the operation's fields. An unknown field gives an
@@ -46,11 +47,11 @@ func (r *Request) Decode(v any) error {
 // fields returns the request object without n and op.
 func (r *Request) fields() ([]byte, error) {
 	// Assay writes these two first, which spares two passes over every request of a fuzzer.
-	if rest, ok := bytes.CutPrefix(r.raw, fmt.Appendf(nil, `{"n":%d,"op":%q,`, r.N, r.Op)); ok {
+	if rest, ok := bytes.CutPrefix(r.JSON(), fmt.Appendf(nil, `{"n":%d,"op":%q,`, r.N, r.Op)); ok {
 		return append([]byte("{"), rest...), nil
 	}
 	var members map[string]json.RawMessage
-	if err := json.Unmarshal(r.raw, &members); err != nil {
+	if err := json.Unmarshal(r.JSON(), &members); err != nil {
 		return nil, err
 	}
 	delete(members, "n")
@@ -60,6 +61,9 @@ func (r *Request) fields() ([]byte, error) {
 
 // Op decodes a request into a Q, as [Request.Decode] does, and calls f with it.
 func Op[Q any](r *Request, f func(Q) (any, error)) (any, error) {
+	if q, ok := r.value.(Q); ok {
+		return f(q)
+	}
 	var q Q
 	if err := r.Decode(&q); err != nil {
 		return nil, err
@@ -68,7 +72,13 @@ func Op[Q any](r *Request, f func(Q) (any, error)) (any, error) {
 }
 
 // JSON returns the whole request object as received. The caller must not modify it.
-func (r *Request) JSON() []byte { return r.raw }
+func (r *Request) JSON() []byte {
+	if r.raw != nil {
+		return r.raw
+	}
+	line, _ := requestLine(r.N, r.Op, r.value) // Decode refuses the empty line of a value that cannot be encoded
+	return bytes.TrimSuffix(line, []byte("\n"))
+}
 
 // A Handler carries out one request and returns the reply's ok field: a value that encodes as a JSON object, or nil for
 // an empty one. Return a *TargetError for an error raised by the target and an *UnsupportedError for an operation that
@@ -93,8 +103,7 @@ func Serve(ctx context.Context, r io.Reader, w io.Writer, handler Handler) error
 			return fmt.Errorf("adapter: request is not a JSON object with n and op: %s: %w", quote(line), err)
 		}
 		request.raw = line
-		out := replyLine(request.N, request.Op, func() (any, error) { return handler(ctx, &request) })
-		if _, err := w.Write(out); err != nil {
+		if _, err := w.Write(replyLine(request.N, request.Op, guarded(ctx, handler, &request))); err != nil {
 			if errors.Is(err, io.ErrClosedPipe) {
 				return nil
 			}
@@ -105,11 +114,11 @@ func Serve(ctx context.Context, r io.Reader, w io.Writer, handler Handler) error
 }
 
 // replyLine makes the line that answers a request.
-func replyLine(n int64, op string, do func() (any, error)) []byte {
-	value, err := guarded(do)
+func replyLine(n int64, op string, out outcome) []byte {
+	err := out.err
 	if err == nil {
 		var ok []byte
-		if ok, err = encodeOK(value); err == nil {
+		if ok, err = encodeOK(out.value); err == nil {
 			return fmt.Appendf(nil, "{\"n\":%d,\"ok\":%s}\n", n, ok)
 		}
 	}
@@ -137,13 +146,20 @@ func replyLine(n int64, op string, do func() (any, error)) []byte {
 	return fmt.Appendf(nil, "{\"n\":%d,\"error\":%s}\n", n, text)
 }
 
-func guarded(do func() (any, error)) (value any, err error) {
+// An outcome is what a handler has returned.
+type outcome struct {
+	value any
+	err   error
+}
+
+func guarded(ctx context.Context, handler Handler, request *Request) (out outcome) {
 	defer func() {
 		if v := recover(); v != nil {
-			err = fmt.Errorf("panic: %v\n%s", v, debug.Stack())
+			out.err = fmt.Errorf("panic: %v\n%s", v, debug.Stack())
 		}
 	}()
-	return do()
+	out.value, out.err = handler(ctx, request)
+	return out
 }
 
 func encodeOK(value any) ([]byte, error) {
@@ -174,15 +190,23 @@ func Local(run Adapter, cfg Config) *Conn {
 	requests, toAdapter := io.Pipe()
 	fromAdapter, replies := io.Pipe()
 	c := New(fromAdapter, toAdapter, cfg)
+	c.after = start(func(ctx context.Context) {
+		err := run(ctx, requests, replies)
+		_ = replies.CloseWithError(errOr(err, io.EOF))
+		_ = requests.CloseWithError(io.ErrClosedPipe)
+	})
+	return c
+}
+
+// start runs an adapter on a goroutine, and returns the function that cancels its context and waits for it.
+func start(run func(context.Context)) (end func(grace time.Duration) error) {
 	ctx, stop := context.WithCancel(context.Background())
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
-		err := run(ctx, requests, replies)
-		_ = replies.CloseWithError(errOr(err, io.EOF))
-		_ = requests.CloseWithError(io.ErrClosedPipe)
+		run(ctx)
 	}()
-	c.after = func(grace time.Duration) error {
+	return func(grace time.Duration) error {
 		stop()
 		timer := time.NewTimer(grace)
 		defer timer.Stop()
@@ -193,7 +217,6 @@ func Local(run Adapter, cfg Config) *Conn {
 			return &FaultError{Kind: Ended, Text: fmt.Sprintf("the adapter did not come back within %v of the end of its input", grace)}
 		}
 	}
-	return c
 }
 
 func errOr(err, otherwise error) error {

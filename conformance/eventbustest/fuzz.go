@@ -13,8 +13,9 @@ import (
 // is coverage-guided. A violated MUST fails the test with a shrunk sequence. A sequence that cannot be judged fails it too.
 func FuzzBus(f *testing.F, newBus Factory, o suitetest.Options) {
 	cfg := o.Config(suitetest.InGo())
-	cfg.Adapter = bridge.Serve("a bus in Go", newBus, bridge.Extras{})
 	inputs := gofuzz.Lockstep
+	inputs.Direct = bridge.Open("a bus in Go", newBus, bridge.Extras{})
+	cfg.Adapter = inputs.Direct.Adapter()
 	inputs.MustDecide = true
 	inputs.SeedBytes = 60 // 20 moves: with such small caps, enough for several warnings and an eviction
 	inputs.Fuzz(f, bus.Suite(), cfg)

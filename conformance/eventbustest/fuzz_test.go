@@ -33,6 +33,7 @@ func newFuzzer(tb testing.TB, f eventbustest.Factory) *conformance.Fuzzer {
 	if err != nil {
 		tb.Fatal(err)
 	}
+	fuzzer.Direct = bridge.Open("a bus in Go", f, bridge.Extras{})
 	tb.Cleanup(func() {
 		if err := fuzzer.Close(context.Background()); err != nil {
 			tb.Error(err)

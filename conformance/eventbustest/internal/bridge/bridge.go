@@ -5,9 +5,9 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"slices"
+	"strconv"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -18,15 +18,17 @@ import (
 
 // Serve returns the adapter around the buses of a factory.
 func Serve(software string, f Factory, more Extras) adapter.Adapter {
-	return func(ctx context.Context, r io.Reader, w io.Writer) error {
-		ctx, cancel := context.WithCancel(ctx)
+	return Open(software, f, more).Adapter()
+}
+
+// Open returns the handlers of that adapter.
+func Open(software string, f Factory, more Extras) adapter.Opener {
+	return func(ctx context.Context) (adapter.Handler, func()) {
 		g := &bridge{
 			ctx: ctx, factory: f, software: software, extras: more, buses: map[string]Bus{}, subs: map[string]*asking{},
 		}
 		g.now.Store(driver.StartOfTime)
-		defer g.asks.Wait()
-		defer cancel()
-		return adapter.Serve(ctx, r, w, g.handle)
+		return g.handle, g.asks.Wait
 	}
 }
 
@@ -47,7 +49,7 @@ type bridge struct {
 	subs     map[string]*asking
 	asks     sync.WaitGroup // calls of Next
 
-	// encoding is true between operations, when a reply is written: what is serialised for that does not count.
+	// encoding is true between operations, and while a reply is made: what is serialised for that does not count.
 	encoding    atomic.Bool
 	sized       atomic.Int64
 	madeSpecial bool // an event may hold unserialisable data
@@ -211,8 +213,8 @@ func goNumber(name string, raw json.RawMessage) (int64, error) {
 	if raw == nil {
 		return 0, nil
 	}
-	var n int64
-	if err := json.Unmarshal(raw, &n); err != nil || string(raw) == "null" {
+	n, err := strconv.ParseInt(string(raw), 10, 64)
+	if err != nil {
 		return 0, &adapter.UnsupportedError{Reason: fmt.Sprintf("%s %s is no integer: Go does not let a caller pass it", name, raw)}
 	}
 	if n == 0 {
@@ -257,9 +259,10 @@ func (g *bridge) store(q driver.PublishRequest, call func(Event) (any, bool)) (a
 	}
 	frame, ok := call(event)
 	if !ok {
-		return map[string]any{"event": nil}, nil
+		return driver.PublishReply{}, nil
 	}
-	return map[string]any{"event": g.items(frame)[0]}, nil
+	text, err := g.item(frame)
+	return driver.PublishReply{Event: text}, err
 }
 
 func (g *bridge) burst(q driver.BurstRequest) (any, error) {
@@ -299,7 +302,8 @@ func (g *bridge) seed(q driver.SeedRequest) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return map[string]any{"events": g.items(seeder.Seed(events)...)}, nil
+	items, err := g.items(seeder.Seed(events))
+	return driver.EventsReply{Events: items}, err
 }
 
 func (g *bridge) close(q driver.BusRequest) (any, error) {

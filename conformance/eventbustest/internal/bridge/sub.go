@@ -2,11 +2,11 @@ package bridge
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"runtime"
+	"strconv"
 	"sync"
 	"time"
 
@@ -48,8 +48,8 @@ func (g *bridge) subscribe(q driver.SubscribeRequest) (any, error) {
 	}
 	o := SubscribeOptions{MaxQueued: int(queued), Client: q.ClientID}
 	if q.LastEventID != nil {
-		var after int64
-		if err := json.Unmarshal(q.LastEventID, &after); err != nil || string(q.LastEventID) == "null" {
+		after, err := strconv.ParseInt(string(q.LastEventID), 10, 64)
+		if err != nil {
 			return nil, &adapter.UnsupportedError{Reason: fmt.Sprintf("lastEventId %s is no integer: Go does not let a caller pass it", q.LastEventID)}
 		}
 		o.After = &after
@@ -134,7 +134,8 @@ func (g *bridge) ask(q driver.SubRequest, n int) (any, error) {
 	}
 	var found []any
 	reply := func(state string) (any, error) {
-		return map[string]any{"items": g.items(found...), "state": state}, nil
+		items, err := g.items(found)
+		return driver.ItemsReply{Items: items, State: state}, err
 	}
 	for n != 0 || s.open != nil {
 		if s.open == nil {

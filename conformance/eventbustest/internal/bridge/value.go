@@ -3,6 +3,8 @@ package bridge
 import (
 	"bytes"
 	"encoding/json"
+	"encoding/json/jsontext"
+	jsonv2 "encoding/json/v2"
 	"errors"
 	"fmt"
 	"maps"
@@ -13,23 +15,15 @@ import (
 )
 
 // Encode encodes without escaping what HTML would need.
-func Encode(v any) ([]byte, error) {
-	var buf bytes.Buffer
-	enc := json.NewEncoder(&buf)
-	enc.SetEscapeHTML(false)
-	if err := enc.Encode(v); err != nil {
-		return nil, err
-	}
-	return bytes.TrimSpace(buf.Bytes()), nil
-}
+func Encode(v any) ([]byte, error) { return jsonv2.Marshal(v, plainJSON) }
 
-// An item is a frame on its way into a reply.
-type item struct{ frame any }
+var plainJSON = jsonv2.JoinOptions(json.DefaultOptionsV1(), jsontext.EscapeForHTML(false))
 
-// MarshalJSON encodes the frame, without data that cannot be encoded. The dialect seed delivers such events (EVENTBUS-PUBLISH-007).
-func (i item) MarshalJSON() ([]byte, error) {
-	text, err := Encode(i.frame)
-	if err != nil || !bytes.Contains(text, []byte(omitted)) {
+// item encodes a frame for a reply, without data that cannot be encoded. The dialect seed delivers such events (EVENTBUS-PUBLISH-007).
+func (g *bridge) item(frame any) (json.RawMessage, error) {
+	g.encoding.Store(true)
+	text, err := Encode(frame)
+	if err != nil || !g.madeSpecial || !bytes.Contains(text, []byte(omitted)) {
 		return text, err
 	}
 	f, err := driver.ParseFrame(text)
@@ -56,15 +50,16 @@ func (u unserialisable) MarshalJSON() ([]byte, error) {
 	return json.Marshal(u.value)
 }
 
-// items prepares frames for a reply. Only unserialisable data needs the second pass that an item costs.
-func (g *bridge) items(frames ...any) []any {
-	out := append([]any{}, frames...)
-	if g.madeSpecial {
-		for i, f := range out {
-			out[i] = item{f}
+func (g *bridge) items(frames []any) ([]json.RawMessage, error) {
+	out := make([]json.RawMessage, 0, len(frames))
+	for _, f := range frames {
+		text, err := g.item(f)
+		if err != nil {
+			return nil, err
 		}
+		out = append(out, text)
 	}
-	return out
+	return out, nil
 }
 
 func (g *bridge) events(raw []json.RawMessage) ([]Event, error) {

@@ -10,7 +10,7 @@ import (
 
 // TryRetain stores an event without delivering it. It returns the event as the target returned it, nil for none.
 func (d *Bus) TryRetain(e Event) (f *Frame, supported bool) {
-	var r publishReply
+	var r PublishReply
 	supported = d.b.askIfSupported("EVENTBUS-PUBLISH-009", "retain", PublishRequest{Bus: d.Name, Event: e.JSON(), Special: e.Special}, &r)
 	return d.published(r), supported
 }
@@ -51,7 +51,7 @@ func (d *Bus) CloseClient(client string) int {
 }
 
 // OfClient names the client that owns a subscription.
-func OfClient(client string) SubOption { return func(m map[string]any) { m["clientId"] = client } }
+func OfClient(client string) SubOption { return func(r *SubscribeRequest) { r.ClientID = client } }
 
 // askIfSupported asks for an operation that breaks law if it throws.
 func (b *T) askIfSupported(law, op string, request, reply any) (supported bool) {

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/assay/assay/conformance/adapter"
@@ -68,27 +69,32 @@ func (b *T) TryNew(o BusSettings) (*Bus, error) {
 func (b *T) create(o BusSettings) (*Bus, error) {
 	*b.buses++
 	bus := &Bus{b: b, Name: fmt.Sprint("b", *b.buses)}
-	request := map[string]any{"bus": bus.Name}
-	if b.Version() != "" {
-		request["dialect"] = b.Version()
+	request := NewRequest{
+		Bus: bus.Name, Dialect: b.Version(), RingSize: o.option("ringSize", o.RingSize), MaxSubscribers: o.option("maxSubscribers", o.MaxSubscribers),
+		MaxQueuedBytes: o.option("maxQueuedBytes", o.MaxQueuedBytes), ReplayBudgetBytes: o.option("replayBudgetBytes", o.ReplayBudgetBytes),
 	}
-	numbers := map[string]int{
-		"ringSize": o.RingSize, "maxSubscribers": o.MaxSubscribers, "maxQueuedBytes": o.MaxQueuedBytes, "replayBudgetBytes": o.ReplayBudgetBytes,
+	if !slices.Contains(SinceBounded, b.Version()) {
+		o.MaxRingBytes, o.OversizedBytes, o.MaxOversizedBytes, o.OversizedRetentionMs = 0, 0, 0, 0
 	}
-	if slices.Contains(SinceBounded, b.Version()) {
-		numbers["maxRingBytes"], numbers["oversizedFrameThresholdBytes"] = o.MaxRingBytes, o.OversizedBytes
-		numbers["maxOversizedRingBytes"], numbers["oversizedFrameRetentionMs"] = o.MaxOversizedBytes, o.OversizedRetentionMs
-	}
-	for name, v := range numbers {
-		if v != 0 {
-			request[name] = v
-		}
-	}
-	for name, v := range o.Raw {
-		request[name] = json.RawMessage(v)
-	}
+	request.MaxRingBytes = o.option("maxRingBytes", o.MaxRingBytes)
+	request.OversizedBytes = o.option("oversizedFrameThresholdBytes", o.OversizedBytes)
+	request.MaxOversizedBytes = o.option("maxOversizedRingBytes", o.MaxOversizedBytes)
+	request.OversizedRetentionMs = o.option("oversizedFrameRetentionMs", o.OversizedRetentionMs)
 	return bus, b.TryAsk("new", request, nil)
 }
+
+// option returns one as a request carries it; nil if it is left to the target.
+func (o BusSettings) option(name string, value int) json.RawMessage {
+	if raw, ok := o.Raw[name]; ok {
+		return json.RawMessage(raw)
+	}
+	if value == 0 {
+		return nil
+	}
+	return number(int64(value))
+}
+
+func number(n int64) json.RawMessage { return strconv.AppendInt(nil, n, 10) }
 
 // PlainType is the type of the events that are published by their data alone.
 const PlainType = "note"
@@ -146,7 +152,7 @@ func (d *Bus) PublishEv(e Event) *Frame {
 
 // TryPublish is PublishEv where publish might throw.
 func (d *Bus) TryPublish(e Event) (*Frame, *adapter.TargetError) {
-	var r publishReply
+	var r PublishReply
 	if thrown := d.b.Ask("publish", PublishRequest{Bus: d.Name, Event: e.JSON(), Special: e.Special}, &r); thrown != nil {
 		return nil, thrown
 	}
@@ -155,12 +161,12 @@ func (d *Bus) TryPublish(e Event) (*Frame, *adapter.TargetError) {
 
 // PublishIfSupported is PublishEv for an event that the adapter may be unable to make.
 func (d *Bus) PublishIfSupported(e Event) (f *Frame, supported bool) {
-	var r publishReply
+	var r PublishReply
 	supported = d.b.askIfSupported(lawPublish, "publish", PublishRequest{Bus: d.Name, Event: e.JSON(), Special: e.Special}, &r)
 	return d.published(r), supported
 }
 
-func (d *Bus) published(r publishReply) *Frame {
+func (d *Bus) published(r PublishReply) *Frame {
 	if len(r.Event) == 0 || string(r.Event) == "null" {
 		return nil
 	}
@@ -237,22 +243,22 @@ func (d *Bus) State() StateReply {
 }
 
 // A SubOption is one field of a subscription.
-type SubOption func(map[string]any)
+type SubOption func(*SubscribeRequest)
 
 // ResumeAfter sets the cursor.
-func ResumeAfter(id int64) SubOption { return func(m map[string]any) { m["lastEventId"] = id } }
+func ResumeAfter(id int64) SubOption { return func(r *SubscribeRequest) { r.LastEventID = number(id) } }
 
 // MaxQueued sets the cap on live frames.
-func MaxQueued(n int) SubOption { return func(m map[string]any) { m["maxQueued"] = n } }
+func MaxQueued(n int) SubOption { return func(r *SubscribeRequest) { r.MaxQueued = number(int64(n)) } }
 
 // WithEpoch gives an epoch token.
-func WithEpoch(token string) SubOption { return func(m map[string]any) { m["epoch"] = token } }
+func WithEpoch(token string) SubOption { return func(r *SubscribeRequest) { r.Epoch = &token } }
 
 // Aborted gives a signal that was aborted before.
-func Aborted() SubOption { return func(m map[string]any) { m["aborted"] = true } }
+func Aborted() SubOption { return func(r *SubscribeRequest) { r.Aborted = true } }
 
 // Diagnose installs a diagnostic callback that returns true, returns false or throws: "true", "false", "throw".
-func Diagnose(what string) SubOption { return func(m map[string]any) { m["diagnose"] = what } }
+func Diagnose(what string) SubOption { return func(r *SubscribeRequest) { r.Diagnose = what } }
 
 // A Sub is one subscription of the target, reached through the adapter.
 type Sub struct {
@@ -273,9 +279,9 @@ func (d *Bus) Subscribe(options ...SubOption) *Sub {
 func (d *Bus) TrySubscribe(options ...SubOption) (*Sub, *adapter.TargetError) {
 	d.subs++
 	sub := &Sub{b: d.b, bus: d, ID: fmt.Sprintf("%s-s%d", d.Name, d.subs)}
-	request := map[string]any{"bus": d.Name, "sub": sub.ID}
+	request := SubscribeRequest{Bus: d.Name, Sub: sub.ID}
 	for _, o := range options {
-		o(request)
+		o(&request)
 	}
 	thrown := d.b.Ask("subscribe", request, nil)
 	return sub, thrown

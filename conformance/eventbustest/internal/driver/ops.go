@@ -54,7 +54,7 @@ type PublishRequest struct {
 	Special string          `json:"special,omitempty"`
 }
 
-type publishReply struct {
+type PublishReply struct {
 	Event json.RawMessage `json:"event"`
 }
 

@@ -57,16 +57,16 @@ func (b *T) notThrown(law, op string, thrown *adapter.TargetError) {
 
 // subscribeLaw returns the law that promises a subscription with these options, empty if none does or if another case judges it.
 func (d *Bus) subscribeLaw(options []SubOption) string {
-	request := map[string]any{}
+	var request SubscribeRequest
 	for _, o := range options {
-		o(request)
+		o(&request)
 	}
 	// A bus may check what the daemon checks for it: the range of maxQueued and the form of an epoch (EVENTBUS-RING-007).
-	queue, given := request["maxQueued"].(int)
+	queue, given := wholeNumber(request.MaxQueued), request.MaxQueued != nil
 	switch {
-	case given && (queue < 16 || queue > 2048), request["epoch"] != nil, request["aborted"] != nil, d.closed:
+	case given && (queue < 16 || queue > 2048), request.Epoch != nil, request.Aborted, d.closed:
 		return ""
-	case request["lastEventId"] != nil:
+	case request.LastEventID != nil:
 		return lawResume
 	}
 	return lawSubscribe

@@ -34,6 +34,8 @@ type Inputs struct {
 	MustDecide bool
 	// Network is where the target listens; nil: on that of the machine. The reference always listens in memory.
 	Network network.Network
+	// Direct is [conformance.Fuzzer.Direct].
+	Direct adapter.Opener
 }
 
 // Lockstep suits the generators of an adapter suite, which never wait.
@@ -67,7 +69,7 @@ func (p Inputs) Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Con
 			f.Error(err)
 		}
 	}()
-	fuzzer.Known = defects.Knows
+	fuzzer.Known, fuzzer.Direct = defects.Knows, p.Direct
 	generators := fuzzer.Generators()
 	if len(generators) == 0 {
 		f.Fatal("the target has the features for none of the selected generators")
