@@ -115,8 +115,8 @@ func (b *T) compared(f *Frame) *Frame {
 	if len(data) == len(f.members()) {
 		return f
 	}
-	out := &Frame{Fields: maps.Clone(f.Fields)}
-	out.Fields["data"], _ = json.Marshal(data) // its members were parsed as JSON
+	out := &Frame{parsed: maps.Clone(f.fields())}
+	out.parsed["data"], _ = json.Marshal(data) // its members were parsed as JSON
 	out.Raw = out.Without()
 	return out
 }

@@ -14,43 +14,59 @@ import (
 
 // A Frame is one item of a subscription, or the event that publish returned, as its JSON came.
 type Frame struct {
-	Raw    json.RawMessage
-	Fields map[string]json.RawMessage
-	data   map[string]json.RawMessage
+	Raw json.RawMessage
+
+	parsed, data map[string]json.RawMessage
 }
 
 // ParseFrame reads a frame; the error says what it is instead of an object.
 func ParseFrame(raw json.RawMessage) (*Frame, error) {
 	f := &Frame{Raw: raw}
-	if err := json.Unmarshal(raw, &f.Fields); err != nil || f.Fields == nil {
+	if f.fields() == nil {
 		return nil, fmt.Errorf("a frame is no JSON object: %.200s", raw)
 	}
 	return f, nil
+}
+
+// frameOf is [ParseFrame] for valid JSON. Most frames are only compared with the model's as a whole, so it leaves the parsing for later.
+func frameOf(valid json.RawMessage) (*Frame, error) {
+	if bytes.HasPrefix(valid, []byte("{")) {
+		return &Frame{Raw: valid}, nil
+	}
+	return ParseFrame(valid)
+}
+
+// fields returns the members of the frame; nil if it is no object.
+func (f *Frame) fields() map[string]json.RawMessage {
+	if f.parsed == nil && json.Unmarshal(f.Raw, &f.parsed) != nil {
+		f.parsed = nil
+	}
+	return f.parsed
 }
 
 // members returns those of data, which is parsed only when they are asked for.
 func (f *Frame) members() map[string]json.RawMessage {
 	if f.data == nil {
 		// Data that is no object has no members.
-		_ = json.Unmarshal(f.Fields["data"], &f.data)
+		_ = json.Unmarshal(f.fields()["data"], &f.data)
 	}
 	return f.data
 }
 
 // Has reports whether the frame has a member, whatever its value.
-func (f *Frame) Has(member string) bool { _, ok := f.Fields[member]; return ok }
+func (f *Frame) Has(member string) bool { _, ok := f.fields()[member]; return ok }
 
 // Get returns a member as JSON, nil when it is absent.
-func (f *Frame) Get(member string) json.RawMessage { return f.Fields[member] }
+func (f *Frame) Get(member string) json.RawMessage { return f.fields()[member] }
 
 // ID returns the frame's id; 0 when it has none that is a whole number.
-func (f *Frame) ID() int64 { return wholeNumber(f.Fields["id"]) }
+func (f *Frame) ID() int64 { return wholeNumber(f.fields()["id"]) }
 
 // Type returns the frame's type, empty when it has none that is text.
-func (f *Frame) Type() string { return JSONText(f.Fields["type"]) }
+func (f *Frame) Type() string { return JSONText(f.fields()["type"]) }
 
 // Data returns data as JSON, nil when it is absent.
-func (f *Frame) Data() json.RawMessage { return f.Fields["data"] }
+func (f *Frame) Data() json.RawMessage { return f.fields()["data"] }
 
 // DataHas reports whether data is an object with that member.
 func (f *Frame) DataHas(member string) bool { _, ok := f.members()[member]; return ok }
@@ -76,12 +92,12 @@ func (f *Frame) Timestamp() json.RawMessage { return f.Meta("serverTimestamp") }
 // Meta returns a member of _meta as JSON, nil when it is absent.
 func (f *Frame) Meta(member string) json.RawMessage {
 	var meta map[string]json.RawMessage
-	_ = json.Unmarshal(f.Fields["_meta"], &meta)
+	_ = json.Unmarshal(f.fields()["_meta"], &meta)
 	return meta[member]
 }
 
 // Members returns the names of the frame's members, sorted, with a space between them.
-func (f *Frame) Members() string { return sortedNames(f.Fields) }
+func (f *Frame) Members() string { return sortedNames(f.fields()) }
 
 // DataMembers returns the names of the members of data, sorted, with a space between them.
 func (f *Frame) DataMembers() string { return sortedNames(f.members()) }
@@ -94,7 +110,7 @@ func (f *Frame) Size() int { return compactSize(f.Raw) }
 func (f *Frame) Token() string {
 	switch {
 	case f.Has("id"):
-		return string(f.Fields["id"])
+		return string(f.fields()["id"])
 	case f.Type() == "state_resync_required" && f.DataText("reason") != "":
 		return f.DataText("reason")
 	case f.Type() != "":
@@ -282,7 +298,7 @@ func escapedSize(raw []byte) (size, used int) {
 // Without returns the frame as JSON, less these members.
 func (f *Frame) Without(members ...string) []byte {
 	parts := []string{}
-	for name, v := range f.Fields {
+	for name, v := range f.fields() {
 		if !slices.Contains(members, name) {
 			parts = append(parts, fmt.Sprintf("%q:%s", name, v))
 		}

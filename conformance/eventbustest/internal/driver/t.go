@@ -102,8 +102,8 @@ func (b *T) Data(law, reason string, f *Frame, want string) bool {
 	if f == nil {
 		return b.Check(false, law, reason, want, "no frame")
 	}
-	wanted := &Frame{Fields: maps.Clone(f.Fields)}
-	wanted.Fields["data"] = json.RawMessage(want)
+	wanted := &Frame{parsed: maps.Clone(f.fields())}
+	wanted.parsed["data"] = json.RawMessage(want)
 	return b.Same(law, reason, string(b.compared(wanted).Data()), b.compared(f).Data())
 }
 
@@ -141,7 +141,7 @@ func (b *T) The(law, reason string, got Items, kind string) *Frame {
 func (b *T) frames(raw []json.RawMessage) []*Frame {
 	out := make([]*Frame, 0, len(raw))
 	for _, r := range raw {
-		f, err := ParseFrame(r)
+		f, err := frameOf(r)
 		if err != nil {
 			b.Inconclusive("%v", err)
 		}

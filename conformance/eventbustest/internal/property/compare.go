@@ -18,8 +18,14 @@ func broken(law, reason string, want, seen any) *conformance.Break {
 	return &conformance.Break{Law: lawPrefix + law, Reason: reason, Expected: fmt.Sprint(want), Seen: fmt.Sprint(seen)}
 }
 
+// identical reports whether the target has written a frame exactly as the model does, which leaves nothing to parse or compare.
+func identical(model eventbusmodel.Frame, seen *driver.Frame) bool { return model.JSON() == string(seen.Raw) }
+
 // compareItems compares what reading a subscription gave.
 func compareItems(b *driver.T, sub subTrace, want Items, seen driver.Items) *conformance.Break {
+	if want.State == seen.State && slices.EqualFunc(want.Frames, seen.Frames, identical) {
+		return nil
+	}
 	inPlace := func(w eventbusmodel.Frame, s *driver.Frame) bool {
 		if !w.Synthetic() {
 			return w.ID == s.ID()
@@ -44,7 +50,7 @@ func compareItems(b *driver.T, sub subTrace, want Items, seen driver.Items) *con
 
 // compareFrame compares the contents of a frame that came in its right place.
 func compareFrame(b *driver.T, model eventbusmodel.Frame, seen *driver.Frame) *conformance.Break {
-	if model.JSON() == string(seen.Raw) {
+	if identical(model, seen) {
 		return nil
 	}
 	want := encoded(model)

@@ -173,7 +173,11 @@ func (l *lockstep) publishOne(event driver.Event, in eventbusmodel.Input) *confo
 
 // stored compares what publish or retain has returned.
 func (l *lockstep) stored(op eventbusmodel.BusOp, in eventbusmodel.Input, got *driver.Frame) *conformance.Break {
-	if got != nil && !in.Unserialisable {
+	switch {
+	case got == nil || in.Unserialisable:
+	case identical(eventOf(in, l.oracle.State.LastEventID()+1, l.now), got):
+		l.sizesKnown, in.Size = true, int64(len(got.Raw))
+	default:
 		// A bus counts the bytes of its own envelope, which may have another timestamp than the model's.
 		l.sizesKnown = got.Size() == sizeOf(in, got.ID()) && string(got.Timestamp()) == strconv.FormatInt(l.now, 10)
 		in.Size = int64(got.Size())
@@ -191,6 +195,8 @@ func (l *lockstep) stored(op eventbusmodel.BusOp, in eventbusmodel.Input, got *d
 			return broken("PUBLISH-007", "an unserialisable event is published", encoded(*want), "no event")
 		case got == nil:
 			return broken("PUBLISH-001", "an open bus publishes an event", encoded(*want), "no event")
+		case identical(*want, got):
+			return nil
 		case got.ID() != want.ID:
 			return broken("ID-001", nextID, encoded(*want), got)
 		}

@@ -133,17 +133,20 @@ func (m Move) event(id int64) (driver.Event, eventbusmodel.Input) {
 		event.Type, in.Type = driver.App("").Type, driver.App("").Type
 		data = func(padding int) string { return driver.App(text + strings.Repeat("a", padding)).Data }
 	}
-	in.Data = data(0)
-	in.Data = data(max(0, m.Size-sizeOf(in, id)))
+	if in.Data = data(0); m.Size > 0 {
+		in.Data = data(max(0, m.Size-sizeOf(in, id)))
+	}
 	event.Data = in.Data
 	return event, in
 }
 
 // sizeOf returns the size of the event that the model makes of an input.
-func sizeOf(in eventbusmodel.Input, id int64) int {
-	return len(eventbusmodel.Frame{
-		V: eventbusmodel.SchemaVersion, ID: id, Type: in.Type, Data: in.Data, Originator: in.Originator, Meta: in.Meta, Timestamp: driver.StartOfTime,
-	}.JSON())
+func sizeOf(in eventbusmodel.Input, id int64) int { return len(eventOf(in, id, driver.StartOfTime).JSON()) }
+
+func eventOf(in eventbusmodel.Input, id, now int64) eventbusmodel.Frame {
+	return eventbusmodel.Frame{
+		V: eventbusmodel.SchemaVersion, ID: id, Type: in.Type, Data: in.Data, Originator: in.Originator, Meta: in.Meta, Timestamp: float64(now),
+	}
 }
 
 // subscription returns how the move subscribes to a bus with that last id, for the target and for the model.
