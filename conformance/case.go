@@ -73,6 +73,7 @@ type Case struct {
 
 	steps       json.RawMessage     // of a campaign's finding that is being confirmed
 	input       []byte              // of a Fuzzer
+	brief       bool                // see [Fuzzer.Brief]
 	earlier     casecontext.Earlier // of a case that comes last
 	healthCheck bool
 	side        Side      // that a case of a watch is about

@@ -146,6 +146,9 @@ func (t *T) result(fault *FaultError) CaseResult {
 	if output := t.trials.output.Load(); output != nil && r.Output == nil && r.Verdict == Inconclusive {
 		r.Output = *output
 	}
+	if f := t.env.fuzzer; f != nil && f.holdsBack(r, t.inst) {
+		return r
+	}
 	return evidence.Masked(r, t.env.masker)
 }
 

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/adapter"
+	"github.com/assay/assay/conformance/internal/defect/evidence"
 	"github.com/assay/assay/conformance/internal/runner/confirm"
 )
 
@@ -19,10 +20,13 @@ type Fuzzer struct {
 	// Direct, if not nil, has the handler of Config.Adapter. A first attempt then reaches it through [adapter.Direct], and has no
 	// transcript. The repeat of a failure has one.
 	Direct adapter.Opener
+	// Brief makes Play return only the id and the verdict of a session that is judged and does not fail. Its texts then need no masking.
+	Brief bool
 
 	r      *runner
 	stop   func()
 	played int
+	unseen evidence.Backlog
 
 	cleaned chan struct{} // closed when the cleanup under way has ended; nil if there is none
 }
@@ -78,12 +82,15 @@ func (f *Fuzzer) Play(ctx context.Context, generator Instance, input []byte) (Ca
 		return blank(generator, NotRun, "the time went to the cleanup after earlier inputs"), nil
 	}
 	c := *generator.Case
-	c.input = append([]byte{}, input...)
+	c.input, c.brief = append([]byte{}, input...), f.Brief
 	in, hasty := Instance{&c, generator.Version}, f.r.timing.Scaled(0.5)
 	hasty.Quiet = min(hasty.Quiet, quickWatch)
 	first, fault := f.r.play(ctx, attempt{in: in, timing: hasty, number: 1})
 	if fault != nil {
 		return first, fault
+	}
+	if staysUnmasked(&c, first) {
+		return blank(in, first.Verdict, ""), nil
 	}
 	if first.Verdict != Fail && !confirm.Unsure(first) {
 		return first, nil
@@ -95,6 +102,7 @@ func (f *Fuzzer) Play(ctx context.Context, generator Instance, input []byte) (Ca
 	if first.Verdict == Fail {
 		c.steps = first.ReplaySteps
 	}
+	c.brief = false
 	patient := f.r.timing
 	patient.Reply, patient.Close = 2*patient.Reply, 2*patient.Close
 	again, fault := f.r.play(ctx, attempt{in: in, timing: patient, number: 2})
@@ -105,6 +113,23 @@ func (f *Fuzzer) Play(ctx context.Context, generator Instance, input []byte) (Ca
 		return confirm.Moved(first, again, "undecided at first, then fail"), nil
 	}
 	return again, nil
+}
+
+func staysUnmasked(c *Case, res CaseResult) bool {
+	return c.brief && res.Verdict.Decided() && res.Verdict != Fail
+}
+
+// holdsBack reports whether the result of a session or of one of its trials may stay unmasked. What a session takes over from a trial is
+// masked with its own result.
+func (f *Fuzzer) holdsBack(res CaseResult, in Instance) bool {
+	if !staysUnmasked(in.Case, res) {
+		f.unseen.Teach(f.r.masker)
+		return false
+	}
+	if f.r.masker.Server != nil {
+		f.unseen.Add(res.Transcript)
+	}
+	return true
 }
 
 // Explain returns a failure that Play has confirmed as the command would report it: each finding with the headline that experiments have

@@ -69,7 +69,7 @@ func (p Inputs) Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Con
 			f.Error(err)
 		}
 	}()
-	fuzzer.Known, fuzzer.Direct = defects.Knows, p.Direct
+	fuzzer.Known, fuzzer.Direct, fuzzer.Brief = defects.Knows, p.Direct, true
 	generators := fuzzer.Generators()
 	if len(generators) == 0 {
 		f.Fatal("the target has the features for none of the selected generators")
