@@ -13,7 +13,6 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/conformance/internal/connection/network"
-	"github.com/assay/assay/conformance/internal/files/oldid"
 	"github.com/assay/assay/conformance/internal/gotest/fuzzdefect"
 	"github.com/assay/assay/conformance/internal/gotest/goadvice"
 	"github.com/assay/assay/conformance/internal/gotest/seedrun"
@@ -22,7 +21,7 @@ import (
 	"github.com/assay/assay/conformance/suitetest"
 )
 
-// Inputs describes the fuzz inputs of a suite. An input is the id of a generator, a newline, and the bytes that choose the steps.
+// Inputs describes the fuzz inputs of a suite. An input is the tag or the id of a generator, a newline, and the bytes that choose the steps.
 type Inputs struct {
 	SeedBytes int                            // of the steps of a seed
 	SeedCount func(conformance.Instance) int // seeds for a generator
@@ -79,15 +78,15 @@ func (p Inputs) Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Con
 	// Coverage over sockets and pipes varies from run to run, so minimising would rarely succeed. A generator shrinks its own failures.
 	seedrun.LimitMinimising("0x")
 	played, decided := 0, 0
-	selected, all := byID(generators), byID(conformance.Instances(suite.Campaign().Cases))
+	selected, all := byName(generators), byName(conformance.Instances(suite.Campaign().Cases))
 	isWorker, journal := seedrun.IsWorker(), openJournal(f)
 	defer journal.close()
 	f.Fuzz(func(t *testing.T, input []byte) {
-		id, steps := cutID(input)
-		if _, ok := selected[id]; !ok && isWorker {
-			return // a mutation has damaged the id. If such an input were saved, its meaning would depend on the selection.
+		name, steps := cutName(input)
+		if _, ok := selected[name]; !ok && isWorker {
+			return // a mutation has damaged the name. If such an input were saved, its meaning would depend on the selection.
 		}
-		generator, named := all[id]
+		generator, named := all[name]
 		if !named {
 			generator, steps = p.Pick(generators, input)
 			t.Logf("this input names no generator, so it depends on Options.Only; to keep it, save it as []byte(%q)", generator.ID()+"\n"+string(steps))
@@ -134,20 +133,6 @@ func isJudged(res conformance.CaseResult) bool {
 	return res.Verdict.Decided() && (res.Verdict != conformance.Fail || res.Attempts > 1 || !confirm.Timed(res))
 }
 
-// cutID splits an input into the id of its generator, in today's form, and its steps.
-func cutID(input []byte) (id string, steps []byte) {
-	line, steps, _ := bytes.Cut(input, []byte("\n"))
-	return oldid.Current(string(line)), steps
-}
-
-func byID(generators []conformance.Instance) map[string]conformance.Instance {
-	index := map[string]conformance.Instance{}
-	for _, in := range generators {
-		index[in.ID()] = in
-	}
-	return index
-}
-
 // savedSeed returns a file of the test's corpus that holds a uint64, the input of earlier releases; empty if there is none.
 func savedSeed(test string) string {
 	files, _ := filepath.Glob(filepath.Join("testdata", "fuzz", test, "*")) // only a malformed pattern is an error
@@ -174,12 +159,12 @@ func without(generators []conformance.Instance, match func(conformance.Instance)
 	return kept
 }
 
-// Pick reads the generator's id from the first line, so that a saved input keeps its meaning when others are selected.
+// Pick reads the generator's name from the first line, so that a saved input keeps its meaning when others are selected.
 // Earlier releases also saved inputs with any other first line. Such an input picks by its first byte.
 func (p Inputs) Pick(generators []conformance.Instance, input []byte) (conformance.Instance, []byte) {
-	id, steps := cutID(input)
-	if i := slices.IndexFunc(generators, func(in conformance.Instance) bool { return in.ID() == id }); i >= 0 {
-		return generators[i], steps
+	name, steps := cutName(input)
+	if in, named := byName(generators)[name]; named {
+		return in, steps
 	}
 	if p.OnlyByID != nil {
 		generators = without(generators, p.OnlyByID)
@@ -193,10 +178,10 @@ func (p Inputs) Pick(generators []conformance.Instance, input []byte) (conforman
 
 // marked returns the seeds of all generators. The fuzzer starts from those of the quick ones.
 func (p Inputs) marked(generators []conformance.Instance) (seeds []seedrun.Seed) {
-	quick := byID(p.Quick(generators))
+	quick := byName(p.Quick(generators))
 	for _, input := range p.Seeds(generators) {
-		id, _, _ := bytes.Cut(input, []byte("\n"))
-		_, isQuick := quick[string(id)]
+		name, _ := cutName(input)
+		_, isQuick := quick[name]
 		seeds = append(seeds, seedrun.Seed{Values: []any{input}, Mutate: isQuick})
 	}
 	return seeds
@@ -209,7 +194,7 @@ func (p Inputs) Seeds(generators []conformance.Instance) (seeds [][]byte) {
 		for range p.SeedCount(in) {
 			steps := make([]byte, p.SeedBytes)
 			_, _ = r.Read(steps) // it never fails
-			seeds = append(seeds, append([]byte(in.ID()+"\n"), steps...))
+			seeds = append(seeds, append([]byte(tagOf(in)+"\n"), steps...))
 		}
 	}
 	return seeds

@@ -4,6 +4,8 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"github.com/assay/assay/conformance"
 )
 
 func TestSavedSeedOfAReleaseIsRecognised(t *testing.T) {
@@ -18,6 +20,16 @@ func TestSavedSeedOfAReleaseIsRecognised(t *testing.T) {
 		}
 		if got := savedSeed(test) != ""; got != (test == "FuzzOld") {
 			t.Errorf("%s: %v", test, got)
+		}
+	}
+}
+
+// Saved inputs hold either name.
+func TestAGeneratorAnswersToItsIDAndItsTag(t *testing.T) {
+	generators := conformance.Instances([]conformance.Case{{ID: "a/b/fuzz/one"}, {ID: "a/b/fuzz/two"}})
+	for _, name := range []string{"a/b/fuzz/two", "TAH"} {
+		if in, steps := Lockstep.Pick(generators, []byte(name+"\nsteps")); in.ID() != "a/b/fuzz/two" || string(steps) != "steps" {
+			t.Errorf("%s picks %s with %q", name, in.ID(), steps)
 		}
 	}
 }
