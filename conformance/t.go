@@ -41,9 +41,11 @@ type T struct {
 
 func newT(ctx context.Context, env *environment, a attempt) *T {
 	inst := a.in
-	var source rand.Source = rand.NewPCG(env.cfg.Seed, streamOf(env.suite, inst))
+	var source rand.Source
 	if input := inst.Case.input; input != nil {
 		source = &inputSource{input: input}
+	} else {
+		source = rand.NewPCG(env.cfg.Seed, streamOf(env.suite, inst))
 	}
 	t := &T{
 		env: env, inst: inst, attempt: a.number, serial: env.made.Add(1), record: transcript.New(), rand: rand.New(source),

@@ -149,11 +149,14 @@ func hideForm(out []byte, text, form string, needsLabel bool) {
 			continue
 		}
 		inURL := strings.HasSuffix(text[:at], ":") && strings.HasPrefix(text[end:], "@")
-		if !needsLabel || inURL || label.MatchString(text[max(0, at-64):at]) {
+		if !needsLabel || inURL || endsWithLabel(text[max(0, at-64):at]) {
 			blank(out[at:end])
 		}
 	}
 }
+
+// endsWithLabel spares most texts the pattern, which is slow since it may begin anywhere.
+func endsWithLabel(text string) bool { return hasHint(text) && label.MatchString(text) }
 
 // hideEnds masks in out where text has the end of a secret behind a cut. A longer end consists of pieces.
 func (m *Masker) hideEnds(out []byte, text string) {

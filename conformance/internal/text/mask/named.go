@@ -26,9 +26,14 @@ var (
 	nameHints       = strings.Split(sensitive+"|bearer|hmac|srf|otp|sid|sess|nonce", "|")
 )
 
+// hasHint reports whether a text may hold the name of a credential.
+func hasHint(text string) bool {
+	lower := strings.ToLower(text)
+	return slices.ContainsFunc(nameHints, func(hint string) bool { return strings.Contains(lower, hint) })
+}
+
 func namingOf(name string) naming {
-	lower := strings.ToLower(name)
-	if !slices.ContainsFunc(nameHints, func(hint string) bool { return strings.Contains(lower, hint) }) {
+	if !hasHint(name) {
 		return unrelated
 	}
 	found, before := unrelated, ""
