@@ -11,28 +11,27 @@ func (f Frame) JSON() string {
 	if f.Unserialisable {
 		return ""
 	}
-	var members []string
+	var id, data, originator, meta string
 	if f.ID != 0 {
-		members = append(members, `"id":`+strconv.FormatInt(f.ID, 10))
+		id = `"id":` + strconv.FormatInt(f.ID, 10) + ","
 	}
-	members = append(members, `"v":`+strconv.Itoa(f.V), `"type":`+quote(f.Type))
 	switch {
 	case f.Synthetic():
-		members = append(members, `"data":`+f.Control.json(f.Type))
+		data = `,"data":` + f.Control.json(f.Type)
 	case f.Data != "":
-		members = append(members, `"data":`+f.Data)
+		data = `,"data":` + f.Data
 	}
 	if f.Originator != "" {
-		members = append(members, `"originatorClientId":`+quote(f.Originator))
+		originator = `,"originatorClientId":` + quote(f.Originator)
 	}
 	if !f.Synthetic() {
-		meta := `"serverTimestamp":` + number(f.Timestamp)
+		meta = `"serverTimestamp":` + number(f.Timestamp)
 		if f.Meta != "" {
 			meta = f.Meta + "," + meta
 		}
-		members = append(members, `"_meta":{`+meta+`}`)
+		meta = `,"_meta":{` + meta + `}`
 	}
-	return "{" + strings.Join(members, ",") + "}"
+	return "{" + id + `"v":` + strconv.Itoa(f.V) + `,"type":` + quote(f.Type) + data + originator + meta + "}"
 }
 
 // json returns the data of a frame that the bus made. EVENTBUS-WARN-008, EVENTBUS-WARN-009: a seed warning has three members and a later one six, which
@@ -41,11 +40,11 @@ func (c Control) json(kind string) string {
 	var members []string
 	text := func(name, value string) {
 		if value != "" {
-			members = append(members, quote(name)+":"+quote(value))
+			members = append(members, `"`+name+`":`+quote(value))
 		}
 	}
 	count := func(name string, value int64) {
-		members = append(members, quote(name)+":"+strconv.FormatInt(value, 10))
+		members = append(members, `"`+name+`":`+strconv.FormatInt(value, 10))
 	}
 	switch kind {
 	case TypeEvicted:
@@ -84,6 +83,7 @@ func (c Control) json(kind string) string {
 // quote writes a JSON string with no more escapes than JSON asks for. Octets that are not UTF-8 become U+FFFD.
 func quote(s string) string {
 	var b strings.Builder
+	b.Grow(len(s) + len(`""`))
 	b.WriteByte('"')
 	for _, r := range s {
 		switch {
@@ -114,8 +114,8 @@ func quote(s string) string {
 
 // number writes a finite number as JSON of the web does: the shortest digits that give it back, with an exponent from 1e21 on and below 1e-6.
 func number(v float64) string {
-	if v == 0 {
-		return "0"
+	if math.Abs(v) < 1<<53 && v == math.Trunc(v) {
+		return strconv.FormatInt(int64(v), 10)
 	}
 	if size := math.Abs(v); size >= 1e-6 && size < 1e21 {
 		return strconv.FormatFloat(v, 'f', -1, 64)

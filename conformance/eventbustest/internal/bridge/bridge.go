@@ -272,7 +272,7 @@ func (g *bridge) burst(q driver.BurstRequest) (any, error) {
 	}
 	times := 1
 	if q.Event != nil {
-		q.Events, times = []json.RawMessage{q.Event}, q.Count
+		q.Events, times = []driver.CarriedEvent{*q.Event}, q.Count
 	}
 	events, err := g.events(q.Events)
 	if err != nil {

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"runtime"
 	"strconv"
 	"sync"
 	"time"
@@ -18,21 +17,9 @@ import (
 type asking struct {
 	sub    Subscription
 	signal *signal
-	open   chan answer // of the ask, nil when none is open
-	done   bool        // the last ask said that the stream is over
+	open   *series // whose last ask was seen to wait; nil when none is open
+	done   bool    // the last ask said that the stream is over
 }
-
-// answer is what an ask came to.
-type answer struct {
-	frame any
-	err   error
-}
-
-// settled is how long an ask may neither end nor wait before the bus is at fault.
-const settled = 5 * time.Second
-
-// lookEvery is how often an ask that has not come back is looked at: an answer wakes the bridge by itself, waiting does not.
-const lookEvery = 50 * time.Microsecond
 
 func (g *bridge) subscribe(q driver.SubscribeRequest) (any, error) {
 	bus, err := g.bus(q.Bus)
@@ -139,78 +126,29 @@ func (g *bridge) ask(q driver.SubRequest, n int) (any, error) {
 	}
 	for n != 0 || s.open != nil {
 		if s.open == nil {
-			s.open = g.next(s.sub)
+			s.open = g.startSeries(s.sub, n)
 		}
-		a, ok, err := s.settle(g.ctx)
-		switch {
-		case err != nil:
-			return nil, err
-		case !ok:
+		frames, waits, err := s.open.settle(g.ctx)
+		found, s.done = append(found, frames...), s.done && frames == nil
+		if waits {
 			return reply(driver.StateParked)
 		}
 		s.open = nil
-		if errors.Is(a.err, io.EOF) {
+		if errors.Is(err, io.EOF) {
 			s.done = true
 			return reply(driver.StateDone)
 		}
-		if a.err != nil {
-			return nil, a.err
+		if err != nil {
+			return nil, err
 		}
-		s.done = false
-		found = append(found, a.frame)
 		if n > 0 {
-			n--
+			n -= len(frames)
 		}
 	}
 	if s.done {
 		return reply(driver.StateDone)
 	}
 	return reply(driver.StateReady)
-}
-
-// next makes one ask.
-func (g *bridge) next(sub Subscription) chan answer {
-	open := make(chan answer, 1)
-	g.asks.Go(func() {
-		var a answer
-		defer func() {
-			if v := recover(); v != nil {
-				a.err = &adapter.TargetError{Name: "panic", Message: fmt.Sprint(v)}
-			}
-			open <- a
-		}()
-		a.frame, a.err = sub.Next(g.ctx)
-	})
-	return open
-}
-
-// settle waits until the open ask has been answered, or is waiting: then ok is false.
-func (s *asking) settle(ctx context.Context) (a answer, ok bool, err error) {
-	start := time.Now()
-	again := time.NewTimer(lookEvery)
-	defer again.Stop()
-	runtime.Gosched()
-	for {
-		select {
-		case a := <-s.open:
-			return a, true, nil
-		default:
-		}
-		if s.sub.Waiting() {
-			return answer{}, false, nil
-		}
-		select {
-		case a := <-s.open:
-			return a, true, nil
-		case <-ctx.Done():
-			return answer{}, false, context.Cause(ctx)
-		case <-again.C:
-			again.Reset(lookEvery)
-		}
-		if time.Since(start) > settled {
-			return answer{}, false, fmt.Errorf("next has neither come back nor is it waiting after %v", settled)
-		}
-	}
 }
 
 // A signal is the abort signal of one subscription: a context that counts who listens. It is done from the start or

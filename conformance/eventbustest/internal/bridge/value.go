@@ -22,7 +22,7 @@ var plainJSON = jsonv2.JoinOptions(json.DefaultOptionsV1(), jsontext.EscapeForHT
 // item encodes a frame for a reply, without data that cannot be encoded. The dialect seed delivers such events (EVENTBUS-PUBLISH-007).
 func (g *bridge) item(frame any) (json.RawMessage, error) {
 	g.encoding.Store(true)
-	text, err := Encode(frame)
+	text, err := encodeFrame(frame)
 	if err != nil || !g.madeSpecial || !bytes.Contains(text, []byte(omitted)) {
 		return text, err
 	}
@@ -31,6 +31,15 @@ func (g *bridge) item(frame any) (json.RawMessage, error) {
 		return nil, err
 	}
 	return f.Without("data"), nil
+}
+
+// encodeFrame leaves what a frame writes by itself unchecked. Either it is the model's frame, or the driver parses it.
+func encodeFrame(frame any) ([]byte, error) {
+	if own, ok := frame.(json.Marshaler); ok {
+		text, err := own.MarshalJSON()
+		return bytes.Clone(bytes.TrimSpace(text)), err // the bus may use its buffer again
+	}
+	return Encode(frame)
 }
 
 // omitted stands in a frame's JSON for data that cannot be encoded, until that member is removed.
@@ -62,7 +71,7 @@ func (g *bridge) items(frames []any) ([]json.RawMessage, error) {
 	return out, nil
 }
 
-func (g *bridge) events(raw []json.RawMessage) ([]Event, error) {
+func (g *bridge) events(raw []driver.CarriedEvent) ([]Event, error) {
 	out := make([]Event, 0, len(raw))
 	for _, r := range raw {
 		e, err := g.event(r, "")
@@ -75,9 +84,9 @@ func (g *bridge) events(raw []json.RawMessage) ([]Event, error) {
 }
 
 // event reads an event to publish.
-func (g *bridge) event(raw json.RawMessage, special string) (Event, error) {
-	var members map[string]json.RawMessage
-	if err := json.Unmarshal(raw, &members); err != nil {
+func (g *bridge) event(carried driver.CarriedEvent, special string) (Event, error) {
+	members, err := carried.Members()
+	if err != nil {
 		return Event{}, fmt.Errorf("event: %w", err)
 	}
 	var e Event

@@ -20,7 +20,7 @@ func exit(b *driver.T, bus *driver.Bus, sub *driver.Sub, how string) {
 		thrown = b.Ask("close", driver.BusRequest{Bus: bus.Name}, nil)
 	case "evict":
 		// Four events are too many for the cap even if a waiting consumer takes the first.
-		thrown = b.Ask("burst", driver.BurstRequest{Bus: bus.Name, Count: 4, Event: driver.Event{Data: `{}`}.JSON()}, &driver.BurstReply{})
+		thrown = b.Ask("burst", driver.BurstRequest{Bus: bus.Name, Count: 4, Event: new(driver.Event{Data: `{}`}.Carried())}, &driver.BurstReply{})
 	}
 	b.Check(thrown == nil, "EVENTBUS-ABORT-004", how+" raises no error", "none", fmt.Sprint(thrown))
 }

@@ -119,7 +119,7 @@ func TestPanicIsThrownByTheTarget(t *testing.T) {
 	if err := ask("new", driver.NewRequest{Bus: "b", Dialect: "seed"}, nil); err != nil {
 		t.Fatal(err)
 	}
-	err := ask("publish", driver.PublishRequest{Bus: "b", Event: json.RawMessage(`{"type":"x"}`)}, nil)
+	err := ask("publish", driver.PublishRequest{Bus: "b", Event: driver.Event{Type: "x"}.Carried()}, nil)
 	if thrown, ok := errors.AsType[*adapter.TargetError](err); !ok || thrown.Name != "panic" || thrown.Message != "no" {
 		t.Errorf("%v, want what the target threw", err)
 	}
@@ -215,7 +215,7 @@ func TestAsksStayOpen(t *testing.T) {
 	ask := converse(t, bridge.Reference)
 	publish := func() {
 		t.Helper()
-		if err := ask("publish", driver.PublishRequest{Bus: "b", Event: json.RawMessage(`{"type":"x"}`)}, nil); err != nil {
+		if err := ask("publish", driver.PublishRequest{Bus: "b", Event: driver.Event{Type: "x"}.Carried()}, nil); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -11,7 +11,7 @@ import (
 // TryRetain stores an event without delivering it. It returns the event as the target returned it, nil for none.
 func (d *Bus) TryRetain(e Event) (f *Frame, supported bool) {
 	var r PublishReply
-	supported = d.b.askIfSupported("EVENTBUS-PUBLISH-009", "retain", PublishRequest{Bus: d.Name, Event: e.JSON(), Special: e.Special}, &r)
+	supported = d.b.askIfSupported("EVENTBUS-PUBLISH-009", "retain", PublishRequest{Bus: d.Name, Event: e.Carried(), Special: e.Special}, &r)
 	return d.published(r), supported
 }
 

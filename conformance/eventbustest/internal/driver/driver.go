@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/model/eventbusmodel"
@@ -96,49 +95,6 @@ func (o BusSettings) option(name string, value int) json.RawMessage {
 
 func number(n int64) json.RawMessage { return strconv.AppendInt(nil, n, 10) }
 
-// PlainType is the type of the events that are published by their data alone.
-const PlainType = "note"
-
-// An Event is an event to publish. Type empty stands for plain; Data, Meta and Extra are JSON text, empty for absent.
-type Event struct {
-	Type       string
-	Data       string
-	Originator string
-	Meta       string // an object
-	Extra      string // further members of the envelope, as in `"id":77,"v":9`
-	Special    string // one of the names that replace the data, or the time stamp
-}
-
-// JSON is the event as the request carries it.
-func (e Event) JSON() json.RawMessage {
-	if e.Type == "" {
-		e.Type = PlainType
-	}
-	parts := []string{`"type":` + Quoted(e.Type)}
-	add := func(name, value string) {
-		if value != "" {
-			parts = append(parts, `"`+name+`":`+value)
-		}
-	}
-	add("data", e.Data)
-	if e.Originator != "" {
-		add("originatorClientId", Quoted(e.Originator))
-	}
-	add("_meta", e.Meta)
-	if e.Extra != "" {
-		parts = append(parts, e.Extra)
-	}
-	return json.RawMessage("{" + strings.Join(parts, ",") + "}")
-}
-
-func Quoted(s string) string {
-	raw, err := json.Marshal(s)
-	if err != nil {
-		panic(err)
-	}
-	return string(raw)
-}
-
 // Publish publishes an event with that data, JSON text or empty, in an op of its own. It returns the event as the target
 // returned it, nil for none.
 func (d *Bus) Publish(data string) *Frame { return d.PublishEv(Event{Data: data}) }
@@ -153,7 +109,7 @@ func (d *Bus) PublishEv(e Event) *Frame {
 // TryPublish is PublishEv where publish might throw.
 func (d *Bus) TryPublish(e Event) (*Frame, *adapter.TargetError) {
 	var r PublishReply
-	if thrown := d.b.Ask("publish", PublishRequest{Bus: d.Name, Event: e.JSON(), Special: e.Special}, &r); thrown != nil {
+	if thrown := d.b.Ask("publish", PublishRequest{Bus: d.Name, Event: e.Carried(), Special: e.Special}, &r); thrown != nil {
 		return nil, thrown
 	}
 	return d.published(r), nil
@@ -162,7 +118,7 @@ func (d *Bus) TryPublish(e Event) (*Frame, *adapter.TargetError) {
 // PublishIfSupported is PublishEv for an event that the adapter may be unable to make.
 func (d *Bus) PublishIfSupported(e Event) (f *Frame, supported bool) {
 	var r PublishReply
-	supported = d.b.askIfSupported(lawPublish, "publish", PublishRequest{Bus: d.Name, Event: e.JSON(), Special: e.Special}, &r)
+	supported = d.b.askIfSupported(lawPublish, "publish", PublishRequest{Bus: d.Name, Event: e.Carried(), Special: e.Special}, &r)
 	return d.published(r), supported
 }
 
@@ -188,14 +144,14 @@ func (d *Bus) Burst(n int) { d.BurstEv(n, Event{Data: `{"k":0}`}) }
 
 // BurstEv is Burst with an event of the case's own.
 func (d *Bus) BurstEv(n int, e Event) {
-	d.burst(BurstRequest{Bus: d.Name, Count: n, Event: e.JSON()})
+	d.burst(BurstRequest{Bus: d.Name, Count: n, Event: new(e.Carried())})
 }
 
 // BurstOf publishes one event for each data, in one tick.
 func (d *Bus) BurstOf(data ...string) {
 	r := BurstRequest{Bus: d.Name}
 	for _, text := range data {
-		r.Events = append(r.Events, Event{Data: text}.JSON())
+		r.Events = append(r.Events, Event{Data: text}.Carried())
 	}
 	d.burst(r)
 }
@@ -206,9 +162,9 @@ func (d *Bus) burst(r BurstRequest) {
 
 // Seed seeds history, one event for each data, and returns the events as the target returned them.
 func (d *Bus) Seed(data ...string) []*Frame {
-	request := SeedRequest{Bus: d.Name, Events: []json.RawMessage{}}
+	request := SeedRequest{Bus: d.Name, Events: []CarriedEvent{}}
 	for _, text := range data {
-		request.Events = append(request.Events, Event{Data: text}.JSON())
+		request.Events = append(request.Events, Event{Data: text}.Carried())
 	}
 	var r EventsReply
 	d.b.MustAsk("seed", request, &r)

@@ -3,6 +3,7 @@ package driver
 import (
 	"bytes"
 	"encoding/json"
+	"encoding/json/jsontext"
 	"fmt"
 	"reflect"
 	"slices"
@@ -28,12 +29,12 @@ func ParseFrame(raw json.RawMessage) (*Frame, error) {
 	return f, nil
 }
 
-// frameOf is [ParseFrame] for valid JSON. Most frames are only compared with the model's as a whole, so it leaves the parsing for later.
-func frameOf(valid json.RawMessage) (*Frame, error) {
-	if bytes.HasPrefix(valid, []byte("{")) {
-		return &Frame{Raw: valid}, nil
+// frameOf is [ParseFrame] for a frame of a reply. Most are only compared with the model's as a whole, so it leaves the parsing for later.
+func frameOf(raw json.RawMessage) (*Frame, error) {
+	if bytes.HasPrefix(raw, []byte("{")) {
+		return &Frame{Raw: raw}, nil
 	}
-	return ParseFrame(valid)
+	return ParseFrame(raw)
 }
 
 // fields returns the members of the frame; nil if it is no object.
@@ -205,11 +206,14 @@ func wholeNumber(raw json.RawMessage) int64 {
 }
 
 func JSONText(raw json.RawMessage) string {
-	var s string
-	if len(raw) == 0 || raw[0] != '"' || json.Unmarshal(raw, &s) != nil {
-		return ""
+	text, err := jsontext.AppendUnquote(nil, raw)
+	if err != nil {
+		// Only this takes a lone surrogate.
+		var s string
+		_ = json.Unmarshal(raw, &s) // what is no text stays empty
+		return s
 	}
-	return s
+	return string(text)
 }
 
 func sortedNames(m map[string]json.RawMessage) string {

@@ -49,9 +49,9 @@ type CloseClientRequest struct {
 }
 
 type PublishRequest struct {
-	Bus     string          `json:"bus"`
-	Event   json.RawMessage `json:"event"`
-	Special string          `json:"special,omitempty"`
+	Bus     string       `json:"bus"`
+	Event   CarriedEvent `json:"event"`
+	Special string       `json:"special,omitempty"`
 }
 
 type PublishReply struct {
@@ -59,10 +59,10 @@ type PublishReply struct {
 }
 
 type BurstRequest struct {
-	Bus    string            `json:"bus"`
-	Events []json.RawMessage `json:"events,omitempty"`
-	Count  int               `json:"count,omitempty"`
-	Event  json.RawMessage   `json:"event,omitempty"`
+	Bus    string         `json:"bus"`
+	Events []CarriedEvent `json:"events,omitempty"`
+	Count  int            `json:"count,omitempty"`
+	Event  *CarriedEvent  `json:"event,omitempty"`
 }
 
 type BurstReply struct {
@@ -71,8 +71,8 @@ type BurstReply struct {
 }
 
 type SeedRequest struct {
-	Bus    string            `json:"bus"`
-	Events []json.RawMessage `json:"events"`
+	Bus    string         `json:"bus"`
+	Events []CarriedEvent `json:"events"`
 }
 
 type EventsReply struct {

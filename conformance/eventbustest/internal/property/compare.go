@@ -19,25 +19,34 @@ func broken(law, reason string, want, seen any) *conformance.Break {
 }
 
 // identical reports whether the target has written a frame exactly as the model does, which leaves nothing to parse or compare.
-func identical(model eventbusmodel.Frame, seen *driver.Frame) bool { return model.JSON() == string(seen.Raw) }
+func identical(model eventbusmodel.Frame, seen *driver.Frame) bool {
+	return model.JSON() == string(seen.Raw)
+}
+
+// standsFor reports whether a frame is the one that the model has at its place, whatever its contents.
+func standsFor(model eventbusmodel.Frame, seen *driver.Frame) bool {
+	if !model.Synthetic() {
+		return model.ID == seen.ID()
+	}
+	return model.Type == seen.Type() && (model.Type != eventbusmodel.TypeResync || model.Control.Reason == seen.DataText("reason"))
+}
 
 // compareItems compares what reading a subscription gave.
 func compareItems(b *driver.T, sub subTrace, want Items, seen driver.Items) *conformance.Break {
-	if want.State == seen.State && slices.EqualFunc(want.Frames, seen.Frames, identical) {
-		return nil
-	}
-	inPlace := func(w eventbusmodel.Frame, s *driver.Frame) bool {
-		if !w.Synthetic() {
-			return w.ID == s.ID()
+	var differing []int
+	inPlace := want.State == seen.State && len(want.Frames) == len(seen.Frames)
+	for i := 0; inPlace && i < len(want.Frames); i++ {
+		if !identical(want.Frames[i], seen.Frames[i]) {
+			differing, inPlace = append(differing, i), standsFor(want.Frames[i], seen.Frames[i])
 		}
-		return w.Type == s.Type() && (w.Type != eventbusmodel.TypeResync || w.Control.Reason == s.DataText("reason"))
 	}
-	if want.State != seen.State || !slices.EqualFunc(want.Frames, seen.Frames, inPlace) {
+	if !inPlace {
 		expected := want.Encoded()
 		law, reason := blame(sub, expected, seen)
 		return broken(law, reason, expected, seen)
 	}
-	for i, w := range want.Frames {
+	for _, i := range differing {
+		w := want.Frames[i]
 		if found := compareFrame(b, w, seen.Frames[i]); found != nil {
 			if slices.Contains(sub.fallbacks, w.ID) {
 				return broken("QUEUE-012", "an app beyond the byte cap is queued as its text fallback", found.Expected, found.Seen)
@@ -50,9 +59,6 @@ func compareItems(b *driver.T, sub subTrace, want Items, seen driver.Items) *con
 
 // compareFrame compares the contents of a frame that came in its right place.
 func compareFrame(b *driver.T, model eventbusmodel.Frame, seen *driver.Frame) *conformance.Break {
-	if identical(model, seen) {
-		return nil
-	}
 	want := encoded(model)
 	differs := func(member string) bool { return !sameJSON(want.Get(member), seen.Get(member)) }
 	switch {

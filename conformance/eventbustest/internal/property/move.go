@@ -141,7 +141,9 @@ func (m Move) event(id int64) (driver.Event, eventbusmodel.Input) {
 }
 
 // sizeOf returns the size of the event that the model makes of an input.
-func sizeOf(in eventbusmodel.Input, id int64) int { return len(eventOf(in, id, driver.StartOfTime).JSON()) }
+func sizeOf(in eventbusmodel.Input, id int64) int {
+	return len(eventOf(in, id, driver.StartOfTime).JSON())
+}
 
 func eventOf(in eventbusmodel.Input, id, now int64) eventbusmodel.Frame {
 	return eventbusmodel.Frame{
