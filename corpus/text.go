@@ -132,7 +132,17 @@ func Quote(b []byte) string {
 	const hex = "0123456789abcdef"
 	var s strings.Builder
 	s.Grow(len(b) + 8)
-	for _, c := range b {
+	for {
+		plain := 0
+		for plain < len(b) && standsForItself[b[plain]] {
+			plain++
+		}
+		s.Write(b[:plain])
+		if plain == len(b) {
+			return s.String()
+		}
+		c := b[plain]
+		b = b[plain+1:]
 		switch {
 		case c == '\n':
 			s.WriteString(`\n`)
@@ -144,11 +154,16 @@ func Quote(b []byte) string {
 			s.WriteString(`\0`)
 		case c == '\\':
 			s.WriteString(`\\`)
-		case c < ' ' || c > '~':
-			s.Write([]byte{'\\', 'x', hex[c>>4], hex[c&15]})
 		default:
-			s.WriteByte(c)
+			s.Write([]byte{'\\', 'x', hex[c>>4], hex[c&15]})
 		}
 	}
-	return s.String()
 }
+
+// standsForItself is a table, since every byte of a transcript is looked up, and go test -fuzz makes each comparison a call.
+var standsForItself = func() (table [256]bool) {
+	for c := ' '; c <= '~'; c++ {
+		table[c] = c != '\\'
+	}
+	return table
+}()

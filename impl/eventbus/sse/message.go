@@ -34,8 +34,13 @@ func AppendMessage(dst []byte, m Message) ([]byte, error) {
 	if m.Type != "" && m.Type != "message" {
 		dst = append(append(append(dst, "event: "...), m.Type...), '\n')
 	}
+	// Data seldom has a CR, and the search for a single byte is many times as fast.
+	lineEnds := "\n"
+	if bytes.IndexByte(m.Data, '\r') >= 0 {
+		lineEnds = "\r\n"
+	}
 	for data := m.Data; ; {
-		end := bytes.IndexAny(data, "\r\n")
+		end := bytes.IndexAny(data, lineEnds)
 		line := data
 		if end >= 0 {
 			line = data[:end]

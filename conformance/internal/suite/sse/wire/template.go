@@ -15,7 +15,7 @@ func (r Request) Fill(pairs ...string) Request {
 		var all []string
 		for i := 0; i+1 < len(pairs); i += 2 {
 			if word := "{" + pairs[i] + "}"; strings.Contains(template, word) {
-				all = append(all, word, escape(pairs[i+1]))
+				all = append(all, word, escapePadded(pairs[i+1], escape))
 			}
 		}
 		return strings.NewReplacer(all...).Replace(template)
@@ -39,6 +39,21 @@ func (r Request) Fill(pairs ...string) Request {
 	}
 	r.Header = header
 	return r
+}
+
+// paddingStep is how many bytes of padding escapePadded passes over at a time.
+const paddingStep = 256
+
+// escapePadded does not pass the letters that pad a large event through escape, which would leave them as they are. A stall publishes
+// megabytes of them.
+func escapePadded(text string, escape func(string) string) string {
+	end := len(text)
+	if end >= paddingStep && 'a' <= text[end-1] && text[end-1] <= 'z' {
+		for step := strings.Repeat(text[end-1:], paddingStep); strings.HasSuffix(text[:end], step); {
+			end -= paddingStep
+		}
+	}
+	return escape(text[:end]) + text[end:]
 }
 
 var placeholder = regexp.MustCompile(`\{[a-z]+(\.[\w.$-]+)?\}`)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/assay/assay/conformance/internal/concurrent/syncmap"
 	"github.com/assay/assay/conformance/internal/suite/sse/traffic"
 	"github.com/assay/assay/model/eventbusmodel"
 )
@@ -19,6 +20,17 @@ func Expected(after, last int) (numbers []int) {
 		}
 		return numbers
 	}
+	known, found := modelled.Load([2]int{after, last})
+	if !found {
+		known, _ = modelled.LoadOrStore([2]int{after, last}, replayOfModel(after, last))
+	}
+	return slices.Clone(known.([]int))
+}
+
+// modelled has the results of replayOfModel, which every session asks for again.
+var modelled syncmap.Map
+
+func replayOfModel(after, last int) (numbers []int) {
 	bus, err := eventbusmodel.NewBus(eventbusmodel.BusConfig{RingSize: last + 1, Slots: 1})
 	if err != nil {
 		panic(err)
