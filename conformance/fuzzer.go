@@ -123,7 +123,10 @@ func staysUnmasked(c *Case, res CaseResult) bool {
 // masked with its own result.
 func (f *Fuzzer) holdsBack(res CaseResult, in Instance) bool {
 	if !staysUnmasked(in.Case, res) {
-		f.unseen.Teach(f.r.masker)
+		// Nothing is shown of a cleanup or a health check that passes.
+		if in.Case.input != nil || res.Verdict != Pass {
+			f.unseen.Teach(f.r.masker)
+		}
 		return false
 	}
 	if f.r.masker.Server != nil {

@@ -57,7 +57,7 @@ func (m *Bus) publish(s *BusState, a BusAction, o *BusOutput) {
 }
 
 func (m *Bus) retain(s *BusState, f Frame, o *BusOutput) {
-	s.ring = append(slices.Clone(s.ring), f)
+	s.ring = slices.Concat(s.ring, []Frame{f})
 	if len(s.ring) > m.cfg.RingSize {
 		o.Dropped = append(o.Dropped, BusDrop{ID: s.ring[0].ID, Bound: BoundCount})
 		s.ring = s.ring[1:]
@@ -111,7 +111,7 @@ func (m *Bus) push(s *BusState, slot int, f Frame, o *BusOutput) string {
 	if heavy {
 		return ReasonBytesOverflow
 	}
-	sub.queue = append(slices.Clone(sub.queue), busEntry{frame: f, bytes: f.Size})
+	sub.queue = slices.Concat(sub.queue, []busEntry{{frame: f, bytes: f.Size}})
 	sub.live++
 	sub.bytes += f.Size
 	return ""

@@ -92,7 +92,7 @@ func (m *Bus) next(s *BusState, slot int, o *BusOutput) {
 	switch {
 	case len(sub.queue) > 0:
 		head := sub.queue[0]
-		sub.queue = slices.Clone(sub.queue[1:])
+		sub.queue = sub.queue[1:]
 		// EVENTBUS-QUEUE-002, EVENTBUS-QUEUE-007
 		if !head.forced {
 			sub.live--

@@ -1,7 +1,6 @@
 package driver
 
 import (
-	"cmp"
 	"encoding/json"
 	"slices"
 	"strings"
@@ -39,14 +38,18 @@ func (e Event) members() []member {
 	if e.Originator != "" {
 		e.Originator = Quoted(e.Originator)
 	}
-	all := []member{{"type", Quoted(cmp.Or(e.Type, PlainType))}, {"data", e.Data}, {"originatorClientId", e.Originator}, {"_meta", e.Meta}}
+	kind := `"` + PlainType + `"`
+	if e.Type != "" {
+		kind = Quoted(e.Type)
+	}
+	all := []member{{"type", kind}, {"data", e.Data}, {"originatorClientId", e.Originator}, {"_meta", e.Meta}}
 	return slices.DeleteFunc(all, func(m member) bool { return m.value == "" })
 }
 
 // A CarriedEvent is an event in a request. One that has not been on the wire need not be parsed.
 type CarriedEvent struct {
-	made Event
-	text json.RawMessage // nil: made is the event
+	made *Event // nil: it is in text
+	text json.RawMessage
 }
 
 // Carried returns e for a request.
@@ -54,13 +57,13 @@ func (e Event) Carried() CarriedEvent {
 	if e.Extra != "" {
 		return CarriedEvent{text: e.JSON()}
 	}
-	return CarriedEvent{made: e}
+	return CarriedEvent{made: &e}
 }
 
 // MarshalJSON implements [json.Marshaler].
 func (c CarriedEvent) MarshalJSON() ([]byte, error) {
-	if c.text != nil {
-		return c.text, nil
+	if c.made == nil {
+		return c.text.MarshalJSON()
 	}
 	return c.made.JSON(), nil
 }
@@ -70,7 +73,7 @@ func (c *CarriedEvent) UnmarshalJSON(text []byte) error { return c.text.Unmarsha
 
 // Members returns the members of the event's object. The caller may change the map.
 func (c CarriedEvent) Members() (members map[string]json.RawMessage, err error) {
-	if c.text != nil {
+	if c.made == nil {
 		err = json.Unmarshal(c.text, &members)
 		return members, err
 	}

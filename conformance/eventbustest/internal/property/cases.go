@@ -3,10 +3,12 @@ package property
 import (
 	"encoding/json"
 	"fmt"
+	"sync"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/eventbustest/internal/driver"
 	"github.com/assay/assay/conformance/internal/search/sequence"
+	"github.com/assay/assay/conformance/internal/suite/casecontext"
 )
 
 // longestBusRun is how many moves no sequence has.
@@ -44,6 +46,16 @@ type Steps struct {
 	Moves                []Move `json:"moves"`
 }
 
+// sharedTransitions spares a fuzzer making them for each input.
+func sharedTransitions(b *driver.T, f features) []sequence.Transition {
+	shared := casecontext.Shared[struct {
+		once sync.Once
+		all  []sequence.Transition
+	}](b.Context(), f)
+	shared.once.Do(func() { shared.all = f.transitions() })
+	return shared.all
+}
+
 func campaign(b *driver.T, f features) sequence.Campaign[busScene, Move] {
 	_, seedless := b.Hello.Options[driver.Seeding]
 	_, clockless := b.Hello.Options[driver.Clock]
@@ -51,7 +63,7 @@ func campaign(b *driver.T, f features) sequence.Campaign[busScene, Move] {
 	f.seeds, f.waits = f.history && f.later && !seedless, f.bounds && !clockless
 	return sequence.Campaign[busScene, Move]{
 		Runs: 100, Shortest: 6, Longest: longestBusRun, Shrinks: 200, Share: 0.4,
-		Transitions: f.transitions(),
+		Transitions: sharedTransitions(b, f),
 		Begin:       f.drawScene,
 		Open:        func(s busScene) sequence.Play[Move] { return newLockstep(b, s.settings, f.waits) },
 		Save: func(s sequence.Sequence[busScene, Move]) any {

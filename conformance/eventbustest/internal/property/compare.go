@@ -36,7 +36,7 @@ func compareItems(b *driver.T, sub subTrace, want Items, seen driver.Items) *con
 	var differing []int
 	inPlace := want.State == seen.State && len(want.Frames) == len(seen.Frames)
 	for i := 0; inPlace && i < len(want.Frames); i++ {
-		if !identical(want.Frames[i], seen.Frames[i]) {
+		if !identical(want.Frames[i], seen.Frames[i]) && !agreedBefore(b, want.Frames[i], seen.Frames[i]) {
 			differing, inPlace = append(differing, i), standsFor(want.Frames[i], seen.Frames[i])
 		}
 	}
@@ -53,6 +53,7 @@ func compareItems(b *driver.T, sub subTrace, want Items, seen driver.Items) *con
 			}
 			return found
 		}
+		noteAgreement(b, w, seen.Frames[i])
 	}
 	return nil
 }

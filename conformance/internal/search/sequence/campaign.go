@@ -218,8 +218,8 @@ func (p *playing[S, M]) Close() {
 		return
 	}
 	r := p.run
-	points := r.reach.add(p.reached)
-	if p.searches {
+	// Go measures the coverage of a fuzzer's input.
+	if points := r.reach.add(p.reached); p.searches && r.t.Input() == nil {
 		casecontext.SearchOf(r.t.Context()).Coverage.Played(points...)
 	}
 	r.current = nil

@@ -459,7 +459,7 @@
   file: model/eventbusmodel/busstep.go
   find: |-
     head := sub.queue[0]
-    		sub.queue = slices.Clone(sub.queue[1:])
+    		sub.queue = sub.queue[1:]
   replace: |-
     at := 0
     		at = len(sub.queue) - 1
