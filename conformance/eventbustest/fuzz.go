@@ -11,6 +11,9 @@ import (
 
 // FuzzBus runs a bus in lockstep with the model. The fuzz input chooses the limits of the bus and each step of one sequence, so fuzzing
 // is coverage-guided. A violated MUST fails the test with a shrunk sequence. A sequence that cannot be judged fails it too.
+//
+// A defect that the baseline lists does not fail the test. That is [suitetest.Options.Baseline], or else testdata/assay/<test>.yaml, which
+// ASSAY_WRITE_BASELINE=1 writes.
 func FuzzBus(f *testing.F, newBus Factory, o suitetest.Options) {
 	cfg := o.Config(suitetest.InGo())
 	inputs := gofuzz.Lockstep

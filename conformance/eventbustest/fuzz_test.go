@@ -33,7 +33,7 @@ func newFuzzer(tb testing.TB, f eventbustest.Factory) *conformance.Fuzzer {
 	if err != nil {
 		tb.Fatal(err)
 	}
-	fuzzer.Direct = bridge.Open("a bus in Go", f, bridge.Extras{})
+	fuzzer.Direct, fuzzer.Brief = bridge.Open("a bus in Go", f, bridge.Extras{}), true
 	tb.Cleanup(func() {
 		if err := fuzzer.Close(context.Background()); err != nil {
 			tb.Error(err)

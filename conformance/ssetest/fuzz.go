@@ -19,6 +19,9 @@ import (
 //
 // [suitetest.Options.Only] selects generators; `assay fuzz sse-server --list` lists them. Under -fuzz those that take seconds or have
 // no input run only if no other is selected.
+//
+// A defect that the baseline lists does not fail the test. That is [suitetest.Options.Baseline], or else testdata/assay/<test>.yaml, which
+// ASSAY_WRITE_BASELINE=1 writes.
 func FuzzServer(f *testing.F, h http.Handler, path string, o suitetest.Options) {
 	f.Helper()
 	inputs := gofuzz.Inputs{SeedBytes: 100, Slow: session.Slow, OnlyByID: session.OnlyByID, Network: virtual.Network()}

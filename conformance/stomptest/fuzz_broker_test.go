@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
+	"net"
 	"os"
 	"os/exec"
 	"slices"
@@ -14,9 +15,12 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/connection/network"
+	"github.com/assay/assay/conformance/internal/selftest/virtual"
 	"github.com/assay/assay/conformance/stomptest/internal/diagnosis/reference"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/suitetest/peer"
+	"github.com/assay/assay/impl/stomp/broker"
 	"github.com/assay/assay/spec/testtier"
 )
 
@@ -25,14 +29,31 @@ func FuzzReferenceBroker(f *testing.F) {
 	FuzzBroker(f, "", suitetest.Options{})
 }
 
+func FuzzABrokerThatTakesAListener(f *testing.F) {
+	FuzzListener(f, func(t testing.TB, l net.Listener) {
+		b, err := broker.New(reference.Config())
+		if err != nil {
+			t.Error(err)
+			return
+		}
+		t.Cleanup(func() { _ = b.Close() })
+		_ = b.Serve(context.Background(), l)
+	}, suitetest.Options{Profile: reference.Profile(), Only: []string{"property/one-connection@1.2"}})
+}
+
 func newFuzzer(tb testing.TB, cfg conformance.Config) *conformance.Fuzzer {
 	tb.Helper()
-	fuzzer, err := conformance.NewFuzzer(tb.Context(), Server().Campaign(), cfg)
+	return newFuzzerIn(tb.Context(), tb, cfg)
+}
+
+func newFuzzerIn(ctx context.Context, tb testing.TB, cfg conformance.Config) *conformance.Fuzzer {
+	tb.Helper()
+	fuzzer, err := conformance.NewFuzzer(ctx, Server().Campaign(), cfg)
 	if err != nil {
 		tb.Fatal(err)
 	}
 	tb.Cleanup(func() {
-		if err := fuzzer.Close(context.Background()); err != nil {
+		if err := fuzzer.Close(context.WithoutCancel(ctx)); err != nil {
 			tb.Error(err)
 		}
 	})
@@ -174,12 +195,14 @@ func TestASavedInputIsPlayedWhateverIsSelected(t *testing.T) {
 // BenchmarkFuzzBroker plays the seeds with new bytes. Its peer is one round of every generator.
 func BenchmarkFuzzBroker(b *testing.B) {
 	cfg := conformance.Config{Target: suitetest.Target(b, "ref")}
-	fuzzer := newFuzzer(b, cfg)
+	ctx := network.With(b.Context(), virtual.Network())
+	fuzzer := newFuzzerIn(ctx, b, cfg)
+	fuzzer.Brief = true
 	seeds, r := brokerInputs.Seeds(brokerInputs.Quick(fuzzer.Generators())), rand.NewChaCha8([32]byte{1})
 	for n := 0; b.Loop(); n++ {
 		generator, steps := brokerInputs.Pick(fuzzer.Generators(), bytes.Clone(seeds[n%len(seeds)]))
 		_, _ = r.Read(steps)
-		if c, err := fuzzer.Play(b.Context(), generator, steps); err != nil || c.Verdict == conformance.Fail {
+		if c, err := fuzzer.Play(ctx, generator, steps); err != nil || c.Verdict == conformance.Fail {
 			b.Fatal(err, suitetest.Told(c))
 		}
 	}

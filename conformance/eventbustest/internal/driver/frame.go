@@ -29,8 +29,8 @@ func ParseFrame(raw json.RawMessage) (*Frame, error) {
 	return f, nil
 }
 
-// frameOf is [ParseFrame] for a frame of a reply. Most are only compared with the model's as a whole, so it leaves the parsing for later.
-func frameOf(raw json.RawMessage) (*Frame, error) {
+// unparsedFrame is [ParseFrame] for a frame of a reply. Most are only compared with the model's as a whole, so it leaves the parsing for later.
+func unparsedFrame(raw json.RawMessage) (*Frame, error) {
 	if bytes.HasPrefix(raw, []byte("{")) {
 		return &Frame{Raw: raw}, nil
 	}

@@ -141,7 +141,7 @@ func (b *T) The(law, reason string, got Items, kind string) *Frame {
 func (b *T) frames(raw []json.RawMessage) []*Frame {
 	out := make([]*Frame, 0, len(raw))
 	for _, r := range raw {
-		f, err := frameOf(r)
+		f, err := unparsedFrame(r)
 		if err != nil {
 			b.Inconclusive("%v", err)
 		}

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/assay/assay/conformance/internal/connection/transport"
 	"github.com/assay/assay/conformance/internal/text/oneline"
 	"github.com/assay/assay/conformance/result"
 )
@@ -53,9 +54,9 @@ func summary(res result.CaseResult, f result.Finding) string {
 	return out.String()
 }
 
-// excerpt returns the records that lead up to the last one with the evidence, or else to the last one with bytes. What follows that is
-// mostly the closing of connections.
+// excerpt returns the records that lead up to the last one with the evidence, or else to the last one with bytes.
 func excerpt(exchange []result.Record, evidence string) (lines []string) {
+	exchange = slices.DeleteFunc(slices.Clone(exchange), isRoutine)
 	end := len(exchange)
 	for i, r := range slices.Backward(exchange) {
 		if r.Dir != "-" && strings.Contains(r.Text, evidence) {
@@ -71,6 +72,10 @@ func excerpt(exchange []result.Record, evidence string) (lines []string) {
 		lines = append(lines, r.Conn+" "+r.Dir+" "+r.Text)
 	}
 	return lines
+}
+
+func isRoutine(r result.Record) bool {
+	return r.Dir == "-" && (r.Text == transport.EventConnected || transport.IsOrderlyEnd(r.Text))
 }
 
 // keep writes a whole result into the artifacts of t, and returns a line that says where it is.
