@@ -20,7 +20,7 @@ func broken(law, reason string, want, seen any) *conformance.Break {
 
 // identical reports whether the target has written a frame exactly as the model does, which leaves nothing to parse or compare.
 func identical(model eventbusmodel.Frame, seen *driver.Frame) bool {
-	return model.JSON() == string(seen.Raw)
+	return reported(model) == string(seen.Raw)
 }
 
 // standsFor reports whether a frame is the one that the model has at its place, whatever its contents.

@@ -208,7 +208,11 @@ func (l *lockstep) seed(count int) *conformance.Break {
 	got := driver.Items{Frames: l.bus.Seed(slices.Repeat([]string{smallData}, count)...)}.IDs()
 	return l.observe(func(o *Oracle) *conformance.Break {
 		out := o.Do(eventbusmodel.BusAction{Op: eventbusmodel.OpSeed, Inputs: make([]eventbusmodel.Input, count)})
-		if want := (Items{Frames: out.Events}).Encoded().IDs(); !slices.Equal(want, got) {
+		var want []int64
+		for _, event := range out.Events {
+			want = append(want, event.ID)
+		}
+		if !slices.Equal(want, got) {
 			return broken("RING-006", "seeded events take the next ids, unless the bus is closed", want, got)
 		}
 		return nil

@@ -100,9 +100,14 @@ func (i Items) Encoded() driver.Items {
 	return out
 }
 
-func encoded(f eventbusmodel.Frame) *driver.Frame {
+// reported returns the JSON of a frame as an adapter would report it.
+func reported(f eventbusmodel.Frame) string {
 	f.Unserialisable = false // an adapter leaves out only the data
-	frame, err := driver.ParseFrame([]byte(f.JSON()))
+	return f.JSON()
+}
+
+func encoded(f eventbusmodel.Frame) *driver.Frame {
+	frame, err := driver.ParseFrame([]byte(reported(f)))
 	if err != nil {
 		panic(err)
 	}
