@@ -291,6 +291,20 @@ func (x *search) steadier(o outcome) outcome {
 	return o
 }
 
+// withRefusalTraced plays a session again with receipts if it was refused, and nothing has failed. A broker may refuse any SEND, and
+// whether one has gone out before the ERROR for an earlier frame is read is chance. In memory it nearly always has.
+func (x *search) withRefusalTraced(o outcome) outcome {
+	fails := func(f conformance.Finding) bool { return f.Verdict == conformance.Fail }
+	moves := changed(o.moves, func(m *move) { m.Bare = false })
+	if !o.refused || slices.ContainsFunc(o.found, fails) || sameMoves(moves, o.moves) {
+		return o
+	}
+	if again := x.play(moves, false); slices.ContainsFunc(again.found, fails) {
+		return again
+	}
+	return o
+}
+
 // knownCause returns the needs of another failure without which a race does not show. What a known defect leads to in a session is
 // often a matter of chance, and such a session cannot be shrunk far enough to tell.
 func (x *search) knownCause(f *failure, steady bool) []feature {

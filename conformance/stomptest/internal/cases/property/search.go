@@ -228,6 +228,7 @@ func (x *search) run() {
 	if input := t.Input(); input != nil {
 		moves := fromInput(input, func(r *rand.Rand) *swarm { return x.swarm(x.abilities, r) })
 		o := x.play(x.withHabits(moves, rand.New(rand.NewPCG(uint64(crc32.ChecksumIEEE(input)), 0))), false)
+		o = x.withRefusalTraced(o)
 		x.tally(o, t.Rand())
 		t.Adopt(o.res)
 		t.Played(x.recent)
