@@ -57,7 +57,7 @@ type Broker struct {
 	mu        sync.Mutex // guards hub and everything below
 	hub       *hub.Hub
 	conns     map[*hub.Session]*conn
-	listeners map[net.Listener]struct{}
+	listeners map[*net.Listener]struct{} // by pointer, since the type of a listener need not be comparable
 	closed    bool
 	serving   sync.WaitGroup // Serve and ServeConn calls; added to only while not closed
 }
@@ -79,7 +79,7 @@ func New(cfg Config) (*Broker, error) {
 		refusals:  make(chan struct{}, 16),
 		hub:       h,
 		conns:     make(map[*hub.Session]*conn),
-		listeners: make(map[net.Listener]struct{}),
+		listeners: make(map[*net.Listener]struct{}),
 	}, nil
 }
 
@@ -99,12 +99,12 @@ func (b *Broker) Serve(ctx context.Context, l net.Listener) error {
 	}
 	defer b.serving.Done()
 	b.mu.Lock()
-	b.listeners[l] = struct{}{}
+	b.listeners[&l] = struct{}{}
 	stopped := b.closed
 	b.mu.Unlock()
 	defer func() {
 		b.mu.Lock()
-		delete(b.listeners, l)
+		delete(b.listeners, &l)
 		b.mu.Unlock()
 	}()
 	if stopped {
@@ -193,7 +193,7 @@ func (b *Broker) stop(do func()) {
 	b.mu.Lock()
 	b.closed = true
 	for l := range b.listeners {
-		_ = l.Close()
+		_ = (*l).Close()
 	}
 	do()
 	b.unlock(nil)
