@@ -10,7 +10,7 @@ import (
 	"time"
 )
 
-// socketBuffer is how many bytes may be on their way in one direction.
+// socketBuffer is how many bytes may be on their way in one direction, unless its reader says otherwise.
 const socketBuffer = 512 << 10
 
 // A Socket is one end of a connection of a [Host]. It is a [net.Conn], and ends as a socket of Linux does.
@@ -20,6 +20,7 @@ type Socket struct {
 	local, remote *net.TCPAddr
 
 	received bytes.Buffer
+	capacity int       // of received
 	arrives  time.Time // what the peer has done shows only from then on
 	finished bool      // the peer writes no more
 	reset    bool      // by the peer
@@ -33,6 +34,7 @@ type Socket struct {
 func newSockets(a, b *net.TCPAddr) (*Socket, *Socket) {
 	changed := sync.NewCond(new(sync.Mutex))
 	one, other := &Socket{changed: changed, local: a, remote: b}, &Socket{changed: changed, local: b, remote: a}
+	one.capacity, other.capacity = socketBuffer, socketBuffer
 	one.peer, other.peer = other, one
 	return one, other
 }
@@ -115,7 +117,7 @@ func (s *Socket) Write(p []byte) (n int, err error) {
 	s.changed.L.Lock()
 	defer s.changed.L.Unlock()
 	for {
-		switch room := socketBuffer - s.peer.received.Len(); {
+		switch room := s.peer.capacity - s.peer.received.Len(); {
 		case s.closed:
 			return n, s.failure("write", net.ErrClosed)
 		case passed(s.writeBy):
@@ -148,6 +150,9 @@ func (s *Socket) CloseWrite() error {
 	})
 	return nil
 }
+
+// SetCapacity sets how many bytes the peer can write before this end has to read.
+func (s *Socket) SetCapacity(bytes int) { s.update(func() { s.capacity = bytes }) }
 
 // SetLinger with 0 makes Close reset the connection.
 func (s *Socket) SetLinger(seconds int) error {

@@ -14,9 +14,12 @@ type narrowKey struct{}
 // Narrow returns a context whose connections have small buffers in the direction towards Assay.
 func Narrow(ctx context.Context) context.Context { return context.WithValue(ctx, narrowKey{}, true) }
 
+// IsNarrow reports whether ctx comes from [Narrow].
+func IsNarrow(ctx context.Context) bool { return ctx.Value(narrowKey{}) != nil }
+
 // Prepare sets the options that ctx asks for on a socket that is not connected yet.
 func Prepare(ctx context.Context, _, _ string, socket syscall.RawConn) error {
-	if ctx.Value(narrowKey{}) == nil {
+	if !IsNarrow(ctx) {
 		return nil
 	}
 	return socket.Control(narrow)

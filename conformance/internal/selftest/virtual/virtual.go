@@ -88,10 +88,16 @@ func (p process) Target() network.Network { return process{p.world, Target} }
 
 func (p process) PausedUntil() time.Time { return p.pausedUntil(p.who, nil) }
 
+// narrowCapacity is about what the buffers of both ends of a narrow socket hold on Linux.
+const narrowCapacity = 64 << 10
+
 func (p process) Dial(ctx context.Context, address string) (network.Conn, error) {
 	s, err := p.host.Dial(ctx, address)
 	if err != nil {
 		return nil, err
+	}
+	if network.IsNarrow(ctx) {
+		s.SetCapacity(narrowCapacity)
 	}
 	return p.adopt(s), nil
 }
