@@ -52,6 +52,9 @@ func (t Terms) add(keyPrefix, fieldPrefix string, of reflect.Type) {
 
 var word = regexp.MustCompile(`[\w/-]+(\.[\w-]+)*`)
 
+// alternatives matches the advice to set a key or else a flag, which are one field in Go.
+var alternatives = regexp.MustCompile(`(((?:Section|Profile)\.[\w.]*\w)[a-z ]*?),? or (?:pass )?((?:Section|Profile)\.[\w.]*\w)`)
+
 // Text replaces flags and dotted keys. A key of one word, such as login, may be plain English, so it stays, and a text about the
 // profile names its field at the end.
 func (t Terms) Text(text string) string {
@@ -65,15 +68,30 @@ func (t Terms) Text(text string) string {
 		}
 		return w
 	})
+	text = alternatives.ReplaceAllStringFunc(text, func(both string) string {
+		if m := alternatives.FindStringSubmatch(both); m[2] == m[3] {
+			return m[1]
+		}
+		return both
+	})
 	if len(fields) > 0 && strings.Contains(text, "profile") {
 		text += " (in Go: " + strings.Join(fields, ", ") + ")"
 	}
 	return text
 }
 
+// Notes returns a copy of some notes with their advice rewritten.
+func (t Terms) Notes(notes []conformance.Note) []conformance.Note {
+	notes = slices.Clone(notes)
+	for i, n := range notes {
+		notes[i].Value = t.Text(n.Value)
+	}
+	return notes
+}
+
 // Result returns c with the advice in its reasons rewritten. What the target sent stays as it is.
 func (t Terms) Result(c conformance.CaseResult) conformance.CaseResult {
-	c.Reason, c.Findings = t.Text(c.Reason), slices.Clone(c.Findings)
+	c.Reason, c.Findings, c.Notes = t.Text(c.Reason), slices.Clone(c.Findings), t.Notes(c.Notes)
 	for i, f := range c.Findings {
 		c.Findings[i].Reason = t.Text(f.Reason)
 	}
