@@ -10,6 +10,7 @@ import (
 	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/conformance/internal/defect/evidence"
 	"github.com/assay/assay/conformance/internal/runner/confirm"
+	"github.com/assay/assay/conformance/internal/runner/schedule"
 )
 
 // A Fuzzer probes a target once and then runs one generated session for each input, so that a coverage-guided fuzzer can choose the
@@ -46,6 +47,7 @@ func NewFuzzer(ctx context.Context, suite *Suite, cfg Config) (*Fuzzer, error) {
 	}
 	f := &Fuzzer{r: r}
 	r.dictionary, r.fuzzer = nil, f
+	r.health.MaxRestarts = 0 // a search meets a known crash again and again
 	if f.stop, err = r.connect(ctx); err != nil {
 		return nil, err
 	}
@@ -89,6 +91,9 @@ func (f *Fuzzer) Play(ctx context.Context, generator Instance, input []byte) (Ca
 	if fault != nil {
 		return first, fault
 	}
+	if d := f.exit(ctx, in); d != nil {
+		return f.blame(first, d)
+	}
 	if staysUnmasked(&c, first) {
 		return blank(in, first.Verdict, ""), nil
 	}
@@ -96,8 +101,15 @@ func (f *Fuzzer) Play(ctx context.Context, generator Instance, input []byte) (Ca
 		return first, nil
 	}
 	// A known symptom may also be that of a target which has stopped responding.
-	if err := f.checkHealth(ctx); err != nil || first.Verdict == Fail && f.r.allListed(first) {
+	if f.r.cfg.Revive != nil {
+		if d := f.r.target.check(ctx, in.ID(), time.Now()); d != nil {
+			return f.blame(first, d)
+		}
+	} else if err := f.checkHealth(ctx); err != nil {
 		return first, err
+	}
+	if first.Verdict == Fail && f.r.allListed(first) {
+		return first, nil
 	}
 	if first.Verdict == Fail {
 		c.steps = first.ReplaySteps
@@ -109,10 +121,30 @@ func (f *Fuzzer) Play(ctx context.Context, generator Instance, input []byte) (Ca
 	if fault != nil {
 		return again, fault
 	}
+	if d := f.exit(ctx, in); d != nil {
+		return f.blame(again, d)
+	}
 	if first.Verdict != Fail && again.Verdict == Fail {
 		return confirm.Moved(first, again, "undecided at first, then fail"), nil
 	}
 	return again, nil
+}
+
+// exit restarts a target whose process has ended, and returns its death; nil if it runs.
+func (f *Fuzzer) exit(ctx context.Context, in Instance) *schedule.Death {
+	if f.r.cfg.Revive == nil || !f.r.health.Crashes.Unread() {
+		return nil
+	}
+	// The next input needs the target, whatever time this one has left.
+	return f.r.target.check(context.WithoutCancel(ctx), in.ID(), time.Now())
+}
+
+// blame makes a death the finding of the latest session. It returns an error if the target has not come back.
+func (f *Fuzzer) blame(res CaseResult, d *schedule.Death) (CaseResult, error) {
+	if dead := f.r.health.Dead(); dead != "" {
+		return res, errors.New(dead)
+	}
+	return f.r.target.blame(res, d.Details.(death)), nil
 }
 
 func staysUnmasked(c *Case, res CaseResult) bool {

@@ -85,3 +85,8 @@ func isOfProcess(id string) bool { return strings.Contains(id, result.ProcessGro
 func (d Defect) isUnkeyedDeath() bool {
 	return d.Key == "" && strings.HasPrefix(d.Headline, crash.Unkeyed("").Headline)
 }
+
+// ListsCrash reports whether b excuses any crash. A nil baseline excuses none.
+func (b *Baseline) ListsCrash() bool {
+	return b != nil && slices.ContainsFunc(b.allDefects(), func(d Defect) bool { return strings.HasPrefix(d.Key, string(result.SymptomCrash)+":") })
+}

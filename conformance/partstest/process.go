@@ -3,7 +3,6 @@ package partstest
 import (
 	"errors"
 	"fmt"
-	"path/filepath"
 	"testing"
 	"time"
 
@@ -20,11 +19,8 @@ func (x *tester) supervise(tb testing.TB, call second.Call) {
 		return
 	}
 	starter := call.NewStarter()
-	// With -test.v the process prints why it skips its test. A test that runs only under -fuzz has to see that flag.
-	cfg := child.Config{LogPath: filepath.Join(tb.ArtifactDir(), "part.log"), Args: []string{"-test.v=true", "-test.fuzzworker=false"}}
-	if seedrun.IsPlayer() || seedrun.IsWorker() {
-		cfg.Args = append(cfg.Args, "-test.fuzz=^$")
-	}
+	// With -test.v the process prints why it skips its test.
+	cfg := child.Config{Args: []string{"-test.v=true"}}
 	supervisor := &parts.Supervisor{
 		Local: &x.Local, Folder: starter.Folder(),
 		Start: func(socket string) (*child.Process, error) { return starter.Start(socket, cfg) },

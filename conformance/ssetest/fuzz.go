@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/connection/network"
 	"github.com/assay/assay/conformance/internal/gotest/gofuzz"
 	"github.com/assay/assay/conformance/internal/selftest/virtual"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver"
@@ -13,7 +12,7 @@ import (
 	"github.com/assay/assay/conformance/suitetest"
 )
 
-// FuzzServer runs generated sessions against the event stream that h serves at path, on a network in memory. The profile needs a
+// FuzzServer runs generated sessions against the event stream that h serves at path. The profile needs a
 // [Section] that says how to publish. The fuzz input selects the generator and each step of one session, so coverage of h guides the
 // search. Only a violated MUST fails the test.
 //
@@ -31,10 +30,6 @@ func FuzzServer(f *testing.F, h http.Handler, path string, o suitetest.Options) 
 		}
 		return 4
 	}
-	address, stop, err := sseserver.Serve(network.ForTarget(network.With(f.Context(), inputs.Network)), h)
-	if err != nil {
-		f.Fatal(err)
-	}
-	f.Cleanup(stop)
-	inputs.Fuzz(f, sseserver.Suite(), o.Config(suitetest.Target(f, "http://"+address+path)))
+	inputs.Server = new(madeHandler(h))
+	inputs.Fuzz(f, sseserver.Suite(), configAt(f, path, o))
 }

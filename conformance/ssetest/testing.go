@@ -27,8 +27,9 @@ import (
 // not apply are skipped.
 func TestServer(t *testing.T, h http.Handler, path string, o suitetest.Options) {
 	t.Helper()
-	start := func(ctx context.Context, t testing.TB, _ string) string { return serve(ctx, t, h) }
-	suiterun.Run(t, sseserver.Suite(), configAt(t, path, o), suiterun.Server{Start: start, Made: true, Instead: "ssetest.TestHandler"})
+	target := madeHandler(h)
+	target.Instead = "ssetest.TestHandler"
+	suiterun.Run(t, sseserver.Suite(), configAt(t, path, o), suiterun.Server{Target: target})
 }
 
 // TestHandler is [TestServer] for the handler that newHandler makes. Use it in a subtest or a parallel test, which cannot be run in a
@@ -36,7 +37,7 @@ func TestServer(t *testing.T, h http.Handler, path string, o suitetest.Options) 
 func TestHandler(t *testing.T, newHandler func(testing.TB) http.Handler, path string, o suitetest.Options) {
 	t.Helper()
 	start := func(ctx context.Context, t testing.TB, _ string) string { return serve(ctx, t, newHandler(t)) }
-	suiterun.Run(t, sseserver.Suite(), configAt(t, path, o), suiterun.Server{Start: start})
+	suiterun.Run(t, sseserver.Suite(), configAt(t, path, o), suiterun.Server{Target: hosted.Target{Start: start}})
 }
 
 // PublishAt returns the options for a handler that publishes an event at a POST of path. path has {text} in its query, as in
@@ -46,9 +47,13 @@ func PublishAt(path string) suitetest.Options {
 	return suitetest.Options{Profile: conformance.Profile{Sections: []conformance.Section{Section{HTTP: how}}}}
 }
 
-func configAt(t *testing.T, path string, o suitetest.Options) conformance.Config {
+func madeHandler(h http.Handler) hosted.Target {
+	return hosted.Target{Start: func(ctx context.Context, t testing.TB, _ string) string { return serve(ctx, t, h) }, Made: true}
+}
+
+func configAt(t testing.TB, path string, o suitetest.Options) conformance.Config {
 	t.Helper()
-	return o.Config(suitetest.Target(t, "http://"+suiterun.AnyAddress+path))
+	return o.Config(suitetest.Target(t, "http://"+hosted.AnyAddress+path))
 }
 
 func serve(ctx context.Context, t testing.TB, h http.Handler) (address string) {
@@ -73,7 +78,7 @@ func TestProxy(t *testing.T, build func(upstream *url.URL) http.Handler, path st
 		return serve(ctx, t, build(&url.URL{Scheme: "http", Host: upstream}))
 	}
 	suiterun.Run(t, sseproxy.Suite(upstream), configAt(t, path, o), suiterun.Server{
-		Start: start, Argument: upstream.Addr().String(), NeedsSockets: "a relay dials its upstream on a socket",
+		Target: hosted.Target{Start: start, Argument: upstream.Addr().String()}, NeedsSockets: "a relay dials its upstream on a socket",
 	})
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/gotest/gofuzz"
+	"github.com/assay/assay/conformance/internal/gotest/hosted"
 	"github.com/assay/assay/conformance/internal/selftest/virtual"
 	"github.com/assay/assay/conformance/suitetest"
 )
@@ -25,23 +26,19 @@ import (
 // ASSAY_WRITE_BASELINE=1 writes.
 func FuzzBroker(f *testing.F, url string, o suitetest.Options) {
 	f.Helper()
-	brokerInputs.Fuzz(f, fuzzedSuite(), o.Config(suitetest.Target(f, url)))
+	inputs, cfg := brokerInputs, o.Config(suitetest.Target(f, url))
+	inputs.Server = hosted.AtAddress(cfg.Target.Address, "stomptest.FuzzListener")
+	inputs.Fuzz(f, fuzzedSuite(), cfg)
 }
 
-// FuzzListener is [FuzzBroker] for a broker that takes a [net.Listener]. Its connections are in memory, which is faster and needs no port.
-// serve is called once, on a goroutine of its own, and may block. The listener is closed when the test ends. Go forbids most methods of
+// FuzzListener is [FuzzBroker] for a broker that takes a [net.Listener]. Under -fuzz its connections are in memory, which is faster.
+// serve is called once in a process, on a goroutine of its own, and may block. The listener is closed when the test ends. Go forbids most methods of
 // t once inputs are played, so serve should use it only to set the broker up.
 func FuzzListener(f *testing.F, serve func(t testing.TB, l net.Listener), o suitetest.Options) {
 	f.Helper()
 	inputs := brokerInputs
-	inputs.Network = virtual.Network()
-	l, err := inputs.Network.Target().Listen(conformance.DefaultListen)
-	if err != nil {
-		f.Fatal(err)
-	}
-	f.Cleanup(func() { _ = l.Close() }) // the broker may have closed it
-	go serve(f, l)
-	inputs.Fuzz(f, fuzzedSuite(), o.Config(suitetest.Target(f, "tcp://"+l.Addr().String())))
+	inputs.Network, inputs.Server = virtual.Network(), new(onListener(serve))
+	inputs.Fuzz(f, fuzzedSuite(), o.Config(suitetest.Target(f, "tcp://"+hosted.AnyAddress)))
 }
 
 func fuzzedSuite() *conformance.Suite {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/connection/network"
+	"github.com/assay/assay/conformance/internal/gotest/hosted"
 	"github.com/assay/assay/conformance/internal/gotest/suiterun"
 	"github.com/assay/assay/conformance/stomptest/internal/client"
 	"github.com/assay/assay/conformance/stomptest/internal/server"
@@ -22,17 +23,20 @@ import (
 // not apply are skipped. With [suitetest.Options.Scenarios] it plays those, and Assay's own cases only if Only selects them.
 func TestListener(t *testing.T, serve func(t testing.TB, l net.Listener), o suitetest.Options) {
 	t.Helper()
-	start := func(ctx context.Context, t testing.TB, _ string) string {
-		l, err := network.Listen(ctx, "127.0.0.1:0")
+	suite, cfg := brokerRun(t, "tcp://"+hosted.AnyAddress, o)
+	suiterun.Run(t, suite, cfg, suiterun.Server{Target: onListener(serve)})
+}
+
+func onListener(serve func(testing.TB, net.Listener)) hosted.Target {
+	return hosted.Target{Start: func(ctx context.Context, t testing.TB, _ string) string {
+		l, err := network.Listen(ctx, conformance.DefaultListen)
 		if err != nil {
 			t.Fatal(err)
 		}
 		t.Cleanup(func() { _ = l.Close() }) // the broker may have closed it
 		go serve(t, l)
 		return l.Addr().String()
-	}
-	suite, cfg := brokerRun(t, "tcp://"+suiterun.AnyAddress, o)
-	suiterun.Run(t, suite, cfg, suiterun.Server{Start: start})
+	}}
 }
 
 // TestBroker is [TestListener] for the broker at url (tcp://, tls://, ws:// or wss://), on real time. An empty url selects the reference

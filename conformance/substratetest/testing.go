@@ -55,7 +55,7 @@ func TestSink(t *testing.T, open func(t *testing.T) (s relay.Sink, stored func()
 }
 
 // FuzzNodes steps an engine and the substrate's model together; serve is as for [TestNodes]. The fuzzer's bytes choose each step of one
-// sequence, and a failing sequence is shrunk.
+// sequence, and a failing sequence is shrunk. A defect that the test's baseline lists does not fail it; see [suitetest.Options].
 func FuzzNodes(f *testing.F, serve adapter.Adapter, o suitetest.Options) {
 	cfg := o.Config(suitetest.InGo())
 	cfg.Adapter = serve

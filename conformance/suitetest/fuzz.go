@@ -9,6 +9,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/gotest/fuzzdefect"
 	"github.com/assay/assay/conformance/internal/gotest/parsefuzz"
+	"github.com/assay/assay/conformance/internal/gotest/second"
 	"github.com/assay/assay/conformance/internal/gotest/seedrun"
 	"github.com/assay/assay/conformance/internal/text/oneline"
 )
@@ -23,7 +24,7 @@ func AddSeeds(f *testing.F, protocol string) {
 // Fuzz runs a few sessions of each of a suite's generators for every seed that the fuzzer picks. A defect that the baseline lists does
 // not fail the test. That is cfg.Baseline, or else testdata/assay/<test>.yaml, which ASSAY_WRITE_BASELINE=1 writes.
 func Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Config) {
-	defects := fuzzdefect.Open(f, cfg.Baseline, Told)
+	defects := fuzzdefect.Open(f, second.Enter(f), cfg.Baseline, Told)
 	defer defects.Close(f)
 	wait := seedrun.Add(f, func() []seedrun.Seed { return []seedrun.Seed{{Values: []any{uint64(1)}, Mutate: true}} })
 	defer wait()

@@ -95,10 +95,10 @@ func (l *List) Add(t *testing.T, r Report) (written bool) {
 	}
 	if seedrun.IsWorker() {
 		// Go saves the input, and prints the command that plays it.
-		second.Fail(t, strings.Join(append(lines, Advice(command(l.tb.Name()))), "\n"))
+		second.Fail(t, strings.Join(append(lines, Advice(second.Command(l.tb.Name()))), "\n"))
 		return false
 	}
-	second.Fail(t, strings.Join(append(lines, indent(command(t.Name()))), "\n"))
+	second.Fail(t, strings.Join(append(lines, indent(second.Command(t.Name()))), "\n"))
 	l.reported, l.reporter[d] = append(l.reported, d), t.Name()
 	return false
 }
@@ -140,7 +140,7 @@ func (l *List) DropStale() {
 				second.Fail(l.tb, "STALE  "+d.Headline)
 			}
 		}
-		second.Fail(l.tb, fmt.Sprintf("%s lists these, and they are gone. To drop them: %s=1 %s", l.shown, WriteVariable, command(l.tb.Name())))
+		second.Fail(l.tb, fmt.Sprintf("%s lists these, and they are gone. To drop them: %s=1 %s", l.shown, WriteVariable, second.Command(l.tb.Name())))
 	}
 }
 
@@ -158,7 +158,7 @@ func (l *List) Conclude() {
 		}
 	}
 	if l.HasReported() {
-		fmt.Fprintln(out, Advice(command(l.tb.Name())))
+		fmt.Fprintln(out, Advice(second.Command(l.tb.Name())))
 	}
 	if Writing() && !seedrun.IsPlayer() {
 		l.printChanges()

@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/conformance/internal/gotest/second"
 )
 
-// WriteVariable makes a test write its baseline.
+// WriteVariable makes a test write its baseline. A flag would fail in every other package of go test ./..., which does not know it.
 const WriteVariable = "ASSAY_WRITE_BASELINE"
 
 // Writing reports whether the user has asked for the baselines to be written.
@@ -27,9 +27,4 @@ func File(call second.Call) string {
 // Advice tells how to accept the defects that a test has just reported. command runs that test.
 func Advice(command string) string {
 	return "To accept these as known defects: " + WriteVariable + "=1 " + command
-}
-
-// command returns the command that runs one test or subtest.
-func command(test string) string {
-	return "go test -run '" + strings.ReplaceAll(second.Pattern(test), "'", `'\''`) + "'"
 }

@@ -4,13 +4,13 @@ package fuzzdefect
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"sync"
 	"testing"
 	"time"
 
 	"github.com/assay/assay/conformance/baseline"
+	"github.com/assay/assay/conformance/internal/gotest/defects"
 	"github.com/assay/assay/conformance/internal/gotest/known"
 	"github.com/assay/assay/conformance/internal/gotest/second"
 	"github.com/assay/assay/conformance/internal/gotest/seedrun"
@@ -38,9 +38,9 @@ type sighting struct{ law, reason, headline string }
 func sightingOf(f result.Finding) sighting { return sighting{f.Law, f.Reason, f.Headline} }
 
 // Open returns the ledger of a fuzz test with the baseline given, or else the test's own. A helper calls it once.
-func Open(f *testing.F, given *baseline.Baseline, tell func(result.CaseResult) string) *Ledger {
+func Open(f *testing.F, call second.Call, given *baseline.Baseline, tell func(result.CaseResult) string) *Ledger {
 	f.Helper()
-	listed := known.Load(f, second.Enter(f), given)
+	listed := known.Load(f, call, given)
 	return &Ledger{test: f.Name(), tell: tell, listed: listed, shown: &baseline.Baseline{}, named: map[sighting]result.Finding{}}
 }
 
@@ -50,6 +50,9 @@ func (l *Ledger) Baseline() *baseline.Baseline {
 	both.Defects = slices.Concat(both.Defects, l.shown.Defects)
 	return &both
 }
+
+// ListsCrash reports whether the baseline excuses a crash.
+func (l *Ledger) ListsCrash() bool { return l.listed.ListsCrash() }
 
 // Knows reports whether a finding is listed or has been shown.
 func (l *Ledger) Knows(f result.Finding) bool {
@@ -99,7 +102,7 @@ func (l *Ledger) Judge(t *testing.T, res result.CaseResult, explain func(result.
 		if _, isNamed := l.named[sightingOf(f)]; explain != nil && !isNamed {
 			l.named[sightingOf(f)] = named
 		}
-		if known.Writing() && !l.excuses(l.listed, f) {
+		if defects.Writing() && !l.excuses(l.listed, f) {
 			l.write(t, named)
 		}
 		switch {
@@ -145,12 +148,10 @@ func (l *Ledger) show(t *testing.T, res result.CaseResult, f result.Finding) {
 		return
 	}
 	l.shown = l.shown.UpdateDefects("", alone(f))
-	second.Fail(t, text+indent+command(t.Name()))
+	second.Fail(t, text+indent+second.Command(t.Name()))
 }
 
-func (l *Ledger) advice() string { return known.Advice(command(l.test)) }
-
-func command(test string) string { return fmt.Sprintf("go test -run '%s'", second.Pattern(test)) }
+func (l *Ledger) advice() string { return defects.Advice(second.Command(l.test)) }
 
 // Close ends the output of the test.
 func (l *Ledger) Close(f *testing.F) {

@@ -2,7 +2,6 @@ package fuzzdefect
 
 import (
 	"cmp"
-	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -11,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance/internal/connection/transport"
+	"github.com/assay/assay/conformance/internal/gotest/second"
 	"github.com/assay/assay/conformance/internal/text/oneline"
 	"github.com/assay/assay/conformance/result"
 )
@@ -46,9 +46,16 @@ func summary(res result.CaseResult, f result.Finding) string {
 		}
 	}
 
+	lines = append(lines, excerpt(exchange, f.Evidence)...)
+	if f.Kind == result.SymptomCrash {
+		for _, line := range res.Output {
+			lines = append(lines, "| "+strings.ReplaceAll(line, "\t", "    "))
+		}
+	}
+
 	var out strings.Builder
 	out.WriteString("FAIL  " + headline(f) + "\n")
-	for _, line := range append(lines, excerpt(exchange, f.Evidence)...) {
+	for _, line := range lines {
 		out.WriteString(indent + oneline.Unprefixed(oneline.Clean(line, shownBytes)) + "\n")
 	}
 	return out.String()
@@ -80,7 +87,7 @@ func isRoutine(r result.Record) bool {
 
 // keep writes a whole result into the artifacts of t, and returns a line that says where it is.
 func keep(t *testing.T, told string) string {
-	if f := flag.Lookup("test.artifacts"); f == nil || f.Value.String() != "true" {
+	if !second.KeepsArtifacts() {
 		return "go test -artifacts keeps the whole transcript"
 	}
 	file := filepath.Join(t.ArtifactDir(), "transcript.txt")

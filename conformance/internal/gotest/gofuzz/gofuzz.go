@@ -15,6 +15,8 @@ import (
 	"github.com/assay/assay/conformance/internal/connection/network"
 	"github.com/assay/assay/conformance/internal/gotest/fuzzdefect"
 	"github.com/assay/assay/conformance/internal/gotest/goadvice"
+	"github.com/assay/assay/conformance/internal/gotest/hosted"
+	"github.com/assay/assay/conformance/internal/gotest/second"
 	"github.com/assay/assay/conformance/internal/gotest/seedrun"
 	"github.com/assay/assay/conformance/internal/runner/confirm"
 	"github.com/assay/assay/conformance/internal/selftest/virtual"
@@ -33,6 +35,8 @@ type Inputs struct {
 	MustDecide bool
 	// Network is where the target listens; nil: on that of the machine. The reference always listens in memory.
 	Network network.Network
+	// Server, if not nil, is the target. Network is used only if it runs in this process.
+	Server *hosted.Target
 	// Direct is [conformance.Fuzzer.Direct].
 	Direct adapter.Opener
 }
@@ -56,8 +60,15 @@ func (p Inputs) Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Con
 		p.Network = virtual.Network()
 	}
 	terms := goadvice.Of(suite)
-	defects := fuzzdefect.Open(f, cfg.Baseline, suitetest.Told)
+	call := second.Enter(f)
+	if call.Role() != second.First {
+		p.serve(f, call, cfg)
+	}
+	defects := fuzzdefect.Open(f, call, cfg.Baseline, suitetest.Told)
 	defer defects.Close(f)
+	if p.Server != nil {
+		p.Network = p.startServer(f, call, &cfg, defects.ListsCrash())
+	}
 	whole := network.With(f.Context(), p.Network)
 	fuzzer, err := conformance.NewFuzzer(whole, suite.Campaign(), cfg)
 	if err != nil {

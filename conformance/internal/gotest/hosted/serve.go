@@ -18,7 +18,7 @@ import (
 
 // A Greeting is what a second process says once it serves.
 type Greeting struct {
-	Address string // HOST:PORT; empty if the server is not in that process
+	Address string // HOST:PORT
 	// Setup is equal in all processes whose server takes the same profile.
 	Setup string
 	// DialsOut says that the process has a connection to another, such as a database.
@@ -34,8 +34,8 @@ const (
 // dialTime lets a server connect to what it needs, which it may do in the background.
 const dialTime = 30 * time.Millisecond
 
-// Serve greets the first process at its socket, and returns when that has no more use for this one.
-func Serve(t testing.TB, socket, address, setup string) {
+// serve greets the first process at its socket, and returns when that has no more use for this one.
+func serve(t testing.TB, socket, address, setup string) {
 	// A process that ends in order writes its coverage.
 	ctx, stop := signal.NotifyContext(t.Context(), syscall.SIGTERM, os.Interrupt)
 	defer stop()

@@ -8,10 +8,12 @@ import (
 	"net"
 	"path/filepath"
 	"sync"
+	"testing"
 	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/connection/network"
+	"github.com/assay/assay/conformance/internal/gotest/second"
 	"github.com/assay/assay/conformance/internal/process/child"
 	"github.com/assay/assay/conformance/internal/process/gauge"
 	"github.com/assay/assay/conformance/internal/process/service"
@@ -38,9 +40,9 @@ type Server struct {
 	answers *json.Decoder
 }
 
-// Start returns when a second process serves. start starts one that is to call [Serve] with that socket, which lies in folder. within
-// bounds each start.
-func Start(ctx context.Context, folder string, within time.Duration, start func(socket, variable string) (*child.Process, error)) (*Server, error) {
+// start returns when a second process serves. launch starts one that is to greet at that socket, which lies in folder. within bounds each
+// start.
+func start(ctx context.Context, folder string, within time.Duration, launch func(socket, variable string) (*child.Process, error)) (*Server, error) {
 	socket := filepath.Join(folder, "socket")
 	l, err := net.ListenUnix("unix", &net.UnixAddr{Name: socket})
 	if err != nil {
@@ -48,7 +50,7 @@ func Start(ctx context.Context, folder string, within time.Duration, start func(
 	}
 	s := &Server{listener: l, undoMove: func() {}}
 	s.service = service.New(service.Command{
-		Start: func(variable string) (*child.Process, error) { return start(socket, variable) },
+		Start: func(variable string) (*child.Process, error) { return launch(socket, variable) },
 		Ready: func(ctx context.Context, proc *child.Process) error {
 			ctx, cancel := context.WithTimeout(ctx, within)
 			defer cancel()
@@ -102,10 +104,11 @@ func (s *Server) ask(question string, answer any) error {
 	return s.answers.Decode(answer)
 }
 
-// Supervise lets a run with cfg restart the server, and read its gauges. The run cannot kill it on purpose, as one with --start does:
+// supervise lets a run with cfg restart the server, and read its gauges. The run cannot kill it on purpose, as one with --start does:
 // those cases need a server that comes back on the same data, and a new process of a test has new temporary folders.
-func (s *Server) Supervise(cfg *conformance.Config) {
-	cfg.Revive, cfg.Exits, cfg.Output, cfg.Gauges = s.revive, s.service.Exits, s.output, s.gauges
+func (s *Server) supervise(cfg *conformance.Config) {
+	cfg.Revive, cfg.Exits, cfg.Output, cfg.Gauges = s.revive, s.exits, s.output, s.gauges
+	cfg.InProcess = false
 }
 
 func (s *Server) revive(ctx context.Context) error {
@@ -113,6 +116,15 @@ func (s *Server) revive(ctx context.Context) error {
 	defer cancel()
 	_ = s.service.Stop(grace) // that it had to be killed is no news
 	return s.service.Start(ctx)
+}
+
+// exits marks each one so that log.Fatal and os.Exit count as crashes, which a baseline knows in whichever case they come.
+func (s *Server) exits() []child.ExitError {
+	exits := s.service.Exits()
+	for i := range exits {
+		exits[i].Unlaunched = true
+	}
+	return exits
 }
 
 func (s *Server) gauges(context.Context) (reading gauge.Reading, err error) {
@@ -131,8 +143,15 @@ func (s *Server) output() string {
 	return stacks + "(the process is still running)"
 }
 
-// Stop ends the server. It returns what the test has printed in its last process, if it has failed there.
-func (s *Server) Stop() (failure string) {
+// Close ends the server, and fails the test if that has failed in the last process.
+func (s *Server) Close(tb testing.TB) {
+	if failure := s.stop(); failure != "" {
+		second.Fail(tb, "The test has failed in the target's process:\n"+failure)
+	}
+}
+
+// stop returns what the test has printed, if it has failed.
+func (s *Server) stop() (failure string) {
 	defer s.undoMove()
 	proc := s.service.Server()
 	wasAlive := proc.Alive()

@@ -5,8 +5,8 @@ import (
 	"strconv"
 )
 
-// ListensHere reports whether this process is the one that listens at HOST:PORT.
-func ListensHere(address string) bool {
+// listensHere reports whether this process is the one that listens at HOST:PORT.
+func listensHere(address string) bool {
 	host, port, _ := net.SplitHostPort(address) // an empty host is no loopback
 	number, _ := strconv.Atoi(port)
 	listening, _ := openSockets()

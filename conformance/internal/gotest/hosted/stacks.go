@@ -55,7 +55,7 @@ func placeOf(stack []uintptr) (p place) {
 		var frame runtime.Frame
 		frame, more = frames.Next()
 		p.waitsFor = cmp.Or(p.waitsFor, lockWaits[frame.Function])
-		if strings.HasSuffix(frame.Function, "/hosted.Serve") {
+		if strings.HasSuffix(frame.Function, "/hosted.serve") {
 			return place{} // it is the test itself
 		}
 		if !crash.InGoLibrary(frame.Function) && !gauge.IsAssays(frame) {

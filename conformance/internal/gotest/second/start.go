@@ -29,6 +29,7 @@ func PackageFolder() string { return startFolder }
 type Starter struct {
 	call    Call
 	folder  string
+	log     string // the file that gets the output of the processes
 	started atomic.Int64
 }
 
@@ -39,7 +40,10 @@ func (c Call) NewStarter() *Starter {
 	if err != nil {
 		c.tb.Fatal(err)
 	}
-	s := &Starter{call: c, folder: folder}
+	s := &Starter{call: c, folder: folder, log: os.DevNull}
+	if artifacts := c.Artifacts(); artifacts != "" {
+		s.log = filepath.Join(artifacts, "target.log")
+	}
 	c.tb.Cleanup(func() {
 		s.reportRaces()
 		s.repeatInputs()
@@ -67,16 +71,21 @@ func (s *Starter) Start(orders any, cfg child.Config) (*child.Process, error) {
 		return nil, err
 	}
 	if cfg.LogPath == "" {
-		cfg.LogPath = os.DevNull
+		cfg.LogPath = s.log
 	}
 	cfg.Name, cfg.Dir = "the test's second process", startFolder
 	cfg.Env = slices.Concat(startEnvironment, []string{
 		ordersVariable + "=" + string(sealed), "TMPDIR=" + s.folder,
 		fmt.Sprintf("GORACE=%s log_path='%s' atexit_sleep_ms=0", os.Getenv("GORACE"), filepath.Join(s.folder, raceLog)),
 	}, cfg.Env)
+	fuzz := ""
+	if flagValue("test.fuzz") != "" {
+		fuzz = "^$" // it matches no test, and a test that runs only under -fuzz still sees the flag
+	}
 	// -test.gocoverdir stays, so that go test adds the coverage of this process to that of the first.
 	cfg.Args = Arguments(slices.Concat([]string{
-		"-test.run=" + Pattern(s.call.tb.Name()), "-test.skip=", "-test.fuzz=", "-test.bench=", "-test.count=1", "-test.timeout=0",
+		"-test.run=" + Pattern(s.call.tb.Name()), "-test.skip=", "-test.fuzz=" + fuzz, "-test.fuzzworker=false",
+		"-test.bench=", "-test.count=1", "-test.timeout=0",
 		fmt.Sprint("-test.cpu=", runtime.GOMAXPROCS(0)), "-test.v=false", "-test.artifacts=false",
 		"-test.coverprofile=", "-test.cpuprofile=", "-test.memprofile=", "-test.blockprofile=", "-test.mutexprofile=", "-test.trace=",
 		"-test.testlogfile=" + filepath.Join(s.folder, fmt.Sprint(inputLog, ".", s.started.Add(1))),

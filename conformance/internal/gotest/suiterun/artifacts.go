@@ -3,9 +3,6 @@ package suiterun
 import (
 	"bytes"
 	"errors"
-	"flag"
-	"os"
-	"path"
 	"path/filepath"
 
 	"github.com/assay/assay/conformance"
@@ -15,24 +12,9 @@ import (
 	"github.com/assay/assay/conformance/internal/report/view"
 )
 
-// artifacts returns the folder for the files of this call; empty without -artifacts, since go test would delete them unread.
-func (r *run) artifacts() string {
-	if f := flag.Lookup("test.artifacts"); f == nil || f.Value.String() != "true" {
-		return ""
-	}
-	folder := r.t.ArtifactDir()
-	if r.call.Name() != r.t.Name() {
-		folder = filepath.Join(folder, path.Base(r.call.Name()))
-	}
-	if err := os.MkdirAll(folder, 0o755); err != nil {
-		r.t.Fatal(err)
-	}
-	return folder
-}
-
 // writeArtifacts writes the whole report: the page, the scripts of its defects, and the result, of which assay report makes other formats.
 func (r *run) writeArtifacts(m *view.Matrix, res *conformance.Result) {
-	folder := r.artifacts()
+	folder := r.call.Artifacts()
 	if folder == "" {
 		if r.t.Failed() {
 			r.print("For the HTML report with each exchange, add -artifacts.")

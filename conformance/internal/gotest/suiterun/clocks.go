@@ -43,7 +43,7 @@ func (s Server) playOnBothClocks(r *run, cfg conformance.Config) (outcome, error
 	case early.whyNot != "":
 		r.remark("Played on real time: %s.", early.whyNot)
 	default:
-		r.remark("Played on virtual time. The cases about races, and those that did not hold there, were played on real time.")
+		r.print("Played on virtual time. The cases about races, and those that did not hold there, were played on real time.")
 	}
 	return out, nil
 }

@@ -65,9 +65,10 @@ type account struct {
 
 // delegate has a second process play a run, and waits for its end.
 func (r *run) delegate(o orders, env ...string) (account, error) {
-	o.Journal = filepath.Join(r.folder(), "journal-"+rand.Text())
+	o.Folder = r.starter.Folder()
+	o.Journal = filepath.Join(o.Folder, "journal-"+rand.Text())
 	defer os.Remove(o.Journal)
-	proc, err := r.start(o, env...)
+	proc, err := r.starter.Start(o, child.Config{Env: env, LargePipe: true})
 	if err != nil {
 		return account{}, fmt.Errorf("the test binary cannot be started again: %w", err)
 	}

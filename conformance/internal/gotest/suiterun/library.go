@@ -59,7 +59,7 @@ func (Library) judgeHere(r *run, why string) (outcome, error) {
 
 // resume has a second process play the cases that are not settled.
 func (Library) resume(r *run, settled []conformance.CaseResult) (account, error) {
-	o := orders{Selection: r.cfg.Selection, Settled: filepath.Join(r.folder(), "settled")}
+	o := orders{Selection: r.cfg.Selection, Settled: filepath.Join(r.starter.Folder(), "settled")}
 	data, err := json.Marshal(settled)
 	if err == nil {
 		err = os.WriteFile(o.Settled, data, 0o600)
@@ -73,7 +73,10 @@ func (Library) resume(r *run, settled []conformance.CaseResult) (account, error)
 // trace returns the results that are not settled yet of a run that has crashed: those that it had, and those of the suspects.
 func (l Library) trace(r *run, crashed account, settled []conformance.CaseResult) (results []conformance.CaseResult, err error) {
 	results = slices.DeleteFunc(crashed.ended, func(c conformance.CaseResult) bool { return find(settled, c.ID) != nil })
-	report := r.crashOf(crashed)
+	report, err := r.crashOf(crashed)
+	if err != nil {
+		return nil, err
+	}
 	for _, in := range conformance.Instances(r.suite.Cases) {
 		if !slices.Contains(crashed.Running, in.ID()) || find(results, in.ID()) != nil {
 			continue
@@ -96,7 +99,7 @@ func (l Library) trace(r *run, crashed account, settled []conformance.CaseResult
 }
 
 func (Library) playAlone(r *run, in conformance.Instance) (conformance.CaseResult, error) {
-	o := orders{Selection: conformance.Selection{Only: []string{in.ID()}}, Requests: filepath.Join(r.folder(), "requests")}
+	o := orders{Selection: conformance.Selection{Only: []string{in.ID()}}, Requests: filepath.Join(r.starter.Folder(), "requests")}
 	defer os.Remove(o.Requests)
 	a, err := r.delegate(o)
 	switch {
@@ -109,8 +112,12 @@ func (Library) playAlone(r *run, in conformance.Instance) (conformance.CaseResul
 	case a.Outcome != nil:
 		return *find(a.Outcome.Cases, in.ID()), nil
 	}
+	report, err := r.crashOf(a)
+	if err != nil {
+		return conformance.CaseResult{}, err
+	}
 	requests, _ := os.ReadFile(o.Requests) // a suite without an adapter writes none
-	return r.crashIn(in, r.crashOf(a), string(requests)), nil
+	return r.crashIn(in, report, string(requests)), nil
 }
 
 func (Library) obey(r *run, o orders) {
@@ -144,15 +151,16 @@ func keepingRequests(serve adapter.Adapter, file string) adapter.Adapter {
 	}
 }
 
-// crashOf returns the report of a process that has ended before its run. One that calls os.Exit or log.Fatal has no stack.
-func (r *run) crashOf(a account) *crash.Report {
-	exit := a.proc.Exit()
-	report := crash.Of(*exit)
+// crashOf returns the report of a process that has ended before its run.
+func (r *run) crashOf(a account) (*crash.Report, error) {
+	exit := *a.proc.Exit()
+	exit.Unlaunched = true
+	report := crash.Of(exit)
 	if report == nil {
-		report = &crash.Report{Key: exit.Status, Status: exit.Status, Output: strings.Split(shell.LastLines(a.proc), "\n")}
+		return nil, fmt.Errorf("the target's process was ended from outside (%s), so there is no verdict", exit.Status)
 	}
 	for i, line := range report.Output {
 		report.Output[i] = r.masked(line)
 	}
-	return report
+	return report, nil
 }

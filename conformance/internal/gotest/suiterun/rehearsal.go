@@ -4,12 +4,14 @@ import (
 	"cmp"
 	"os"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/connection/network"
 	"github.com/assay/assay/conformance/internal/gotest/bubble"
+	"github.com/assay/assay/conformance/internal/gotest/hosted"
 	"github.com/assay/assay/conformance/internal/process/crash"
 	"github.com/assay/assay/conformance/internal/selftest/virtual"
 	"github.com/assay/assay/conformance/internal/text/oneline"
@@ -26,9 +28,9 @@ type rehearsal struct {
 func (s Server) whyNoRehearsal(r *run) string {
 	switch {
 	case s.NeedsSockets != "":
-		return s.advised(s.NeedsSockets)
+		return s.Advised(s.NeedsSockets)
 	case s.Made && bubble.TestFunction(r.t) == nil:
-		return s.advised("a subtest has made the server")
+		return s.Advised("a subtest has made the server")
 	}
 	return ""
 }
@@ -116,10 +118,12 @@ func (s Server) rehearsePart(r *run, selection conformance.Selection) (res *conf
 	case a.Abandoned != "":
 		return nil, a.Abandoned
 	}
+	whyNot = "the test has ended its process in a bubble of testing/synctest"
 	if crashed := crash.Of(*a.proc.Exit()); crashed != nil {
-		return nil, s.advised("on virtual time the process has ended with \"" + oneline.Clean(crashed.Output[0], 200) + "\"")
+		_, message, _ := strings.Cut(crashed.Output[0], ": ")
+		whyNot += " (" + oneline.Clean(message, 200) + ")"
 	}
-	return nil, s.advised("the test does not get to its end in a bubble of testing/synctest")
+	return nil, s.Advised(whyNot)
 }
 
 // settledBy returns the results that leave the test green.
@@ -141,7 +145,7 @@ func (s Server) playOnVirtualTime(r *run, o orders) {
 	j := r.openJournal(o)
 	play := func(t *testing.T) {
 		r.t, r.ctx = t, network.With(t.Context(), virtual.Network())
-		cfg := at(r.cfg, s.Start(network.ForTarget(r.ctx), t, o.Argument))
+		cfg := hosted.At(r.cfg, s.Start(network.ForTarget(r.ctx), t, o.Argument))
 		cfg.InProcess, cfg.Accept = true, false // only what real time has confirmed may enter a baseline
 		out, err := r.play(cfg)
 		if t.Failed() {

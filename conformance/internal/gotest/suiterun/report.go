@@ -12,6 +12,7 @@ import (
 	"github.com/dustin/go-humanize/english"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/gotest/defects"
 	"github.com/assay/assay/conformance/internal/gotest/goadvice"
 	"github.com/assay/assay/conformance/internal/gotest/known"
 	"github.com/assay/assay/conformance/internal/gotest/second"
@@ -39,25 +40,26 @@ func (r *run) report(out outcome, waiting subtests) {
 	if err != nil {
 		r.t.Fatal(err)
 	}
-	m := view.Options{Laws: laws, Dir: r.artifacts()}.Page(res)
+	m := view.Options{Laws: laws, Dir: r.call.Artifacts()}.Page(res)
 	log := &testLog{matrix: m, target: m.Targets[0], defects: m.Defects(m.Targets[0]), told: map[string]string{}}
 	for _, c := range log.target.Cases {
-		if c.Verdict != conformance.NotRun {
+		// The end of a run may block hundreds of cases, and is reported once.
+		if c.Verdict != conformance.NotRun && (c.Verdict != conformance.Blocked || res.Footer.Stopped == "") {
 			waiting.run(r.t, c.ID, func(t *testing.T) { log.subtest(t, c) })
 		}
 	}
-	r.print(goadvice.Of(r.suite).Text(terminal.Opening(m, log.target, log.defects)))
+	r.print(terminal.Opening(m, log.target, log.defects))
+	r.judgeWholeRun(log.target, res)
 	for _, d := range log.defects {
 		if d.Verdict == conformance.Lax && !d.Known {
-			r.print("LAX  " + d.Headline + " (" + d.Shown.Case.ID + ")") // its subtest passes, and so shows only with -v
+			r.announce("LAX  " + d.Headline + " (" + d.Shown.Case.ID + ")") // its subtest passes
 		}
 	}
 	for _, remark := range r.remarks {
 		for line := range strings.Lines(remark) {
-			r.print(oneline.Safe(r.masked(strings.TrimSuffix(line, "\n"))))
+			r.announce(oneline.Safe(r.masked(strings.TrimSuffix(line, "\n"))))
 		}
 	}
-	r.judgeWholeRun(log.target, res)
 	if r.cfg.Accept {
 		r.writeBaseline(out)
 	} else if r.t.Failed() && out.Unfit == "" && res.Footer.Exit != conformance.ExitHeld {
@@ -68,11 +70,21 @@ func (r *run) report(out outcome, waiting subtests) {
 
 func (r *run) print(text string) { fmt.Fprintln(r.t.Output(), strings.TrimRight(text, "\n")) }
 
+// announce prints a line that is worth reading although the test passes, when go test would drop its log.
+func (r *run) announce(line string) {
+	if r.t.Failed() || testing.Verbose() {
+		r.print(line)
+	} else {
+		fmt.Println(r.t.Name() + ": " + line)
+	}
+}
+
 // inTermsOfGo returns a result whose advice names Go fields, and whose commands are those of go test.
 func (r *run) inTermsOfGo(original *conformance.Result) *conformance.Result {
 	res, terms := *original, goadvice.Of(r.suite)
 	res.Header.Command, res.Header.Name = second.Command(r.t.Name()), cmp.Or(r.cfg.Title, r.cfg.Profile.Title, r.call.Name())
-	res.Footer.Stopped = terms.Text(res.Footer.Stopped)
+	res.Header.Behaviour = terms.Notes(res.Header.Behaviour)
+	res.Footer.Stopped, res.Footer.Silent, res.Footer.Caveat = terms.Text(res.Footer.Stopped), terms.Text(res.Footer.Silent), terms.Text(res.Footer.Caveat)
 	if errors.Is(context.Cause(r.ctx), errTimeout) && res.Footer.Stopped != "" {
 		res.Footer.Stopped = errTimeout.Error()
 	}
@@ -163,9 +175,9 @@ func (r *run) judgeWholeRun(target *view.Target, res *conformance.Result) {
 func (r *run) baselineAdvice(res *conformance.Result) string {
 	command := second.Command(r.t.Name())
 	if res.Footer.Exit == conformance.ExitBaseline {
-		return "To bring the baseline up to date: " + known.WriteVariable + "=1 " + command
+		return "To bring the baseline up to date: " + defects.WriteVariable + "=1 " + command
 	}
-	return known.Advice(command)
+	return defects.Advice(command)
 }
 
 func (r *run) writeBaseline(out outcome) {
@@ -179,5 +191,5 @@ func (r *run) writeBaseline(out outcome) {
 		second.Fail(r.t, err.Error())
 		return
 	}
-	r.print("Wrote " + file + ": it excuses " + english.Plural(len(written.Entries), "case", "") + ".")
+	r.announce("Wrote " + file + ": it excuses " + english.Plural(len(written.Entries), "case", "") + ".")
 }

@@ -6,15 +6,15 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"path/filepath"
 	"testing"
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/gotest/defects"
 	"github.com/assay/assay/conformance/internal/gotest/goadvice"
+	"github.com/assay/assay/conformance/internal/gotest/hosted"
 	"github.com/assay/assay/conformance/internal/gotest/known"
 	"github.com/assay/assay/conformance/internal/gotest/second"
-	"github.com/assay/assay/conformance/internal/process/child"
 )
 
 // A Target says where the software under test is: a [Server], a [Library], or [AsConfigured].
@@ -27,9 +27,7 @@ type Target interface {
 
 // orders are those of a second process. It either serves the target for the first process, or plays a run by itself.
 type orders struct {
-	Folder   string // in which the processes exchange files
-	Socket   string // at which the first process waits for the server
-	Argument string // see [Server]
+	hosted.Orders
 
 	Journal   string // the file that gets the events of the run
 	Selection conformance.Selection
@@ -51,7 +49,7 @@ type run struct {
 	suite *conformance.Suite
 	cfg   conformance.Config
 
-	starter *second.Starter // nil until a second process is started
+	starter *second.Starter // nil in a second process
 	remarks []string        // on where and how the target has run
 }
 
@@ -62,7 +60,7 @@ func Run(t *testing.T, suite *conformance.Suite, cfg conformance.Config, target 
 	if r.call.Role() == second.Bystander {
 		return
 	}
-	r.cfg.Baseline, r.cfg.Accept = known.Load(t, r.call, cfg.Baseline), known.Writing()
+	r.cfg.Baseline, r.cfg.Accept = known.Load(t, r.call, cfg.Baseline), defects.Writing()
 	if r.call.Role() == second.Second {
 		var o orders
 		r.call.Orders(&o)
@@ -78,6 +76,7 @@ func Run(t *testing.T, suite *conformance.Suite, cfg conformance.Config, target 
 			return
 		}
 	}
+	r.starter = r.call.NewStarter()
 	defer r.endBeforeTimeout()()
 	var out outcome
 	err := r.cfg.Validate(suite)
@@ -118,24 +117,6 @@ func (r *run) play(cfg conformance.Config) (outcome, error) {
 		return outcome{}, err
 	}
 	return outcome{res, res.UnfitForBaseline()}, nil
-}
-
-// folder returns the one in which the processes exchange files.
-func (r *run) folder() string {
-	if r.starter == nil {
-		r.starter = r.call.NewStarter()
-	}
-	return r.starter.Folder()
-}
-
-// start starts a second process, whose output is kept among the artifacts.
-func (r *run) start(o orders, env ...string) (*child.Process, error) {
-	o.Folder = r.folder()
-	cfg := child.Config{Env: env, LargePipe: true}
-	if folder := r.artifacts(); folder != "" {
-		cfg.LogPath = filepath.Join(folder, "target.log")
-	}
-	return r.starter.Start(o, cfg)
 }
 
 // AsConfigured is a target that stays where the configuration has it: in this process, or in one that Assay has not started.

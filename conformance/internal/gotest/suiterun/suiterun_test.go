@@ -54,6 +54,7 @@ func TestTheRunOutlivesItsTarget(t *testing.T) {
 	const crash = "FAIL Crashes with panic in suiterun_test.explode"
 	for name, want := range map[string][]string{
 		"TestUsersServer panics":    {crash, "| panic: a quirk", "PASS: TestUsersServer/sse/server/data/large "},
+		"TestUsersServer exits":     {"FAIL Crashes with exit status 1", "last words"},
 		"TestUsersServer complains": {"a complaint of the handler"},
 		"TestUsersListener panics":  {crash, "> SEND", "PASS: TestUsersListener/stomp/server/transaction/commit"},
 		"TestUsersBroker panics":    {crash, "> SEND", "PASS: TestUsersBroker/stomp/server/transaction/commit"},
@@ -64,6 +65,22 @@ func TestTheRunOutlivesItsTarget(t *testing.T) {
 			runUsers(t, test, quirk).Fails(want...)
 		})
 	}
+}
+
+func TestAFuzzTestGetsPastAKnownCrash(t *testing.T) {
+	testtier.Slow(t)
+	t.Parallel()
+	const selected = "-test.run=^FuzzUsersServer$"
+	user := rerun.NewPackage(t)
+	user.Run("panics", selected).Fails("FAIL  Crashes with panic in suiterun_test.explode", "| panic: a quirk")
+	user.Write("panics", selected).Passes()
+	user.Run("panics", selected).Passes()
+}
+
+func TestAFailedProbeIsShort(t *testing.T) {
+	testtier.Slow(t)
+	t.Parallel()
+	runUsers(t, "TestUsersListener", "hangs up").Fails("The run ended early").Has(1, "    --- FAIL")
 }
 
 func TestADeadlockShowsItsStack(t *testing.T) {
@@ -104,7 +121,7 @@ func TestFromADefectToAGreenBaseline(t *testing.T) {
 	user.Run("trims", "-test.run="+again).Fails(trimming, "Decided 1 of 1")
 
 	user.Write("trims on virtual time", whole, "-test.v").Passes("it excuses 0 cases")
-	user.Write("trims", whole, "-test.v").Passes("Wrote " + filepath.Join("testdata", "assay", "TestUsersServer.yaml") + ": it excuses 1 case")
+	user.Write("trims", whole).Passes("Wrote " + filepath.Join("testdata", "assay", "TestUsersServer.yaml") + ": it excuses 1 case")
 	user.Run("trims", whole, "-test.v").Passes("known: Trims")
 	user.Run("sound", whole).Fails("no longer deviates", "To bring the baseline up to date")
 }

@@ -3,6 +3,7 @@ package suiterun_test
 import (
 	"bytes"
 	"crypto/rand"
+	"log"
 	"net"
 	"net/http"
 	"runtime"
@@ -49,6 +50,8 @@ func newFeed(t testing.TB, quirk string) http.Handler {
 			switch hasCR := strings.Contains(text, "\r"); {
 			case quirk == "panics" && hasCR:
 				explode()
+			case quirk == "exits" && hasCR:
+				log.Fatal("last words")
 			case quirk == "trims", quirk == "trims on virtual time" && onVirtualTime():
 				text = strings.TrimLeft(text, " ")
 			}
@@ -146,7 +149,10 @@ func TestUsersHandlers(t *testing.T) {
 }
 
 // A touchyListener has connections that crash the process at a content-type.
-type touchyListener struct{ net.Listener }
+type touchyListener struct {
+	net.Listener
+	_ []byte // a broker must not need to compare it
+}
 
 type touchyConn struct{ net.Conn }
 
@@ -171,8 +177,15 @@ func serveBroker(quirk string) func(testing.TB, net.Listener) {
 			t.Error(err)
 			return
 		}
+		for quirk == "hangs up" {
+			c, err := l.Accept()
+			if err != nil {
+				return
+			}
+			_ = c.Close()
+		}
 		if quirk == "panics" {
-			l = touchyListener{l}
+			l = touchyListener{Listener: l}
 		}
 		_ = b.Serve(t.Context(), l)
 	}
@@ -188,4 +201,10 @@ func TestUsersBroker(t *testing.T) {
 	quirk, l := rerun.Setup(t), listen(t)
 	go serveBroker(quirk)(t, l)
 	stomptest.TestBroker(t, "tcp://"+l.Addr().String(), brokerOptions)
+}
+
+func FuzzUsersServer(f *testing.F) {
+	o := ssetest.PublishAt("/publish?text={text}")
+	o.Only = []string{"fuzz/{text,values}"}
+	ssetest.FuzzServer(f, newFeed(f, rerun.Setup(f)), "/events", o)
 }

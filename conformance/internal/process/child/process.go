@@ -45,6 +45,8 @@ type ExitError struct {
 	// Code is the exit status, or -1 if Signal has ended the process.
 	Code   int
 	Signal syscall.Signal
+	// Unlaunched says that no script or launcher stands before the program, so that any exit status is the program's own doing.
+	Unlaunched bool
 	// Output is what the process printed in its last three seconds, up to 4 MiB.
 	Output string
 }

@@ -59,6 +59,8 @@ func Of(exit child.ExitError) *Report {
 		return newReport(words.kind, exit, lines[words.shownFrom:])
 	case fatal:
 		return newReport(name, exit, last(lines, shownLines))
+	case exit.Unlaunched:
+		return newReport(exit.Status, exit, last(lines, shownLines))
 	}
 	return nil
 }

@@ -1,0 +1,110 @@
+package hosted
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/gotest/second"
+	"github.com/assay/assay/conformance/internal/process/child"
+	"github.com/assay/assay/conformance/internal/process/service"
+)
+
+// AnyAddress stands in a target's URL for the address that [Target.Start] is going to return.
+const AnyAddress = "127.0.0.1:1"
+
+// A Target is a server in the test binary.
+type Target struct {
+	// Start serves at a free loopback port of the network of ctx until t ends, and returns HOST:PORT. argument is the Argument of the
+	// first process.
+	Start    func(ctx context.Context, t testing.TB, argument string) (address string)
+	Argument string
+	// Made says that the test has made the server before it called the helper, so that the first process has one too.
+	Made bool
+	// Instead names the helper that makes the server itself; empty if there is none.
+	Instead string
+}
+
+// AtAddress returns the server at HOST:PORT; nil if it is in another process.
+func AtAddress(address, instead string) *Target {
+	if !listensHere(address) {
+		return nil
+	}
+	return &Target{Start: func(context.Context, testing.TB, string) string { return address }, Made: true, Instead: instead}
+}
+
+// Advised adds the remedy to a reason that would not hold if the helper made the server itself.
+func (t Target) Advised(reason string) string {
+	if t.Instead == "" {
+		return reason
+	}
+	return reason + "; try " + t.Instead
+}
+
+// Orders are those of a second process that is to serve.
+type Orders struct {
+	Folder   string // in which the processes exchange files
+	Socket   string // at which the first process waits
+	Argument string
+}
+
+// startTime is how long a second process may take to get to the helper, beyond twice what the first has taken.
+const startTime = 10 * time.Second
+
+var processBegan = time.Now()
+
+// Host starts the server in a second process and points cfg at it, or returns why that would not be the server which the test means.
+func (t Target) Host(ctx context.Context, starter *second.Starter, cfg *conformance.Config) (server *Server, whyNot string) {
+	if why := second.Unwanted(); why != "" {
+		return nil, why
+	}
+	server, err := start(ctx, starter.Folder(), startTime+2*time.Since(processBegan), func(socket, variable string) (*child.Process, error) {
+		orders := Orders{Folder: starter.Folder(), Socket: socket, Argument: t.Argument}
+		return starter.Start(orders, child.Config{Env: []string{variable}, LargePipe: true})
+	})
+	if failed, ok := errors.AsType[*service.StartError](err); ok {
+		return nil, t.Advised(fmt.Sprintf("in a second process, %v, as it does with a fixed port or file", failed))
+	} else if err != nil {
+		return nil, err.Error()
+	}
+	switch {
+	case server.Setup != setupOf(*cfg):
+		whyNot = "its profile or path is different in each process"
+	case t.Made && server.DialsOut:
+		// They might compete for the messages of one queue, and each would seem to lose some.
+		whyNot = t.Advised("the test has connected it to another process, which a second copy of it would share")
+	default:
+		*cfg = At(*cfg, server.Address)
+		server.supervise(cfg)
+		return server, ""
+	}
+	server.stop()
+	return nil, whyNot
+}
+
+// Serve is the second process's side of [Target.Host]. It returns when the first has no more use for this one.
+func (t Target) Serve(tb testing.TB, o Orders, cfg conformance.Config) {
+	NotePanicsIn(o.Folder)
+	serve(tb, o.Socket, t.Start(tb.Context(), tb, o.Argument), setupOf(cfg))
+}
+
+// At returns cfg with its target at another address.
+func At(cfg conformance.Config, address string) conformance.Config {
+	if moved, err := conformance.ParseTarget(strings.Replace(cfg.Target.Spec, cfg.Target.Address, address, 1)); err == nil {
+		cfg.Target = moved
+	}
+	return cfg
+}
+
+// setupOf returns a hash of how the target is to be reached. The runner in the first process cannot use a password, a certificate or a
+// second port that the test makes anew each time.
+func setupOf(cfg conformance.Config) string {
+	text, _ := json.Marshal([]any{At(cfg, AnyAddress).Target.Spec, cfg.Profile}) // what JSON cannot show is taken to be equal
+	return fmt.Sprintf("%x", sha256.Sum256(text))
+}
