@@ -41,8 +41,8 @@ type Symptom struct {
 	// Rare means that only valid input which real peers hardly ever send was seen to trigger it.
 	Rare bool `json:"rare,omitempty"`
 	// BrokenOff means that the connection ended before the answer did, and that what had come was right. The death of the target would
-	// then give this symptom, whatever its kind. It is not stored.
-	BrokenOff bool `json:"-"`
+	// then give this symptom, whatever its kind.
+	BrokenOff bool `json:"broken_off,omitempty"`
 	// Effect says what users get, where the headline does not: "the second tool call arrives with empty arguments".
 	Effect string `json:"effect,omitempty"`
 	// Occurred says how often a watch has seen the symptom, and when and with which client first.

@@ -12,8 +12,13 @@ import (
 )
 
 func TestAReverseProxy(t *testing.T) {
-	var relayed atomic.Int64
 	ssetest.TestProxy(t, func(upstream *url.URL) http.Handler {
+		var relayed atomic.Int64
+		t.Cleanup(func() {
+			if relayed.Load() == 0 {
+				t.Error("no request went through the proxy")
+			}
+		})
 		transport := &http.Transport{}
 		t.Cleanup(transport.CloseIdleConnections)
 		return &httputil.ReverseProxy{Transport: transport, Rewrite: func(r *httputil.ProxyRequest) {
@@ -21,7 +26,4 @@ func TestAReverseProxy(t *testing.T) {
 			r.SetURL(upstream)
 		}}
 	}, "/events", suitetest.Options{Only: []string{"prompt/event"}})
-	if relayed.Load() == 0 {
-		t.Error("no request went through the proxy")
-	}
 }
