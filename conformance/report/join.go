@@ -2,8 +2,8 @@ package report
 
 import (
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/report/transcript"
 	"github.com/assay/assay/conformance/internal/report/view"
+	"github.com/assay/assay/conformance/internal/report/wireview"
 	"github.com/assay/assay/conformance/internal/text/oneline"
 	"github.com/assay/assay/spec"
 )
@@ -24,7 +24,7 @@ type Defect = view.Defect
 
 // A Step is one frame, or other record, of the exchange that shows a defect. It has the Conn, Dir and Text of a transcript, and
 // the offending line of Text in Mark.
-type Step = transcript.Step
+type Step = wireview.Step
 
 // Join joins results into a matrix. Results belong to one target when protocol, target, kind, profile,
 // name and law set are the same and the software is, where both name it; seed and nonce do not matter.

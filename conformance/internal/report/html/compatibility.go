@@ -8,8 +8,8 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/report/plain"
-	"github.com/assay/assay/conformance/internal/report/transcript"
 	"github.com/assay/assay/conformance/internal/report/view"
+	"github.com/assay/assay/conformance/internal/report/wireview"
 )
 
 // compatibilityFuncs give the template what it cannot reach by exported names.
@@ -116,7 +116,7 @@ func lineViews(c *view.Compatibility, row *view.FeatureRow) (lines []lineView) {
 		for at, cell := range s.Cells {
 			v := cellView{
 				Head: cell.Head(row.Unit), More: cell.More(), Colour: cell.Colour(), Title: row.Name(s, at) + " on " + c.Brokers[at].Label,
-				Text: cell.Text(row.Unit), Facts: cell.Facts(s), Exchange: strings.Join(transcript.Text(cell.Exchange), "\n"),
+				Text: cell.Text(row.Unit), Facts: cell.Facts(s), Exchange: strings.Join(wireview.Text(cell.Exchange), "\n"),
 			}
 			if cell.Status == view.StatusNone {
 				v.Facts = eachSpelling(row, at)
@@ -165,7 +165,7 @@ func differenceViews(c *view.Comparison, columns []string) (tables []tableView) 
 			for side, column := range columns[:min(len(columns), len(d.Sides))] {
 				v := cellView{
 					Head: d.Said(side), Colour: d.Sides[side].Verdict, Title: d.Question() + ", on " + column, Text: d.Said(side),
-					Facts: []string{d.Case}, Exchange: strings.Join(transcript.Text(d.Sides[side].Exchange), "\n"),
+					Facts: []string{d.Case}, Exchange: strings.Join(wireview.Text(d.Sides[side].Exchange), "\n"),
 				}
 				if d.Replay != "" {
 					v.Facts = append(v.Facts, "assay replay "+plain.ShellQuote(d.Replay))

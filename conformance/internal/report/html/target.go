@@ -8,8 +8,8 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/report/markdown"
 	"github.com/assay/assay/conformance/internal/report/plain"
-	"github.com/assay/assay/conformance/internal/report/transcript"
 	"github.com/assay/assay/conformance/internal/report/view"
+	"github.com/assay/assay/conformance/internal/report/wireview"
 )
 
 type pageTarget struct {
@@ -48,7 +48,7 @@ type pageDefect struct {
 
 type pageStep struct {
 	Class, Conn string
-	Lines       []transcript.StepLine
+	Lines       []wireview.StepLine
 }
 
 type pageUndecided struct {

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/report/transcript"
 	"github.com/assay/assay/conformance/internal/report/view"
+	"github.com/assay/assay/conformance/internal/report/wireview"
 )
 
 func (md *document) compatibility(c *view.Compatibility, withExchanges bool) {
@@ -162,7 +162,7 @@ func (md *document) featureExchanges(c *view.Compatibility) {
 				if cell.Exchange == nil {
 					continue
 				}
-				lines := slices.Concat(cell.Facts(s), transcript.Text(cell.Exchange))
+				lines := slices.Concat(cell.Facts(s), wireview.Text(cell.Exchange))
 				md.printf("**%s on %s**: %s\n\n", escape(row.Name(s, at)), escape(c.Brokers[at].Label), escape(cell.Text(row.Unit)))
 				md.printf("%s\n%s\n%[1]s\n\n", fenceFor(lines), strings.Join(lines, "\n"))
 			}

@@ -11,8 +11,8 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/report/plain"
-	"github.com/assay/assay/conformance/internal/report/transcript"
 	"github.com/assay/assay/conformance/internal/report/view"
+	"github.com/assay/assay/conformance/internal/report/wireview"
 )
 
 // WriteMatrix writes several targets side by side: their features if some results have them, the worst defects of each, and the laws
@@ -110,7 +110,7 @@ func (md *document) behaviour() {
 		notes := slices.Clone(t.Header.Behaviour)
 		for _, c := range t.Cases {
 			if c.ID == "stomp/server/ambiguity/nack-effect@1.2" && c.Verdict == conformance.Info && len(c.Findings) > 0 {
-				notes = append(notes, conformance.Note{Key: "NACK", Value: transcript.Generated.ReplaceAllString(c.Findings[0].Seen, "")})
+				notes = append(notes, conformance.Note{Key: "NACK", Value: wireview.Generated.ReplaceAllString(c.Findings[0].Seen, "")})
 			}
 		}
 		for _, n := range notes {

@@ -9,8 +9,8 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/defect/repro"
 	"github.com/assay/assay/conformance/internal/report/plain"
-	"github.com/assay/assay/conformance/internal/report/transcript"
 	"github.com/assay/assay/conformance/internal/report/view"
+	"github.com/assay/assay/conformance/internal/report/wireview"
 )
 
 // How many defects a brief report shows with evidence, and how many in all.
@@ -126,7 +126,7 @@ func (p *printer) evidence(t *view.Target, d view.Defect) {
 	}
 	for _, line := range lines {
 		switch {
-		case strings.HasSuffix(line, transcript.Pointer):
+		case strings.HasSuffix(line, wireview.Pointer):
 			p.line(indent + p.paint(bold, line))
 		case line == "expected: "+d.Expected: // which may end with a remedy
 			p.line(indent + plain.Short(line, maxHint))
@@ -167,7 +167,7 @@ func excerpt(d view.Defect) (out []string) {
 }
 
 // oneLine returns a step with a bar for each line end. Of a target's headers, which are many, it keeps those that say something.
-func oneLine(s transcript.Step) string {
+func oneLine(s wireview.Step) string {
 	var kept []string
 	inBody, suffix := false, ""
 	whole := s.Dir != "<" || s.Lines()[0].Marked // what a marked frame lacks shows only among the rest
@@ -179,7 +179,7 @@ func oneLine(s transcript.Step) string {
 			kept = append(kept, plain.Short(line.Text, 60))
 		}
 		if line.Marked {
-			suffix = transcript.Pointer
+			suffix = wireview.Pointer
 		}
 	}
 	return plain.Short(strings.Join(kept, " | "), 160) + suffix
@@ -189,8 +189,8 @@ func oneLine(s transcript.Step) string {
 const gistLines = 6
 
 // gist returns the marked step with what it answers, or with what came of it. The HTML report has the rest.
-func gist(steps []transcript.Step, kind conformance.SymptomKind) (shown []transcript.Step) {
-	at := slices.IndexFunc(steps, func(s transcript.Step) bool { return s.Mark != "" })
+func gist(steps []wireview.Step, kind conformance.SymptomKind) (shown []wireview.Step) {
+	at := slices.IndexFunc(steps, func(s wireview.Step) bool { return s.Mark != "" })
 	if at < 0 {
 		return nil
 	}
@@ -224,7 +224,7 @@ func gist(steps []transcript.Step, kind conformance.SymptomKind) (shown []transc
 		if s.Dir == "<" && s.Mark != "" {
 			limit = 1 // a target's frames have many headers that say nothing here
 		}
-		all := transcript.Lines(s.Text)
+		all := wireview.Lines(s.Text)
 		marked := slices.IndexFunc(all, func(line string) bool { return line == s.Mark && line != "" })
 		blank := 1 + slices.Index(all[min(1, len(all)):], "")
 		inBody := marked > blank && blank > 0
@@ -242,19 +242,19 @@ func gist(steps []transcript.Step, kind conformance.SymptomKind) (shown []transc
 }
 
 // resumptionOf returns the request with which a connection has resumed a stream, or -1.
-func resumptionOf(steps []transcript.Step, conn string) int {
-	return slices.IndexFunc(steps, func(s transcript.Step) bool {
+func resumptionOf(steps []wireview.Step, conn string) int {
+	return slices.IndexFunc(steps, func(s wireview.Step) bool {
 		return s.Conn == conn && s.Dir == ">" && strings.Contains(s.Text, `\nLast-Event-ID: `)
 	})
 }
 
 // copyOf returns an earlier step that is the same as one that the target has sent, or -1.
-func copyOf(steps []transcript.Step, later transcript.Step) int {
-	return slices.IndexFunc(steps, func(s transcript.Step) bool { return s.Dir == "<" && s.Conn == later.Conn && s.Text == later.Text })
+func copyOf(steps []wireview.Step, later wireview.Step) int {
+	return slices.IndexFunc(steps, func(s wireview.Step) bool { return s.Dir == "<" && s.Conn == later.Conn && s.Text == later.Text })
 }
 
 // publisherOf returns the last HTTP request whose body has the text of a line of an event, or -1. Other requests may have followed it.
-func publisherOf(steps []transcript.Step, line string) int {
+func publisherOf(steps []wireview.Step, line string) int {
 	text := strings.TrimSpace(strings.TrimPrefix(line, "data:"))
 	for i, s := range slices.Backward(steps) {
 		_, body, _ := strings.Cut(s.Text, `\r\n\r\n`)
@@ -269,8 +269,8 @@ func publisherOf(steps []transcript.Step, line string) int {
 var routineHeader = regexp.MustCompile(`^(Host|Accept|Content-Type|Content-Length|Connection): |^Accept-Encoding: identity`)
 
 // requestGist returns an HTTP request with its body, and without the headers that say nothing.
-func requestGist(s transcript.Step) (text string, isRequest bool) {
-	all := transcript.Lines(s.Text)
+func requestGist(s wireview.Step) (text string, isRequest bool) {
+	all := wireview.Lines(s.Text)
 	blank := slices.Index(all, `\r`)
 	if s.Dir != ">" || blank < 0 || !strings.HasSuffix(all[0], ` HTTP/1.1\r`) {
 		return "", false

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance/internal/report/plain"
-	"github.com/assay/assay/conformance/internal/report/transcript"
 	"github.com/assay/assay/conformance/internal/report/view"
+	"github.com/assay/assay/conformance/internal/report/wireview"
 	"github.com/assay/assay/conformance/internal/text/oneline"
 )
 
@@ -31,7 +31,7 @@ func ComparisonText(c view.Comparison, verbose bool) string {
 			for side, name := range []string{"A", "B"} {
 				say("    %s: %s", name, d.Said(side))
 				if verbose {
-					for _, line := range transcript.Text(d.Sides[side].Exchange) {
+					for _, line := range wireview.Text(d.Sides[side].Exchange) {
 						say("        %s", line)
 					}
 				}

@@ -9,8 +9,8 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/report/plain"
-	"github.com/assay/assay/conformance/internal/report/transcript"
 	"github.com/assay/assay/conformance/internal/report/view"
+	"github.com/assay/assay/conformance/internal/report/wireview"
 )
 
 func (p *printer) compatibility(c *view.Compatibility) {
@@ -271,7 +271,7 @@ func (p *printer) exchanges(c *view.Compatibility) {
 				}
 				p.line("")
 				p.line(p.paint(bold, row.Name(s, at)+" on "+c.Brokers[at].Label) + ": " + cell.Text(row.Unit))
-				for _, line := range slices.Concat(cell.Facts(s), transcript.Text(cell.Exchange)) {
+				for _, line := range slices.Concat(cell.Facts(s), wireview.Text(cell.Exchange)) {
 					p.line("  " + line)
 				}
 			}

@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/report/plain"
 	"github.com/assay/assay/conformance/internal/report/speclink"
-	"github.com/assay/assay/conformance/internal/report/transcript"
+	"github.com/assay/assay/conformance/internal/report/wireview"
 	"github.com/assay/assay/spec"
 )
 
@@ -26,7 +26,7 @@ type Defect struct {
 	Rule        string              `json:"rule"`
 	Expected    string              `json:"expected,omitempty"`
 	Seen        string              `json:"seen,omitempty"`
-	Exchange    []transcript.Step   `json:"exchange,omitempty"`
+	Exchange    []wireview.Step     `json:"exchange,omitempty"`
 	Command     string              `json:"command,omitempty"` // shows it again
 	Laws        []string            `json:"laws"`
 	Cases       []string            `json:"cases"`

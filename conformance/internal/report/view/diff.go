@@ -9,20 +9,20 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/report/plain"
-	"github.com/assay/assay/conformance/internal/report/transcript"
+	"github.com/assay/assay/conformance/internal/report/wireview"
 	"github.com/assay/assay/conformance/internal/text/oneline"
 	"github.com/assay/assay/conformance/result"
 )
 
 // A Difference is one case in which two targets behave differently in every run.
 type Difference struct {
-	Case     string            `json:"case"`
-	Title    string            `json:"title"`
-	A        string            `json:"a"`
-	B        string            `json:"b"`
-	Exchange []transcript.Step `json:"exchange,omitempty"` // with one of them
-	Session  []string          `json:"session,omitempty"`  // the steps of a generated one
-	Replay   string            `json:"replay,omitempty"`   // the file that repeats them
+	Case     string          `json:"case"`
+	Title    string          `json:"title"`
+	A        string          `json:"a"`
+	B        string          `json:"b"`
+	Exchange []wireview.Step `json:"exchange,omitempty"` // with one of them
+	Session  []string        `json:"session,omitempty"`  // the steps of a generated one
+	Replay   string          `json:"replay,omitempty"`   // the file that repeats them
 
 	Kind DifferenceKind `json:"kind,omitempty"`
 
@@ -45,7 +45,7 @@ const (
 type Side struct {
 	Verdict  conformance.Verdict
 	text     string
-	Exchange []transcript.Step
+	Exchange []wireview.Step
 }
 
 func (d Difference) kind() DifferenceKind {
@@ -138,7 +138,7 @@ func conduct(c Case) string {
 }
 
 func observation(f conformance.Finding) string {
-	s := frameDetail.ReplaceAllString(transcript.Generated.ReplaceAllString(f.Seen, ""), "$1")
+	s := frameDetail.ReplaceAllString(wireview.Generated.ReplaceAllString(f.Seen, ""), "$1")
 	return connectionEnd.ReplaceAllString(measurement.ReplaceAllString(s, "N"), "connection closed")
 }
 

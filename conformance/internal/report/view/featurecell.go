@@ -10,22 +10,22 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/report/plain"
-	"github.com/assay/assay/conformance/internal/report/transcript"
+	"github.com/assay/assay/conformance/internal/report/wireview"
 	"github.com/assay/assay/conformance/result"
 )
 
 // A FeatureCell is what one broker does about one spelling, or one limit.
 type FeatureCell struct {
-	Status   Status            `json:"status"`
-	Partial  bool              `json:"partial,omitempty"`  // it works, and not as most applications expect
-	Spelling string            `json:"spelling,omitempty"` // if it depends on the profile
-	Detail   string            `json:"detail,omitempty"`   // what has happened, or why it is not known
-	Answer   string            `json:"answer,omitempty"`   // in the broker's words
-	Control  string            `json:"control,omitempty"`  // what happens without the feature
-	Limit    *result.Limit     `json:"limit,omitempty"`
-	Growth   *int64            `json:"growth,omitempty"`   // of a client's memory, in bytes
-	Exchange []transcript.Step `json:"exchange,omitempty"` // set in a [Summary]
-	Command  string            `json:"command,omitempty"`  // tries it again
+	Status   Status          `json:"status"`
+	Partial  bool            `json:"partial,omitempty"`  // it works, and not as most applications expect
+	Spelling string          `json:"spelling,omitempty"` // if it depends on the profile
+	Detail   string          `json:"detail,omitempty"`   // what has happened, or why it is not known
+	Answer   string          `json:"answer,omitempty"`   // in the broker's words
+	Control  string          `json:"control,omitempty"`  // what happens without the feature
+	Limit    *result.Limit   `json:"limit,omitempty"`
+	Growth   *int64          `json:"growth,omitempty"`   // of a client's memory, in bytes
+	Exchange []wireview.Step `json:"exchange,omitempty"` // set in a [Summary]
+	Command  string          `json:"command,omitempty"`  // tries it again
 
 	of         *Case // nil: it was not selected
 	ofSettings bool  // it is not tested for a reason that says nothing of the broker
@@ -102,7 +102,7 @@ func cellOf(c Case, ofClient bool) FeatureCell {
 		cell.ofSettings = slices.ContainsFunc(c.Notes, func(n conformance.Note) bool { return n.Key == result.NoteNotSetUp })
 	case s != nil && c.Verdict.Decided() && Looks[Status(s.Status)] != (Look{}) && Status(s.Status) != StatusNone && (s.Limit != nil) == (s.Status == result.SupportMeasured):
 		cell.Status, cell.Spelling, cell.Detail, cell.Answer, cell.Control, cell.Limit = Status(s.Status), s.Spelling, s.Detail, s.Answer, s.Control, s.Limit
-		cell.Answer, cell.Growth, cell.Partial = transcript.NewAbbreviator(nil).Text(cell.Answer), s.Growth, s.Partial
+		cell.Answer, cell.Growth, cell.Partial = wireview.NewAbbreviator(nil).Text(cell.Answer), s.Growth, s.Partial
 	}
 	return cell
 }
@@ -121,18 +121,18 @@ func (c *Compatibility) AddExchanges() {
 }
 
 // featureExchange returns the frames of a case without its logins and markers, unless those are all.
-func featureExchange(c Case) []transcript.Step {
-	steps := transcript.Steps(c.Transcript, false)
-	if rest := transcript.WithoutRoutine(steps, "", ""); !slices.ContainsFunc(c.Feature.Uses, func(use string) bool { return strings.HasPrefix(use, "CONNECT ") }) {
+func featureExchange(c Case) []wireview.Step {
+	steps := wireview.Steps(c.Transcript, false)
+	if rest := wireview.WithoutRoutine(steps, "", ""); !slices.ContainsFunc(c.Feature.Uses, func(use string) bool { return strings.HasPrefix(use, "CONNECT ") }) {
 		steps = rest
 	} else {
-		steps = slices.DeleteFunc(steps, func(s transcript.Step) bool { return transcript.Synchronises.MatchString(s.Text) })
+		steps = slices.DeleteFunc(steps, func(s wireview.Step) bool { return wireview.Synchronises.MatchString(s.Text) })
 	}
 	if n := len(steps) - maxFeatureSteps; n > 0 {
 		const half = maxFeatureSteps / 2
-		steps = slices.Replace(steps, half, half+n, transcript.Step{Dir: "-", Text: plain.Count(n, "record") + " left out"})
+		steps = slices.Replace(steps, half, half+n, wireview.Step{Dir: "-", Text: plain.Count(n, "record") + " left out"})
 	}
-	transcript.Abbreviate(steps)
+	wireview.Abbreviate(steps)
 	return steps
 }
 

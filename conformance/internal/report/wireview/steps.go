@@ -1,5 +1,5 @@
-// Package transcript cuts the records of a case into the steps that a report shows, shortens them and marks the offending line.
-package transcript
+// Package wireview cuts the records of a case into the steps that a report shows, shortens them and marks the offending line.
+package wireview
 
 import (
 	"fmt"
