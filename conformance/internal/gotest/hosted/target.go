@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/gotest/second"
@@ -54,17 +53,12 @@ type Orders struct {
 	Argument string
 }
 
-// startTime is how long a second process may take to get to the helper, beyond twice what the first has taken.
-const startTime = 10 * time.Second
-
-var processBegan = time.Now()
-
 // Host starts the server in a second process and points cfg at it, or returns why that would not be the server which the test means.
 func (t Target) Host(ctx context.Context, starter *second.Starter, cfg *conformance.Config) (server *Server, whyNot string) {
 	if why := second.Unwanted(); why != "" {
 		return nil, why
 	}
-	server, err := start(ctx, starter.Folder(), startTime+2*time.Since(processBegan), func(socket, variable string) (*child.Process, error) {
+	server, err := start(ctx, starter.Folder(), second.StartTime(), func(socket, variable string) (*child.Process, error) {
 		orders := Orders{Folder: starter.Folder(), Socket: socket, Argument: t.Argument}
 		return starter.Start(orders, child.Config{Env: []string{variable}, LargePipe: true})
 	})

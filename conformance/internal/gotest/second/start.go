@@ -12,6 +12,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/assay/assay/conformance/internal/process/child"
 )
@@ -21,6 +22,11 @@ var (
 	startFolder, _   = os.Getwd() // without it, a process starts in the present one
 	startEnvironment = os.Environ()
 )
+
+var processBegan = time.Now()
+
+// StartTime returns how long a second process may take to get to the helper. One that takes longer may wait for a lock that the first holds.
+func StartTime() time.Duration { return 10*time.Second + 2*time.Since(processBegan) }
 
 // PackageFolder returns the folder in which go test has started the test binary.
 func PackageFolder() string { return startFolder }

@@ -7,8 +7,10 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
+	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/gotest/second"
 	"github.com/assay/assay/conformance/internal/process/child"
 )
 
@@ -72,6 +74,11 @@ func (r *run) delegate(o orders, env ...string) (account, error) {
 	if err != nil {
 		return account{}, fmt.Errorf("the test binary cannot be started again: %w", err)
 	}
+	defer time.AfterFunc(second.StartTime(), func() {
+		if _, err := os.Stat(o.Journal); err != nil {
+			proc.Kill()
+		}
+	}).Stop()
 	select {
 	case <-proc.Done():
 	case <-r.ctx.Done():

@@ -33,7 +33,7 @@ func (l Library) judge(r *run) (outcome, error) {
 		case err != nil:
 			return outcome{}, err
 		case !a.Reached && settled == nil && r.ctx.Err() == nil:
-			return l.judgeHere(r, "in a second process, the test ends before it gets to the helper; it may need a fixed port or file")
+			return l.judgeHere(r, "in a second process, the test does not get to the helper; it may need a fixed port or file")
 		case a.Outcome != nil && a.proc.ExitCode() > 0:
 			second.Fail(r.t, "The test has failed in the target's process:\n"+shell.LastLines(a.proc))
 			return *a.Outcome, nil

@@ -92,7 +92,8 @@ func (r *run) inTermsOfGo(original *conformance.Result) *conformance.Result {
 	for _, c := range original.Cases {
 		c = terms.Result(c)
 		c.Command = second.Command(r.t.Name() + "/" + c.ID)
-		if strings.Contains(c.ID, result.ProcessGroup) {
+		// go test renames the subtests of a test's second call.
+		if strings.Contains(c.ID, result.ProcessGroup) || r.call.Name() != r.t.Name() {
 			c.Command = res.Header.Command
 		}
 		res.Cases = append(res.Cases, c)
