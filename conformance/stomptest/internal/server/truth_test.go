@@ -149,22 +149,31 @@ func sharesTransactionIDs() effect {
 	}
 }
 
-// swapsPairs holds a message back until the next one of its connection, or for that long.
+// swapsPairs holds a message back until the next one of its connection, or for that long. It lets the message go before it confirms an
+// UNSUBSCRIBE, since a message behind that RECEIPT would be a second fault.
 func swapsPairs(patience time.Duration) effect {
-	return perLink(func(held *[]byte, l *link, f *passing) {
-		switch {
-		case !f.is("MESSAGE"):
-		case *held != nil:
-			f.out, *held = []string{l.encode(f.Frame), string(*held)}, nil
-		default:
+	type holder struct {
+		held          []byte
+		unsubscribing string // the receipt of the latest UNSUBSCRIBE
+	}
+	return perLink(func(h *holder, l *link, f *passing) {
+		switch releases := f.is("MESSAGE") || f.is("RECEIPT") && f.Get("receipt-id") == h.unsubscribing; {
+		case f.is("UNSUBSCRIBE"):
+			h.unsubscribing = f.Get("receipt")
+		case !releases:
+		case h.held != nil && f.is("RECEIPT"):
+			f.out, h.held = []string{string(h.held), l.encode(f.Frame)}, nil
+		case h.held != nil:
+			f.out, h.held = []string{l.encode(f.Frame), string(h.held)}, nil
+		case f.is("MESSAGE"):
 			first := f.Encode(l.version)
-			*held, f.drop = first, true
+			h.held, f.drop = first, true
 			time.AfterFunc(patience, func() {
 				l.mu.Lock()
 				defer l.mu.Unlock()
-				if *held != nil && &(*held)[0] == &first[0] {
+				if h.held != nil && &h.held[0] == &first[0] {
 					_, _ = l.client.Write(first)
-					*held = nil
+					h.held = nil
 				}
 			})
 		}
