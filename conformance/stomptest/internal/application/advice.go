@@ -7,11 +7,11 @@ import (
 	"strings"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/defect/reducer"
 	"github.com/assay/assay/conformance/internal/defect/triage"
 	"github.com/assay/assay/conformance/internal/suite/scenario"
 	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/conformance/stomptest/internal/cases/scripted"
-	"github.com/assay/assay/conformance/stomptest/internal/diagnosis"
 )
 
 // An edit is a change to the application that may remove a difference. It counts only once the recording has held with it.
@@ -35,7 +35,7 @@ func (e *edit) applied(sc *scenario.Scenario) *scenario.Scenario {
 		}
 		if stale := stale[bodyKey(st)]; st.AwaitsMessage() && stale != nil {
 			st.Outcomes = slices.Clone(st.Outcomes)
-			diagnosis.DroppingHeaders(func(*scenario.Step, scenario.Header) bool { return true }, stale...)(&st)
+			reducer.DroppingHeaders(func(*scenario.Step, scenario.Header) bool { return true }, stale...)(&st)
 		}
 		edited.Steps = append(edited.Steps, st)
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/defect/reducer"
 	"github.com/assay/assay/conformance/internal/defect/triage"
 	"github.com/assay/assay/conformance/internal/suite/casecontext"
 	"github.com/assay/assay/conformance/internal/suite/scenario"
@@ -15,7 +16,6 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
 	"github.com/assay/assay/conformance/stomptest/internal/cases/scripted"
 	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
-	"github.com/assay/assay/conformance/stomptest/internal/diagnosis"
 	"github.com/assay/assay/conformance/stomptest/internal/judge/usage"
 )
 
@@ -123,7 +123,7 @@ func withoutExpecting(sc *scenario.Scenario, headers []string) *scenario.Scenari
 	if headers == nil {
 		return nil
 	}
-	return sc.Edited(diagnosis.DroppingHeaders(func(st *scenario.Step, _ scenario.Header) bool { return st.AwaitsMessage() }, headers...))
+	return sc.Edited(reducer.DroppingHeaders(func(st *scenario.Step, _ scenario.Header) bool { return st.AwaitsMessage() }, headers...))
 }
 
 // examine notes the differences, and returns the part of the recording that has held, with the edits that it needs; nil if none has.

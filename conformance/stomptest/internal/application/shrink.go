@@ -6,11 +6,11 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/assay/assay/conformance/internal/defect/reducer"
 	"github.com/assay/assay/conformance/internal/defect/triage"
 	"github.com/assay/assay/conformance/internal/suite/scenario"
 	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/conformance/stomptest/internal/cases/scripted"
-	"github.com/assay/assay/conformance/stomptest/internal/diagnosis"
 	"github.com/assay/assay/conformance/stomptest/internal/judge/monitor"
 )
 
@@ -75,7 +75,7 @@ func (o option) Needs() []triage.Need { return []triage.Need{triage.When(o.writt
 
 // Without returns a recording whose frames lack the header.
 func (o option) Without(sc *scenario.Scenario) (*scenario.Scenario, bool) {
-	less := sc.Edited(diagnosis.DroppingHeaders(isOptional, o.name)).Tidied()
+	less := sc.Edited(reducer.DroppingHeaders(isOptional, o.name)).Tidied()
 	return less, less.Format() != sc.Format()
 }
 
@@ -114,13 +114,13 @@ func (e *examiner) failureOf(sc, own *scenario.Scenario, d *scripted.Difference)
 			return triage.Undecided, nil
 		},
 		Shrink: func(s *triage.Shrinker[*scenario.Scenario]) []option {
-			e.shrink(diagnosis.Shrinker{Shrinker: s, Tidy: (*scenario.Scenario).Tidied}, own, d)
+			e.shrink(reducer.Shrinker{Shrinker: s, Tidy: (*scenario.Scenario).Tidied}, own, d)
 			return options(s.Least)
 		},
 	}
 }
 
-func (e *examiner) shrink(s diagnosis.Shrinker, own *scenario.Scenario, d *scripted.Difference) {
+func (e *examiner) shrink(s reducer.Shrinker, own *scenario.Scenario, d *scripted.Difference) {
 	// A refusal is a difference whatever else the scenario expects.
 	isFree := e.control != nil || d.Kind == result.DifferenceRefused
 	if len(own.Steps) < len(s.Least.Steps) {
@@ -154,7 +154,7 @@ func bodyOf(st scenario.Step) (body string, is bool) {
 }
 
 // dropMessages first tries the message at fault alone, and then with the one before it, since most differences need no more.
-func dropMessages(s diagnosis.Shrinker, d *scripted.Difference) {
+func dropMessages(s reducer.Shrinker, d *scripted.Difference) {
 	var bodies []string
 	atFault := -1
 	for _, st := range s.Least.Steps {

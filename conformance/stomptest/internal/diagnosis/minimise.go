@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/defect/reducer"
 	"github.com/assay/assay/conformance/internal/defect/triage"
 	"github.com/assay/assay/conformance/internal/suite/scenario"
 	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
@@ -15,7 +16,7 @@ import (
 // A minimiser tells the shrinker of scenarios what to try without, and notes what an anomaly cannot do without.
 type minimiser struct {
 	*wire.Client
-	Shrinker
+	reducer.Shrinker
 	class judge.Class
 	kind  conformance.SymptomKind
 	wait  time.Duration

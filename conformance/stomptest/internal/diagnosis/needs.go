@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/assay/assay/conformance/internal/defect/reducer"
 	"github.com/assay/assay/conformance/internal/defect/triage"
 	"github.com/assay/assay/conformance/internal/suite/scenario"
 	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
@@ -222,7 +223,7 @@ func (m *minimiser) dropHeaders() {
 	if len(names) > 3 {
 		m.needs = append(m.needs, need{
 			when: fmt.Sprintf("a frame has %d user headers or more", len(names)), family: m.size("header list"), laws: []string{"SEND-003", "LIMIT"},
-			since11: true, remove: DroppingHeaders(optional, names[len(names)-1]),
+			since11: true, remove: reducer.DroppingHeaders(optional, names[len(names)-1]),
 		})
 		return
 	}
@@ -241,7 +242,7 @@ func (m *minimiser) dropHeaders() {
 			}
 			return h
 		})) {
-			n = need{when: "a frame has a " + name + " header", family: name, weak: true, remove: DroppingHeaders(optional, name), laws: ownHeaderLaws[name]}
+			n = need{when: "a frame has a " + name + " header", family: name, weak: true, remove: reducer.DroppingHeaders(optional, name), laws: ownHeaderLaws[name]}
 		}
 		if target := marked(m.Least); target == nil || target.Focus != name && target.Focus != alike && (name != "receipt" || m.class != judge.Unanswered && m.class != judge.WrongReceipt) {
 			m.needs = append(m.needs, n)

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/assay/assay/conformance/internal/defect/reducer"
 	"github.com/assay/assay/conformance/internal/defect/triage"
 	"github.com/assay/assay/conformance/internal/suite/scenario"
 	"github.com/assay/assay/conformance/stomptest/internal/connection/codec"
@@ -160,8 +161,8 @@ func tidy(sc *scenario.Scenario) *scenario.Scenario {
 	return sc
 }
 
-func shrinkerOf(sc *scenario.Scenario) Shrinker {
-	return Shrinker{Shrinker: &triage.Shrinker[*scenario.Scenario]{Least: sc, Key: bytesOf}, Tidy: tidy}
+func shrinkerOf(sc *scenario.Scenario) reducer.Shrinker {
+	return reducer.Shrinker{Shrinker: &triage.Shrinker[*scenario.Scenario]{Least: sc, Key: bytesOf}, Tidy: tidy}
 }
 
 // singly makes each optional step a group of its own.

@@ -1,4 +1,5 @@
-package diagnosis
+// Package reducer makes a failing STOMP scenario smaller, whether a case, a recording or a generator has made it.
+package reducer
 
 import (
 	"slices"
