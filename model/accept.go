@@ -1,6 +1,7 @@
 package model
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 )
@@ -66,6 +67,44 @@ func (acc *Acceptor[S, A, O]) Step(a A, got O) error {
 		}
 	}
 	return acc.failed
+}
+
+// StepOneOf is like Step for something that can be read in several ways, each
+// of which is a few steps. It keeps the states that any reading leads to. If
+// the model allows none, it returns the error of the first.
+func (acc *Acceptor[S, A, O]) StepOneOf(readings ...[]Step[A, O]) error {
+	if acc.failed != nil {
+		return acc.failed
+	}
+	p, index := acc.possible, acc.steps
+	before := acc.Possible()
+	var reached []S
+	var first error
+	for _, reading := range readings {
+		p.states, acc.steps, acc.failed = append(p.states[:0], before...), index, nil
+		for _, step := range reading {
+			_ = acc.Step(step.Action, step.Outcome) // acc.failed keeps the error
+		}
+		switch _, tooMany := errors.AsType[*TooManyStates](acc.failed); {
+		case tooMany:
+			return acc.failed
+		case acc.failed == nil:
+			reached = append(reached, p.states...)
+		case first == nil:
+			first = acc.failed
+		}
+	}
+	acc.steps, acc.failed = index, first
+	if reached == nil {
+		p.states = before
+		return acc.failed
+	}
+	if !p.replace(reached) {
+		acc.failed = &TooManyStates{Index: index, Limit: p.limit}
+		return acc.failed
+	}
+	acc.steps, acc.failed = index+1, nil
+	return nil
 }
 
 // States returns how many states the model may be in right after the last step,

@@ -83,6 +83,18 @@ func (p *possible[S, A, O]) unseen(hidden func(A) bool) bool {
 	return true
 }
 
+// replace makes those the possible states, without repeats. It returns false
+// when they are more than limit.
+func (p *possible[S, A, O]) replace(states []S) bool {
+	p.next, p.over = p.next[:0], false
+	clear(p.seen)
+	for _, s := range states {
+		p.add(s)
+	}
+	p.states, p.next = p.next, p.states
+	return !p.over
+}
+
 func (p *possible[S, A, O]) add(s S) {
 	if len(p.next) == 0 {
 		p.next = append(p.next, s)

@@ -33,7 +33,7 @@ var layers = map[string][aboveLayers + 1]string{
 		connectionLayer: "connection",
 		judgeLayer:      "judge",
 		probeLayer:      "probe",
-		casesLayer:      "cases",
+		casesLayer:      "cases session",
 		diagnosisLayer:  "diagnosis",
 		aboveLayers:     "server application client decodecheck framelimits",
 	},

@@ -32,6 +32,9 @@ func (sc *Scenario) Format() string {
 		}
 		lines = append(lines, "")
 	}
+	if sc.Model {
+		lines = append(lines, "model")
+	}
 	for _, st := range sc.Steps {
 		lines = append(lines, st.String())
 	}
@@ -44,15 +47,20 @@ func (st Step) String() string {
 	switch st.Do {
 	case Send:
 		if st.Unordered {
-			return who + " >> " + st.Frame.String()
+			return who + " >> " + st.Frame.String() + st.additions()
 		}
-		return who + " > " + st.Frame.String()
+		return who + " > " + st.Frame.String() + st.additions()
 	case Expect:
 		return who + " < " + st.expectation()
 	case Inspect:
 		return who + " has" + st.expectation()
 	case Wait:
+		if st.Time == (Duration{}) {
+			return "watch"
+		}
 		return "wait " + st.Time.String()
+	case Await, Churn, Leave, With, Without:
+		return st.modelLine()
 	case Open, Sync, Close, HangUp, Reset, Drop:
 		return who + " " + map[Action]string{Open: "open", Sync: "sync", Close: "close", HangUp: "hangup", Reset: "reset", Drop: "drop"}[st.Do]
 	}
@@ -96,6 +104,9 @@ func (d Duration) String() string {
 func (f Frame) String() string {
 	if f.Command == "" {
 		return "raw " + f.Body.quoted()
+	}
+	if f.Pick > 0 {
+		return f.words(fmt.Sprint(f.Command, " ", f.Pick+1))
 	}
 	return f.words(strings.TrimSpace(f.Command + " " + f.Settles))
 }
@@ -168,6 +179,9 @@ func (t Text) quoted() string {
 // body writes a long run of one character at the end as a repetition.
 func (t Text) body() string {
 	const shortRun = 16
+	if n := len(t) - 1; n >= 0 && t[n].Again > 0 {
+		return strings.TrimPrefix(fmt.Sprintf("%s %s*%d", t[:n].quoted(), Literal(t[n].Literal).quoted(), t[n].Again+1), `"" `)
+	}
 	plain := t.String()
 	if plain == "" || plain[len(plain)-1] >= utf8.RuneSelf || slices.ContainsFunc(t, func(p Part) bool { return p.Name != "" }) {
 		return t.quoted()

@@ -54,7 +54,7 @@ func (p *parser) parts(l *line, f *Frame, isPattern bool) {
 			}
 		}
 	}()
-	for !endsFrame(l.peek()) {
+	for !endsFrame(l.peek()) && !(p.Model && slices.Contains(additions, l.peek())) {
 		switch word, quoted := l.peek(), l.atQuote(); {
 		case isPattern && l.takes("contains"):
 			f.Contains = append(f.Contains, p.quoted(l, word))
@@ -152,6 +152,7 @@ func (p *parser) text(l *line, stops string, isRaw bool) Text {
 		capture, _, ofCapture := strings.Cut(part.Name, ".")
 		switch {
 		case part.Name == "", slices.Contains(fixedNames, part.Name), isRaw && slices.Contains(lineNames, part.Name):
+		case p.Model && slices.Contains(modelNames, part.Name):
 		case namesTime(part.Name) && !p.captures[capture]:
 			if _, valid := Offset(part.Name); !valid {
 				l.fail("{%s} is no time from now; write it like {now+500ms}", part.Name)

@@ -136,7 +136,7 @@ func (p *parser) section(lines []line, isLast bool) {
 	p.conns, p.captures, p.names = map[string]connState{}, map[string]bool{}, map[string]bool{}
 	p.statements(lines, true)
 	p.note(s.Line, p.finishFeature())
-	if !slices.ContainsFunc(s.Steps, Step.judges) && (s.Laws == nil || !slices.ContainsFunc(s.Steps, func(st Step) bool { return st.Do == Expect || st.Do == Require })) {
+	if !s.Model && !slices.ContainsFunc(s.Steps, Step.judges) && (s.Laws == nil || !slices.ContainsFunc(s.Steps, func(st Step) bool { return st.Do == Expect || st.Do == Require })) {
 		p.note(s.Line, errExpectsNothing)
 	}
 	for _, other := range p.byName[s.Name] {
@@ -177,7 +177,10 @@ func (p *parser) statements(lines []line, mayUse bool) {
 				l.unknown(name, "name of earlier steps", slices.Sorted(maps.Keys(p.shared)))
 			}
 			p.statements(steps, false)
-		case !p.setting(&l):
+		case p.setting(&l):
+		case p.Model:
+			p.modelStep(&l)
+		default:
 			p.step(&l)
 		}
 		if l.peek() != "" {
@@ -188,13 +191,13 @@ func (p *parser) statements(lines []line, mayUse bool) {
 }
 
 var keywords = strings.Fields("scenario steps use versions needs transports laws alone as-written rule lax info choice means headline given wait require control " +
-	"spelling source uses neutral excludes without-control separate finally restart recorded over broker-adds left-out")
+	"spelling source uses neutral excludes without-control separate finally restart model recorded over broker-adds left-out")
 
 // setting reads a line that is no step, and reports whether it was one.
 func (p *parser) setting(l *line) bool {
 	whole := *l
 	keyword := l.word()
-	if slices.Contains(operators, l.peek()) && (strings.ContainsAny(l.peek(), "<>") || keyword == "over") {
+	if slices.Contains(operators, l.peek()) && (strings.ContainsAny(l.peek(), "<>") || keyword == "over" || keyword == "model") {
 		keyword = "" // a connection may have any name
 	}
 	switch keyword {
@@ -212,6 +215,8 @@ func (p *parser) setting(l *line) bool {
 		p.Alone = true
 	case "recorded":
 		p.recorded(l)
+	case "model":
+		p.model(l)
 	case "left-out":
 		if p.requireRecording(l, keyword) {
 			p.Recording.LeftOut = append(p.Recording.LeftOut, omission(l))
@@ -246,7 +251,7 @@ func (p *parser) setting(l *line) bool {
 }
 
 func (p *parser) recorded(l *line) {
-	if p.Features || p.Steps != nil {
+	if p.Features || p.Model || p.Steps != nil {
 		l.fail("recorded stands before the steps of a recording, which assay features takes as --app")
 	}
 	p.Recording = &Recording{}

@@ -30,6 +30,7 @@ type Scenario struct {
 	// Versions, Needs and Transports are those of a case. Laws are those that its steps cite, and those that it leaves to the monitor.
 	Versions, Needs, Transports, Laws []string
 	Alone, AsWritten                  bool
+	Model                             bool          // the broker model judges every answer, and the steps expect nothing
 	Waiting                           time.Duration // the sum of its fixed durations
 	Steps                             []Step
 	Feature                                      // zero unless the vocabulary has Features
@@ -76,6 +77,13 @@ const (
 	Require // a check that is written in Go
 	Control // the same, after a scenario that would pass
 	Restart // of the broker, in a feature
+
+	// Only a scenario that the model judges has these.
+	Await   // Count deliveries that are not settled
+	Churn   // Count subscriptions, each of which is made and ended at once
+	Leave   // in the way that Argument names
+	With    // the setting whose text is Argument
+	Without // the same, except that no frame gets its headers
 )
 
 // A Step is one line.
@@ -94,6 +102,8 @@ type Step struct {
 	Frame     Frame // without a Command, Body is written raw
 	Unordered bool  // nothing waits until the broker has dealt with it
 	OfFeature bool  // the control leaves it out
+	Again     int   // how many more times the frame is sent
+	Doubtful  bool  // STOMP does not say what the frame does at this place
 
 	Quantity Quantity
 	Count    int // of AtLeast and AtMost
@@ -117,6 +127,10 @@ type Packing struct {
 	LineEnds []string // repeated over its lines; nil: LF
 	Cuts     []int    // offsets at which a new packet begins; -1 is the middle
 	Packed   bool     // it may share a packet with the frame before it
+
+	// Framing is one of [Framings], for a frame whose bytes are not known before the play.
+	Framing  string
+	Position uint8 // where that splits the frame, in 256ths; of a Leave, which variant of its way is meant
 }
 
 // A Quantity says which frames of a connection an expectation looks at.
@@ -135,6 +149,7 @@ const (
 type Frame struct {
 	Command         string
 	Settles         string // the captured MESSAGE that an ACK or NACK names
+	Pick            int    // without Settles, which of the open deliveries it names, from 0
 	Headers         []Header
 	Body            Text   // nil: none, or any
 	Contains, Lacks []Text // on the wire

@@ -25,6 +25,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
 	"github.com/assay/assay/conformance/stomptest/internal/probe"
+	"github.com/assay/assay/conformance/stomptest/internal/session/reduce"
 )
 
 func drawHistory(t *conformance.T, _ string, r *rand.Rand) string {
@@ -87,7 +88,7 @@ func settingDimensions(all []scenario.Setting, takes func(in conformance.Instanc
 			},
 			Reduce: func(text string, _ func(string) bool) (string, []triage.Need) {
 				setting, _ := scenario.ParseSetting(text) // it has been played
-				return text, []triage.Need{property.NeedOf(setting)}
+				return text, []triage.Need{reduce.NeedOf(setting)}
 			},
 		})
 	}

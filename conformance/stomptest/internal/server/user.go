@@ -7,6 +7,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/suite/scenario"
 	"github.com/assay/assay/conformance/stomptest/internal/cases"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/property"
 	"github.com/assay/assay/conformance/stomptest/internal/cases/scripted"
 )
 
@@ -47,9 +48,18 @@ func AddScenarios(suite *conformance.Suite, path string) (*conformance.Suite, er
 	if err != nil {
 		return nil, err
 	}
-	suite.Cases = append(suite.Cases, cases.Library.Cases(UserPrefix, scenarios, true)...)
+	isModel := func(sc *scenario.Scenario) bool { return sc.Model }
+	suite.Cases = append(suite.Cases, cases.Library.Cases(UserPrefix, slices.DeleteFunc(slices.Clone(scenarios), isModel), true)...)
 	for _, sc := range scenarios {
 		suite.Secrets = append(suite.Secrets, scripted.Secrets(sc)...)
+		if !sc.Model {
+			continue
+		}
+		c, err := property.Written(UserPrefix, sc)
+		if err != nil {
+			return nil, err
+		}
+		suite.Cases = append(suite.Cases, c)
 	}
 	suite.Laws = append(slices.Clip(suite.Laws), scripted.UserLaw)
 	return suite, nil

@@ -14,41 +14,10 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
 	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
 	"github.com/assay/assay/conformance/stomptest/internal/judge"
+	"github.com/assay/assay/conformance/stomptest/internal/session/generator"
 )
 
 // The same basic sessions are played before all cases of a run and after them. What held at first has to hold at the end.
-
-// A basicSession is named by what it uses.
-type basicSession struct {
-	name  string
-	moves []move
-}
-
-// basicSessions returns those that the target can do, the plainest first.
-func (a abilities) basicSessions() []basicSession {
-	var (
-		send    = move{Op: opSend, Tagged: true}
-		queue   = move{Op: opSubscribe, Conn: 1, Mode: "auto"}
-		topic   = move{Op: opSubscribe, Conn: 1, Dest: topicDest, Mode: "auto"}
-		second  = move{Op: opSubscribe, Conn: 2, Dest: topicDest, Mode: "auto"}
-		publish = move{Op: opSend, Dest: topicDest, Tagged: true}
-		begin   = move{Op: opBegin, Tx: 1}
-		staged  = move{Op: opSend, Tx: 1}
-	)
-	all := []basicSession{
-		{"a queue", []move{queue, send, {Op: opSend, Typed: true}}},
-		{"a backlog", []move{send, send, queue}},
-		{"a topic", []move{topic, second, publish, {Op: opUnsubscribe, Conn: 1}, publish}},
-		{"transactions", []move{queue, begin, staged, {Op: opAbort, Tx: 1}, {Op: opBegin, Tx: 2}, {Op: opSend, Tx: 2}, {Op: opCommit, Tx: 2}}},
-	}
-	for _, mode := range a.ackModes() {
-		all = append(all, basicSession{mode + " mode", []move{{Op: opSubscribe, Conn: 1, Mode: mode}, send, send, {Op: opAck, Conn: 1}}})
-	}
-	for i := range all {
-		all[i].moves = a.ifPossible(append(all[i].moves, move{Op: opEnd}))
-	}
-	return slices.DeleteFunc(all, func(s basicSession) bool { return s.moves == nil })
-}
 
 // atFirst holds, for each basic session that came to its end before the cases, the findings that it had even then.
 type (
@@ -73,7 +42,7 @@ func ageCase() conformance.Case {
 	c.Before = func(_ context.Context, t *conformance.T) { newPlainSearch(t, p).playAtFirst() }
 	c.Run = func(_ context.Context, t *conformance.T) {
 		x := newPlainSearch(t, p)
-		t.Untested(slices.Concat(x.untested(check.NewT(t)), p.unreachedLaws(), []string{judge.RefusalLaw, "STOMP-SUBSCRIBE-008"})...)
+		t.Untested(slices.Concat(untestedLaws(check.NewT(t), x.Abilities), p.unreachedLaws(), []string{judge.RefusalLaw, "STOMP-SUBSCRIBE-008"})...)
 		if raw := t.Replaying(); raw != nil {
 			x.replayAged(raw)
 		} else {
@@ -83,21 +52,21 @@ func ageCase() conformance.Case {
 	return c
 }
 
-func (x *search) playEach(sessions []basicSession) []outcome {
+func (x *search) playEach(sessions []generator.Basic) []outcome {
 	outcomes := make([]outcome, len(sessions))
-	triage.SideBySide(len(sessions), x.t.Parallel(), func(i int) { outcomes[i] = x.play(sessions[i].moves, false) })
+	triage.SideBySide(len(sessions), x.t.Parallel(), func(i int) { outcomes[i] = x.play(sessions[i].Steps, false) })
 	return outcomes
 }
 
 // playAtFirst plays each session twice, so that a race which the target mostly loses does not look like age.
 func (x *search) playAtFirst() {
-	sessions, first := slices.Repeat(x.basicSessions(), 2), atFirst{}
+	sessions, first := slices.Repeat(generator.Basics(x.Abilities), 2), atFirst{}
 	outcomes := x.playEach(sessions)
 	for i, s := range sessions[:len(sessions)/2] {
-		if a, b := outcomes[i], outcomes[i+len(sessions)/2]; a.ended && b.ended {
-			first[s.name] = []triage.Kind{}
+		if a, b := outcomes[i], outcomes[i+len(sessions)/2]; a.end == complete && b.end == complete {
+			first[s.Name] = []triage.Kind{}
 			for _, f := range slices.Concat(a.found, b.found) {
-				first[s.name] = append(first[s.name], kindOf(f))
+				first[s.Name] = append(first[s.Name], kindOf(f))
 			}
 		}
 	}
@@ -106,7 +75,7 @@ func (x *search) playAtFirst() {
 
 func (x *search) playAtTheEnd() {
 	first := *casecontext.Shared[atFirst](x.t.Context(), atFirstKey{})
-	sessions := slices.DeleteFunc(x.basicSessions(), func(s basicSession) bool { return first[s.name] == nil })
+	sessions := slices.DeleteFunc(generator.Basics(x.Abilities), func(s generator.Basic) bool { return first[s.Name] == nil })
 	if len(sessions) == 0 {
 		x.t.Unsupported("no basic session worked before the run")
 	}
@@ -118,10 +87,10 @@ func (x *search) playAtTheEnd() {
 	stopListening()
 	for i, o := range outcomes {
 		s := sessions[i]
-		want := agedFailure{Session: s.name, Age: age}
+		want := agedFailure{Session: s.Name, Age: age}
 		for _, f := range o.found {
 			// A broker that is full may say so.
-			if f.Law != judge.RefusalLaw && !slices.Contains(first[s.name], kindOf(f)) {
+			if f.Law != judge.RefusalLaw && !slices.Contains(first[s.Name], kindOf(f)) {
 				want.Headlines = append(want.Headlines, f.Base())
 			}
 		}
@@ -135,10 +104,10 @@ func (x *search) playAtTheEnd() {
 				x.t.Adopt(o.res, counterexample{Racy: true}.name(f))
 				return
 			}
-			x.t.Note("not in every play of "+s.name, "%s", strings.Join(want.Headlines, "; "))
+			x.t.Note("not in every play of "+s.Name, "%s", strings.Join(want.Headlines, "; "))
 		}
-		if !o.ended {
-			unjudged = append(unjudged, s.name+": "+o.whyUnfinished())
+		if o.end != complete {
+			unjudged = append(unjudged, s.Name+": "+o.whyUnfinished())
 		}
 	}
 	if len(unjudged) == len(sessions) {
@@ -152,9 +121,9 @@ func (x *search) playAtTheEnd() {
 }
 
 // failsAged reports, as one defect, the failures that every play of the session shows. A race is for the generators to report.
-func (x *search) failsAged(s basicSession, want agedFailure) bool {
+func (x *search) failsAged(s generator.Basic, want agedFailure) bool {
 	const plays = 2 * steadyPlays
-	outcomes := x.playEach(slices.Repeat([]basicSession{s}, plays))
+	outcomes := x.playEach(slices.Repeat([]generator.Basic{s}, plays))
 	var found []conformance.Finding
 	for _, f := range outcomes[0].found {
 		lacks := func(o outcome) bool {
@@ -172,7 +141,7 @@ func (x *search) failsAged(s basicSession, want agedFailure) bool {
 	if found == nil {
 		return false
 	}
-	x.t.Note("session", "%s, which worked before the run", s.name)
+	x.t.Note("session", "%s, which worked before the run", s.Name)
 	x.t.Steps(want)
 	x.t.Adopt(outcomes[0].res, found...)
 	return true
@@ -197,8 +166,8 @@ func (x *search) replayAged(raw json.RawMessage) {
 	if err := json.Unmarshal(raw, &want); err != nil {
 		x.t.Inconclusive("the steps of the replay cannot be read: %v", err)
 	}
-	sessions := x.basicSessions()
-	at := slices.IndexFunc(sessions, func(s basicSession) bool { return s.name == want.Session })
+	sessions := generator.Basics(x.Abilities)
+	at := slices.IndexFunc(sessions, func(s generator.Basic) bool { return s.Name == want.Session })
 	if at < 0 {
 		x.t.Inconclusive("the replay asks for a session with %q, which is unknown, or which the target cannot do", want.Session)
 	}
@@ -207,7 +176,7 @@ func (x *search) replayAged(raw json.RawMessage) {
 	}
 	s, until := check.NewT(x.t), time.Now().Add(growthTime)
 	for _, c := range slices.Backward(cycles) {
-		if lacks := want.Age[c.command] - s.Age()[c.command]; lacks > 0 && s.OnThisMachine() && c.possible(x.abilities) {
+		if lacks := want.Age[c.command] - s.Age()[c.command]; lacks > 0 && s.OnThisMachine() && c.possible(x.Abilities) {
 			c.grow(x, min(lacks, mostCycles), until)
 		}
 	}
@@ -220,7 +189,7 @@ func (x *search) replayAged(raw json.RawMessage) {
 			break
 		}
 	}
-	if o := x.play(sessions[at].moves, false); !o.ended {
+	if o := x.play(sessions[at].Steps, false); o.end != complete {
 		x.t.Skipped("the end of the session: %s", o.whyUnfinished())
 	}
 	x.t.Step()

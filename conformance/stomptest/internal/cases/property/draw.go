@@ -1,89 +1,128 @@
 package property
 
 import (
-	"encoding/json"
 	"math/rand/v2"
+	"slices"
+	"sync"
 
+	"github.com/assay/assay/conformance/internal/suite/casecontext"
 	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
-	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/setting"
+	"github.com/assay/assay/conformance/stomptest/internal/session"
+	"github.com/assay/assay/conformance/stomptest/internal/session/generator"
+	"github.com/assay/assay/conformance/stomptest/internal/session/reduce"
+	"github.com/assay/assay/conformance/stomptest/internal/session/stored"
 )
 
-// next returns the next session, and random numbers of its own.
-func (x *search) next(planned *plan, r *rand.Rand) (moves []move, own *rand.Rand) {
-	if moves = planned.take(); moves != nil {
-		if !x.sample {
-			moves = x.possible(x.known.Avoid(moves, x.version, r))
+// next returns the next session of a round.
+func (x *search) next(planned *plan, r *rand.Rand) []step {
+	steps := planned.take()
+	switch {
+	case steps != nil && x.sample:
+		return steps
+	case steps != nil:
+	case x.settings != nil:
+		drawn, settings := x.ForSettings(setting.ByKind(x.settings), r)
+		steps = generator.Fitted(x.Abilities, x.avoiding(x.others, drawn, r), settings)
+	case x.sample:
+		return x.Sample(r)
+	case !x.guided():
+		steps = x.Next(r, nil)
+	default:
+		if steps = x.stored(x.shared.Corpus.Unplayed(x.corpusKey())); steps == nil {
+			parent := func() []step { return x.stored(x.shared.Corpus.Pick(x.corpusKey(), r)) }
+			return x.pairs.MostNovel(func() []step { return x.avoiding(x.known, x.Next(r, parent), r) })
 		}
-		return moves, rand.New(rand.NewPCG(r.Uint64(), 0))
 	}
-	if x.settings != nil {
-		return x.possible(x.known.Avoid(x.drawWithSettings(r), x.version, r)), rand.New(rand.NewPCG(r.Uint64(), 0))
-	}
-	draw := func() []move {
-		plain := x.draw(r)
-		own = rand.New(rand.NewPCG(r.Uint64(), 0))
-		return x.withHabits(plain, own)
-	}
-	if !x.guided() {
-		moves = draw()
-		return moves, own
-	}
-	if moves = x.stored(x.shared.Corpus.Unplayed(x.corpusKey())); moves != nil {
-		return x.possible(x.known.Avoid(moves, x.version, r)), rand.New(rand.NewPCG(r.Uint64(), 0))
-	}
-	moves = x.pairs.mostNovel(draw)
-	return moves, own
+	return x.avoiding(x.known, steps, r)
 }
+
+// avoiding returns a session that would not show the known failures again.
+func (x *search) avoiding(known *triggers, steps []step, r *rand.Rand) []step {
+	whole := session.Of(steps)
+	if less := known.Avoid(whole, x.Version, r); less != whole {
+		return x.tidy(less.Steps)
+	}
+	return steps
+}
+
+func (x *search) tidy(steps []step) []step { return generator.Tidy(x.Abilities, steps) }
 
 // guided reports whether sessions depend on what earlier ones have reached. A round without a time limit is the same every time.
 func (x *search) guided() bool { return x.whole && !x.shared.Until.IsZero() }
 
-func (x *search) stored(data []byte) (moves []move) {
-	_ = json.Unmarshal(data, &moves) // what a damaged file holds is no session
-	return x.possible(moves)
+func (x *search) stored(entry []byte) []step {
+	if entry == nil {
+		return nil
+	}
+	if steps := x.tidy(stored.FromCorpus(entry)); len(steps) > 0 {
+		return steps
+	}
+	return nil
 }
 
-// draw returns a new session, or a mutation of one that has reached something new.
-func (x *search) draw(r *rand.Rand) []move {
-	w := x.swarm(x.abilities, r)
-	if x.sample {
-		// Frames that do not wait for each other race, and a plain run has to give the same result every time.
-		w.bare, w.mostCount, w.largest, w.length = 0, min(w.mostCount, 129), min(w.largest, 64<<10+1), min(w.length, 40)
-		return w.session(r)
-	}
-	if x.campaign != nil {
-		x.campaign(w, r)
-	}
-	var moves []move
-	if corpus := x.shared.Corpus; x.guided() && r.IntN(2) == 0 {
-		if parent := x.stored(corpus.Pick(x.corpusKey(), r)); parent != nil {
-			moves = w.mutate(parent, x.stored(corpus.Pick(x.corpusKey(), r)), r)
-		}
-	}
-	if x.extendsPaths {
-		moves = x.extendedPath(w, r)
-	}
-	if moves == nil {
-		var owed map[string]bool
-		if s := check.NewT(x.t); s.Has(traits.Receipts) {
-			owed = unreceipted(s)
-		}
-		if moves = w.session(r); x.dropsPrecautions() {
-			moves = withoutPrecautions(moves, owed, r)
-		}
-	}
-	return x.possible(x.known.Avoid(moves, x.version, r))
+func (x *search) corpusKey() string { return x.id + "@" + x.Version }
+
+// A plan holds the sessions that no round has played yet.
+type plan struct {
+	mu   sync.Mutex
+	made bool
+	left [][]step
 }
 
-func (x *search) corpusKey() string { return x.id + "@" + x.version }
+type planKey struct{ generator string }
 
-// cheap reports whether a session is worth mutating. Coverage favours long and heavy ones, whose offspring would take over the search.
-func cheap(moves []move) bool {
-	s := sceneOf(moves)
-	return len(moves) <= 32 && s.messages*max(1, s.subscriptions) <= 140 && s.bytes <= 128<<10 && !s.flooded
+// plannedSessions returns what is left of the preset's plan. Only the rounds of a campaign share it.
+func (x *search) plannedSessions() *plan {
+	p := &plan{}
+	if !x.shared.Until.IsZero() {
+		p = casecontext.Shared[plan](x.t.Context(), planKey{x.corpusKey()})
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if !p.made && x.plan != nil {
+		p.made, p.left = true, x.plan(x)
+	}
+	return p
 }
 
-func encode(moves []move) []byte {
-	data, _ := json.Marshal(moves) // plain fields
-	return data
+func (p *plan) size() int {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return len(p.left)
+}
+
+// take returns nil when all sessions have been taken.
+func (p *plan) take() (steps []step) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if len(p.left) > 0 {
+		steps, p.left = p.left[0], p.left[1:]
+	}
+	return steps
+}
+
+// sampleOfPlans returns the planned sessions that a plain run has the time for, and that leave nothing to a race.
+func (x *search) sampleOfPlans() [][]step {
+	sessions := x.QuickPaths()
+	// A broker that is known not to outlive its clients would only show that again.
+	if !x.shared.Earlier.Breaks("STOMP-DISCONNECT-004") {
+		sessions = append(sessions, x.QuickDepartures()...)
+	}
+	// What needs a feature that other cases have found broken would be left out, after seconds of waiting and shrinking.
+	for _, f := range reduce.Plain {
+		if slices.Contains([]string{"transaction", "NACK", "UNSUBSCRIBE"}, f.Family) && x.shared.Earlier.Breaks(f.Laws...) {
+			sessions = slices.DeleteFunc(sessions, f.In)
+		}
+	}
+	return sessions
+}
+
+// overflow returns the session in which visitors stop reading, twice, since the second eviction may differ from the first.
+func (x *search) overflow() [][]step {
+	steps := x.Overflow()
+	if steps == nil {
+		check.NewT(x.t).NotSetUp("only a topic of a broker on this machine is flooded, and none that a profile lists")
+	}
+	return [][]step{steps, steps}
 }

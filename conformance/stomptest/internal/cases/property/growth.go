@@ -15,6 +15,9 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
 	"github.com/assay/assay/conformance/stomptest/internal/judge"
 	"github.com/assay/assay/conformance/stomptest/internal/judge/monitor"
+	"github.com/assay/assay/conformance/stomptest/internal/session"
+	"github.com/assay/assay/conformance/stomptest/internal/session/generator"
+	"github.com/assay/assay/conformance/stomptest/internal/session/oracle"
 )
 
 // Counters wrap and tables fill at powers of two and ten. A growth session takes one connection, subscription and destination past those,
@@ -26,8 +29,13 @@ type cycle struct {
 	command  string // that it adds to the age
 	goal     int
 	topic    bool
-	possible func(abilities) bool
+	possible func(session.Abilities) bool
 }
+
+func anywhere(session.Abilities) bool     { return true }
+func withTopics(a session.Abilities) bool { return a.Topics }
+func withAcks(a session.Abilities) bool   { return len(a.AckModes()) > 0 }
+func withTxs(a session.Abilities) bool    { return a.Txs }
 
 var cycles = []cycle{
 	{"messages", "SEND", 1<<16 + 100, false, anywhere},
@@ -64,7 +72,7 @@ func (c cycle) grow(x *search, count int, until time.Time) *growth {
 	res := x.t.Try(check.Run(func(s *check.T) {
 		casecontext.PaceOf(s.Context()).Unrepeatable() // it is too long to begin anew after a stall, and what it finds is played again
 		s.Generated, g.s = true, s
-		g.open(x.abilities)
+		g.open(x.Abilities)
 		for known := 0; g.done < count && time.Now().Before(until) && s.Context().Err() == nil; {
 			g.playBatch()
 			if g.done <= youngCycles {
@@ -85,10 +93,10 @@ func (c cycle) grow(x *search, count int, until time.Time) *growth {
 	return g
 }
 
-func (g *growth) open(a abilities) {
+func (g *growth) open(a session.Abilities) {
 	mode, newPlace := "auto", g.s.Place
 	if g.command == "ACK" {
-		mode = a.ackModes()[0]
+		mode = a.AckModes()[0]
 	}
 	if g.topic {
 		newPlace = g.s.Topic
@@ -124,7 +132,7 @@ func (g *growth) playBatch() {
 	}
 	if g.s.Receipts("SEND") && g.command != "BEGIN" {
 		g.await(g.sender, wire.Is("RECEIPT"), conformance.Break{
-			Law: "STOMP-RECEIPT-001", Reason: owedRule("STOMP-RECEIPT-001"), Expected: "RECEIPT", Symptom: monitor.NoReceipt("SEND"),
+			Law: "STOMP-RECEIPT-001", Reason: oracle.OwedRule("STOMP-RECEIPT-001"), Expected: "RECEIPT", Symptom: monitor.NoReceipt("SEND"),
 		})
 	}
 	g.done += size
@@ -133,7 +141,7 @@ func (g *growth) playBatch() {
 func (g *growth) send(count int) {
 	for n := g.done + 1; n <= g.done+count; n++ {
 		number := strconv.Itoa(n)
-		f := wire.NewFrame("SEND", "destination", g.place, tagHeader, "n"+number).Carrying("m" + number + ".")
+		f := wire.NewFrame("SEND", "destination", g.place, session.TagHeader, "n"+number).Carrying("m" + number + ".")
 		switch {
 		case g.command == "BEGIN":
 			tx := g.s.Unique("tx")
@@ -216,12 +224,12 @@ func growthCase() conformance.Case {
 }
 
 func (x *search) growAll() {
-	chosen := slices.DeleteFunc(slices.Clone(cycles), func(c cycle) bool { return !c.possible(x.abilities) })
+	chosen := slices.DeleteFunc(slices.Clone(cycles), func(c cycle) bool { return !c.possible(x.Abilities) })
 	// With few at a time, the time may not be enough for all.
 	x.t.Rand().Shuffle(len(chosen), func(i, j int) { chosen[i], chosen[j] = chosen[j], chosen[i] })
 	until, most := time.Now().Add(growthTime), x.t.Sessions(2*youngCycles)
 	if !x.shared.Until.IsZero() {
-		until, most = earlier(until, x.shared.End), mostCycles
+		until, most = slices.MinFunc([]time.Time{until, x.shared.End}, time.Time.Compare), mostCycles
 	}
 	sessions := make([]*growth, len(chosen))
 	triage.SideBySide(len(chosen), max(1, x.t.Parallel()/4), func(i int) { sessions[i] = chosen[i].grow(x, min(most, chosen[i].goal), until) })
@@ -280,7 +288,7 @@ func (x *search) reportGrown(want grownFailure, g *growth) (shows bool) {
 	} else {
 		f = aged(f, triage.Need{Lead: "after", When: fmt.Sprintf("about %d %s in one session", want.Count, want.Of)})
 	}
-	if want.Racy || want.Count < mostMessages {
+	if want.Racy || want.Count < generator.MostMessages {
 		f.Symptom = f.After(plain) // other generators get that far too
 	}
 	x.t.Steps([]grownFailure{want})
@@ -295,7 +303,7 @@ func (x *search) replayGrowth(raw json.RawMessage) {
 	}
 	until := time.Now().Add(growthTime)
 	for _, want := range steps {
-		at := slices.IndexFunc(cycles, func(c cycle) bool { return c.name == want.Of && c.possible(x.abilities) })
+		at := slices.IndexFunc(cycles, func(c cycle) bool { return c.name == want.Of && c.possible(x.Abilities) })
 		if at < 0 || want.Count < 1 || want.Count > mostCycles {
 			x.t.Inconclusive("the replay asks for %d of %q, which this generator never plays on this target", want.Count, want.Of)
 		}

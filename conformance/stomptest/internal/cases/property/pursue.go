@@ -2,7 +2,6 @@ package property
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"time"
 
@@ -10,14 +9,18 @@ import (
 	"github.com/assay/assay/conformance/internal/defect/triage"
 	"github.com/assay/assay/conformance/internal/runner/confirm"
 	"github.com/assay/assay/conformance/internal/suite/casecontext"
-	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
+	"github.com/assay/assay/conformance/internal/suite/scenario"
 	"github.com/assay/assay/conformance/stomptest/internal/judge"
 	"github.com/assay/assay/conformance/stomptest/internal/judge/monitor"
+	"github.com/assay/assay/conformance/stomptest/internal/session"
+	"github.com/assay/assay/conformance/stomptest/internal/session/generator"
+	"github.com/assay/assay/conformance/stomptest/internal/session/play"
+	"github.com/assay/assay/conformance/stomptest/internal/session/reduce"
 )
 
 // triggers are the failures that a run knows, in any preset and version.
 type (
-	triggers           = triage.Known[[]move, feature]
+	triggers           = triage.Known[*scenario.Scenario, reduce.Feature]
 	triggersKey        struct{}
 	settingTriggersKey struct{}
 )
@@ -39,30 +42,18 @@ func sameFailure(a, b conformance.Finding) bool {
 	return kindOf(a) == kindOf(b)
 }
 
-func (x *search) isKnown(f conformance.Finding, moves []move) bool {
+func (x *search) isKnown(f conformance.Finding, steps []step) bool {
 	switch earlier := x.shared.Earlier; {
 	case x.sample:
 		return earlier.Breaks(f.Law) || slices.Contains(earlier.Headlines, f.Base())
 	case x.t.Input() != nil:
 		return f.Verdict != conformance.Fail // only that ends a test, and an input has to show it every time
 	}
-	return x.known.Explains(kindOf(f), moves, x.version)
-}
-
-// A counterexample is the least session that shows a failure, as a replay file holds it.
-type counterexample struct {
-	Moves []move             `json:"moves"`
-	Law   string             `json:"law,omitempty"`
-	Base  string             `json:"headline,omitempty"` // without its conditions
-	Needs []triage.Condition `json:"needs,omitempty"`
-	Racy  bool               `json:"racy,omitempty"`  // the same moves do not always show it
-	Timed bool               `json:"timed,omitempty"` // it is a silence
-	// Suspect is a family that the failure seems to need. It groups the finding with others, and is too weak for the headline.
-	Suspect string `json:"suspect,omitempty"`
+	return x.known.Explains(kindOf(f), session.Of(steps), x.Version)
 }
 
 // A failure has as its evidence an outcome whose first finding is the one that is pursued.
-type failure = triage.Failure[[]move, feature, outcome]
+type failure = triage.Failure[*scenario.Scenario, reduce.Feature, outcome]
 
 // steadyPlays is how often a session is played to tell a steady failure from a race.
 const steadyPlays = 3
@@ -71,29 +62,35 @@ const steadyPlays = 3
 func (x *search) failureOf(o outcome) *failure {
 	first := o.found[0]
 	f := &failure{
-		Input: o.moves, Evidence: o, Control: x.paddedWithout, Heavy: func(moves []move) bool { return !cheap(moves) },
-		Shrink:  func(s *triage.Shrinker[[]move]) []feature { return shrinker{s, x.abilities}.reduce() },
-		Amounts: x.amounts,
-		Budget:  time.Until(x.shared.ShrinkUntil(first, x.t.Timing().Case)), Plays: steadyPlays, AtOnce: x.t.Parallel(),
+		Input: session.Of(o.steps), Evidence: o, Key: (*scenario.Scenario).Format,
+		Control: func(need reduce.Feature, sc *scenario.Scenario) *scenario.Scenario {
+			return session.Of(reduce.PaddedWithout(x.Abilities, need, sc.Steps))
+		},
+		Heavy:  func(sc *scenario.Scenario) bool { return !generator.Cheap(sc.Steps) },
+		Shrink: func(s *triage.Shrinker[*scenario.Scenario]) []reduce.Feature { return reduce.Session(x.Abilities, s) },
+		Amounts: func(sc *scenario.Scenario, seen outcome) []triage.Amount[*scenario.Scenario, reduce.Feature] {
+			return reduce.Amounts(x.Abilities, sc.Steps, seen.largestWrite)
+		},
+		Budget: time.Until(x.shared.ShrinkUntil(first, x.t.Timing().Case)), Plays: steadyPlays, AtOnce: x.t.Parallel(),
 		Races: !x.sample && !o.ofFraming, Timed: first.Timed,
 	}
-	f.Play = func(moves []move, hasty bool) (triage.Outcome, outcome) {
+	f.Play = func(sc *scenario.Scenario, hasty bool) (triage.Outcome, outcome) {
 		if x.shared.TooLateFor(first) {
 			return triage.Undecided, outcome{}
 		}
-		again := x.playOn(moves, hasty, false, func() bool { return x.shared.TooLateFor(first) })
+		again := x.playWith(sc.Steps, hasty, play.Options{Needless: func() bool { return x.shared.TooLateFor(first) }})
 		again.found = slices.DeleteFunc(again.found, func(other conformance.Finding) bool { return !sameFailure(first, other) })
-		if (!again.connected || again.abandoned || again.settingsMatter) && len(again.found) == 0 {
+		if (!again.connected || again.end == abandoned || again.end == unfitSettings) && len(again.found) == 0 {
 			return triage.Undecided, again
 		}
 		return triage.If(len(again.found) > 0), again
 	}
-	if play := f.Play; x.once {
+	if once := f.Play; x.once {
 		// Whom an eviction harms may depend on the order of a hash table, and a flood is too long for the usual dozens of plays.
-		f.Plays, f.Races, f.Control = 1, false, nil
-		f.Play = func(moves []move, _ bool) (result triage.Outcome, again outcome) {
+		f.Plays, f.Races, f.Control, f.Amounts = 1, false, nil, nil
+		f.Play = func(sc *scenario.Scenario, _ bool) (result triage.Outcome, again outcome) {
 			for try := 0; try < steadyPlays && result != triage.Fails; try++ {
-				result, again = play(moves, false)
+				result, again = once(sc, false)
 			}
 			return result, again
 		}
@@ -108,14 +105,14 @@ func (x *search) pursue(o outcome) (reported bool) {
 		// A listed failure must not hide another of its session, and is not worth any experiment.
 		unlisted := slices.DeleteFunc(slices.Clone(o.found), x.shared.Listed)
 		if len(unlisted) == 0 {
-			x.report(counterexample{Moves: o.moves, Law: o.found[0].Law}, o.res, o.found[0])
+			x.report(counterexample{Steps: o.steps, Law: o.found[0].Law}, o.res, o.found[0])
 			return true
 		}
 		o.found = unlisted
 	}
 	seen := o
 	o = x.withoutNeedlessSettings(x.steadier(o))
-	if x.settings != nil && !sendsSettings(o.moves) {
+	if x.settings != nil && !sendsSettings(o.steps) {
 		if x.sample {
 			x.leaveToOthers("shows without settings too", o.found[0])
 			return false
@@ -132,12 +129,12 @@ func (x *search) pursue(o outcome) (reported bool) {
 	if x.once {
 		x.known = &triggers{} // a claim for so long would keep other generators from the same kind of failure
 	}
-	release := x.known.Claim(kindOf(o.found[0]), o.moves, x.version)
+	release := x.known.Claim(kindOf(o.found[0]), f.Input, x.Version)
 	if release == nil {
 		return false
 	}
 	learnt := f.Triage()
-	finding, needs := f.Evidence.found[0], needsOf(learnt, f.Input)
+	finding, needs := f.Evidence.found[0], needsOf(learnt, f.Input.Steps)
 	// Experiments that were cut short say nothing of what it needs.
 	steady := learnt.Shows == triage.Always && !x.shared.TooLateFor(finding)
 	// An intermittent failure is dropped if it blames framing, which rests on a single control. One that never came again is dropped if a
@@ -156,7 +153,7 @@ func (x *search) pursue(o outcome) (reported bool) {
 		release(nil, false)
 		return false
 	}
-	if !steady && mayBeBacklog(finding, f.Input) {
+	if !steady && mayBeBacklog(finding, f.Input.Steps) {
 		release(nil, false)
 		return false
 	}
@@ -166,7 +163,7 @@ func (x *search) pursue(o outcome) (reported bool) {
 	}
 	release(needs, true)
 	var ofSettings []triage.Condition
-	if x.settings != nil && learnt.Shows != triage.Never && (x.sample || sendsSettings(f.Input)) {
+	if x.settings != nil && learnt.Shows != triage.Never && (x.sample || sendsSettings(f.Input.Steps)) {
 		if ofSettings = x.settingsNeeded(f, learnt); ofSettings == nil {
 			x.leaveToOthers("not seen to need a setting", finding)
 			return false
@@ -175,20 +172,20 @@ func (x *search) pursue(o outcome) (reported bool) {
 	if x.refusesInterpreted(f, steady) {
 		return false
 	}
-	found := counterexample{Moves: f.Input, Law: finding.Law, Base: finding.Base(), Racy: !steady, Timed: f.Timed}
+	found := counterexample{Steps: f.Input.Steps, Law: finding.Law, Base: finding.Base(), Racy: !steady, Timed: f.Timed}
 	if steady {
 		found.Needs = x.conditionsOf(f, learnt, needs)
 	} else if learnt.Shows == triage.Sometimes {
 		found.Suspect = x.suspectedCharacter(f)
 	}
-	if f.Evidence.redeliveries.mayExplain(finding, f.Input) {
+	if mayBeDamage(f.Evidence.redeliveries, finding, f.Input.Steps) {
 		found.Suspect = cmp.Or(found.Suspect, redeliveryFamily)
 	}
 	if learnt.Unfinished {
 		found.Needs = triage.Unnamed(found.Needs)
 	}
 	if ofSettings != nil {
-		found.Needs, found.Suspect = append(ofSettings, besideSettings(found.Needs, f.Input)...), ""
+		found.Needs, found.Suspect = append(ofSettings, besideSettings(found.Needs, f.Input.Steps)...), ""
 	}
 	var all []triage.Need
 	for _, need := range needs {
@@ -214,35 +211,35 @@ func (x *search) isCertain(f conformance.Finding, o outcome) bool {
 }
 
 // conditionsOf returns those of a steady failure that are worth naming.
-func (x *search) conditionsOf(f *failure, learnt triage.Result[feature], needs []feature) []triage.Condition {
+func (x *search) conditionsOf(f *failure, learnt triage.Result[reduce.Feature], needs []reduce.Feature) []triage.Condition {
 	finding, earned := f.Evidence.found[0], learnt.Conditions
-	if len(needs) == 1 && needs[0].Family == manyFrames.Family {
+	if len(needs) == 1 && needs[0].Family == reduce.ManyFrames.Family {
 		// Each suspect has had a control with as many frames. This one has fewer.
 		for _, suspect := range learnt.Suspects {
-			if earned = f.Contrast(x.possible(suspect.remove(f.Input)), manyFrames.Need); earned != nil {
+			if earned = f.Contrast(x.without(suspect, f.Input), reduce.ManyFrames.Need); earned != nil {
 				break
 			}
 		}
 	}
-	needs, again := f.Evidence.redeliveries.restate(needs, finding)
-	return triage.Select(slices.Concat(earned, again), worthNaming(needs, finding))
+	needs, again := restate(f.Evidence.redeliveries, needs, finding)
+	return triage.Select(slices.Concat(earned, again), reduce.WorthNaming(needs, finding))
 }
 
 // mayBeBacklog reports whether an answer is missing behind so many SUBSCRIBEs that the load of other sessions can decide whether it comes
 // in time.
-func mayBeBacklog(f conformance.Finding, moves []move) bool {
-	return f.Timed && f.Kind == conformance.SymptomMissing && extraSubscriptions(moves) >= subscriptionsPerDeadline
+func mayBeBacklog(f conformance.Finding, steps []step) bool {
+	return f.Timed && f.Kind == conformance.SymptomMissing && play.MakesBacklog(steps)
 }
 
 // needsOf returns the features by which later sessions are known to show the same failure.
-func needsOf(learnt triage.Result[feature], moves []move) []feature {
+func needsOf(learnt triage.Result[reduce.Feature], steps []step) []reduce.Feature {
 	switch {
 	case !learnt.Shrunk:
-		return slices.DeleteFunc(slices.Clone(plainFeatures), func(f feature) bool { return !f.in(moves) })
+		return slices.DeleteFunc(slices.Clone(reduce.Plain), func(f reduce.Feature) bool { return !f.In(steps) })
 	case learnt.Shows != triage.Always:
 		return learnt.Suspects
-	case len(learnt.Needs) < len(learnt.Suspects) && !slices.ContainsFunc(learnt.Needs, func(f feature) bool { return !f.weak }):
-		return []feature{manyFrames}
+	case len(learnt.Needs) < len(learnt.Suspects) && !slices.ContainsFunc(learnt.Needs, func(f reduce.Feature) bool { return !f.Weak }):
+		return []reduce.Feature{reduce.ManyFrames}
 	}
 	return learnt.Needs
 }
@@ -256,17 +253,17 @@ func (x *search) pursueForTest(f *failure) {
 			budget = time.Until(deadline) - 6*x.t.Timing().Reply // one to check the result, four to confirm it, one to spare
 		}
 	}
-	s := &triage.Shrinker[[]move]{Least: f.Input, Deadline: time.Now().Add(budget), Play: func(moves []move) triage.Outcome {
-		outcome, _ := f.Play(moves, true)
+	s := &triage.Shrinker[*scenario.Scenario]{Least: f.Input, Deadline: time.Now().Add(budget), Play: func(sc *scenario.Scenario) triage.Outcome {
+		outcome, _ := f.Play(sc, true)
 		return outcome
 	}}
 	f.Shrink(s)
 	// Haste or luck may have misled the shrinker, so the first session stays unless the least fails again.
-	if !sameMoves(s.Least, f.Input) {
+	if !same(s.Least.Steps, f.Input.Steps) {
 		f.Count(steadyPlays, s.Least, false)
 	}
 	finding := f.Evidence.found[0]
-	x.report(counterexample{Moves: f.Input, Law: finding.Law}, f.Evidence.res, finding)
+	x.report(counterexample{Steps: f.Input.Steps, Law: finding.Law}, f.Evidence.res, finding)
 }
 
 // overdue reports whether a round has spent too long on its failures to begin more experiments. All other rounds wait for it.
@@ -275,17 +272,17 @@ func (x *search) overdue() bool { return time.Since(x.pursuing) > x.t.Timing().C
 // steadier returns the same failure in a session that leaves less to chance, if it shows there. Only receipts tell which frame was
 // refused, and a message that comes before its COMMIT may be read behind it.
 func (x *search) steadier(o outcome) outcome {
-	moves, k := o.moves, kindOf(o.found[0])
+	steps, k := o.steps, kindOf(o.found[0])
 	switch {
 	case k.Law == judge.RefusalLaw:
-		moves = changed(moves, func(m *move) { m.Bare = false })
+		steps = reduce.WithReceipts(steps)
 	case k.Headline == monitor.BeforeCommit.Base():
-		moves = x.possible(changed(moves, instead(opCommit, opAbort)))
+		steps = x.tidy(session.EditIf(steps, session.Sends("COMMIT"), func(st *step) { st.Frame.Command = "ABORT" }))
 	}
-	if sameMoves(moves, o.moves) {
+	if same(steps, o.steps) {
 		return o
 	}
-	if other := x.play(moves, false); len(other.found) > 0 && kindOf(other.found[0]).Law == k.Law {
+	if other := x.play(steps, false); len(other.found) > 0 && kindOf(other.found[0]).Law == k.Law {
 		return other
 	}
 	return o
@@ -295,11 +292,11 @@ func (x *search) steadier(o outcome) outcome {
 // whether one has gone out before the ERROR for an earlier frame is read is chance. In memory it nearly always has.
 func (x *search) withRefusalTraced(o outcome) outcome {
 	fails := func(f conformance.Finding) bool { return f.Verdict == conformance.Fail }
-	moves := changed(o.moves, func(m *move) { m.Bare = false })
-	if !o.refused || slices.ContainsFunc(o.found, fails) || sameMoves(moves, o.moves) {
+	steps := reduce.WithReceipts(o.steps)
+	if o.end != refused || slices.ContainsFunc(o.found, fails) || same(steps, o.steps) {
 		return o
 	}
-	if again := x.play(moves, false); slices.ContainsFunc(again.found, fails) {
+	if again := x.play(steps, false); slices.ContainsFunc(again.found, fails) {
 		return again
 	}
 	return o
@@ -307,20 +304,20 @@ func (x *search) withRefusalTraced(o outcome) outcome {
 
 // knownCause returns the needs of another failure without which a race does not show. What a known defect leads to in a session is
 // often a matter of chance, and such a session cannot be shrunk far enough to tell.
-func (x *search) knownCause(f *failure, steady bool) []feature {
+func (x *search) knownCause(f *failure, steady bool) []reduce.Feature {
 	finding := f.Evidence.found[0]
 	if steady || x.overdue() || x.shared.Listed(finding) {
 		return nil
 	}
-	var telling []feature
+	var telling []reduce.Feature
 	for _, t := range x.known.All() {
-		if len(t.Needs) > 0 && (t.Needs[0].Of != "" || t.Kind.Law == kindOf(finding).Law && !t.Needs[0].inStepName) && t.Needs[0].in(f.Input) {
+		if len(t.Needs) > 0 && (t.Needs[0].Of != "" || t.Kind.Law == kindOf(finding).Law && !t.Needs[0].OfSteps) && t.Needs[0].In(f.Input.Steps) {
 			telling = append(telling, t.Needs[0])
 		}
 	}
-	for _, need := range telling[:min(len(telling), few)] {
-		if control := *f; control.Count(2*triage.RacyPlays, x.possible(need.remove(f.Input)), true) == 0 {
-			return []feature{need}
+	for _, need := range telling[:min(len(telling), generator.Few)] {
+		if control := *f; control.Count(2*triage.RacyPlays, x.without(need, f.Input), true) == 0 {
+			return []reduce.Feature{need}
 		}
 	}
 	return nil
@@ -331,91 +328,17 @@ func (x *search) suspectedCharacter(f *failure) (family string) {
 	if x.shared.Listed(f.Evidence.found[0]) {
 		return ""
 	}
-	for _, trait := range textTraitsIn(f.Input) {
-		if control := *f; trait.Character && control.Count(2*triage.RacyPlays, x.possible(trait.remove(f.Input)), true) == 0 {
+	for _, trait := range reduce.FirstTraits(f.Input.Steps) {
+		if control := *f; trait.Character && control.Count(2*triage.RacyPlays, x.without(trait, f.Input), true) == 0 {
 			return trait.Family
 		}
 	}
 	return ""
 }
 
-// textTraitsIn returns one trait of each text that is not plain.
-func textTraitsIn(moves []move) (features []feature) {
-	for _, m := range moves {
-		for _, field := range textFields {
-			for _, text := range field.of(&m) {
-				if traits := field.traits(*text); len(traits) > 0 && len(features) < few {
-					features = append(features, field.with(traits[0]))
-				}
-			}
-		}
-	}
-	return features
+// without returns a session that can be played, and lacks a feature.
+func (x *search) without(f reduce.Feature, sc *scenario.Scenario) *scenario.Scenario {
+	return session.Of(x.tidy(f.Remove(sc.Steps)))
 }
 
-func (c counterexample) name(f conformance.Finding) conformance.Finding {
-	if c.Racy && f.Headline != "" {
-		f.Symptom = triage.Unexplained(f.Symptom)
-	}
-	if c.Racy && f.Kind == conformance.SymptomRefused {
-		// Which frame was the last before a refusal is chance, and another run may have found conditions for the same ERROR.
-		if f.Cause == "" {
-			f.Symptom = f.After(f.Symptom)
-			f.Cause = "drops the connection in some sessions"
-		}
-		f.Symptom = f.After(f.Symptom)
-	}
-	if c.Suspect != "" {
-		f.Symptom = f.After(conformance.Symptom{Cause: "needs " + c.Suspect})
-	}
-	if f.Kind == conformance.SymptomRefused {
-		f.Symptom = f.After(c.faultsBehindRefusal()...)
-	}
-	f = Conditioned(f, c.Needs)
-	if c.spoiltByCommit(f) {
-		f.Symptom = f.After(f.Symptom)
-		f.Cause = "the COMMIT of an ACK affects other deliveries"
-	}
-	return f
-}
-
-// spoiltByCommit reports whether the least session needs a committed ACK and a further delivery, and no unusual text. Whether that
-// delivery is then lost, comes again or cannot be acknowledged depends on the ack mode and on the next frame.
-func (c counterexample) spoiltByCommit(f conformance.Finding) bool {
-	ack := slices.IndexFunc(c.Moves, func(m move) bool { return m.Op == opAck && m.Tx > 0 })
-	if ack < 0 || c.Racy || slices.ContainsFunc(triage.Needs(c.Needs), func(n triage.Need) bool { return n.Of != "" || n.Character || IsOfSetting(n) }) {
-		return false
-	}
-	kinds := []conformance.SymptomKind{conformance.SymptomMissing, conformance.SymptomDuplicate, conformance.SymptomRefused}
-	return slices.ContainsFunc(c.Moves[ack:], isOp(opCommit)) && repeats(opSend).in(c.Moves) > 1 && slices.Contains(kinds, f.Kind) &&
-		f.Law != "STOMP-RECEIPT-001"
-}
-
-// faultsBehindRefusal returns the faults by which an earlier frame of the least session would have made a later one invalid.
-func (c counterexample) faultsBehindRefusal() (faults []conformance.Symptom) {
-	for _, need := range triage.Needs(c.Needs) {
-		faults = append(faults, monitor.NotCarriedOut(need.Family)...)
-	}
-	if !c.Racy && repeats(opAck, opNack).in(c.Moves) > 1 {
-		faults = append(faults, monitor.IndividualIsCumulative, monitor.AckCoversMore, absences["STOMP-SUBSCRIBE-006"], absences["STOMP-SUBSCRIBE-007"])
-	}
-	return faults
-}
-
-// shownMoves is how many moves of a counterexample the notes show.
-const shownMoves = 30
-
-func (x *search) report(c counterexample, res conformance.CaseResult, f conformance.Finding) {
-	for i, m := range c.Moves[:min(len(c.Moves), shownMoves)] {
-		x.t.Note(fmt.Sprintf("move %02d", i+1), "%s", m)
-	}
-	if h, custom := headerIn(c.Moves, func(h header) bool { return h.Custom && h.Name != "" }); custom {
-		x.t.Note("dictionary", "this is no defect if the broker documents the header %s", wire.Quoted(string(h.Name), 80))
-		f.Verdict = conformance.Lax
-	}
-	if x.onReport != nil {
-		x.onReport(c)
-	}
-	x.t.Steps(c)
-	x.t.Adopt(res, c.name(f))
-}
+func same(a, b []step) bool { return session.Text(a) == session.Text(b) }

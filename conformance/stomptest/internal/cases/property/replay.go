@@ -1,62 +1,89 @@
 package property
 
 import (
+	"cmp"
 	"encoding/json"
+	"errors"
 	"slices"
 	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/defect/triage"
+	"github.com/assay/assay/conformance/internal/suite/scenario"
 	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
-	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
+	"github.com/assay/assay/conformance/stomptest/internal/session"
+	"github.com/assay/assay/conformance/stomptest/internal/session/generator"
+	"github.com/assay/assay/conformance/stomptest/internal/session/stored"
 )
 
 // replay plays the steps of a replay file: a counterexample, or the sessions that came before a crash.
 func (x *search) replay(raw json.RawMessage) {
-	var found counterexample
-	var several [][]move
-	if json.Unmarshal(raw, &several) != nil {
-		several = nil
+	found, several, err := x.readReplay(raw)
+	if err != nil {
+		x.t.Inconclusive("the steps of the replay cannot be read: %v", err)
 	}
-	switch {
-	case len(several) > 0:
-	case json.Unmarshal(raw, &found) == nil && len(found.Moves) > 0:
-	case x.migrate != nil:
-		var err error
-		if several, err = x.migrate(raw, x.abilities); err != nil || len(several) == 0 {
-			x.t.Inconclusive("the steps of the replay cannot be read: %v", err)
-		}
-	default:
-		// Earlier releases have the moves alone.
-		if err := json.Unmarshal(raw, &found.Moves); err != nil || len(found.Moves) == 0 {
-			x.t.Inconclusive("the steps of the replay cannot be read: %v", err)
-		}
-		// Those releases asked for every receipt. Their finding may be the missing RECEIPT of the last move, so that move still asks for it.
-		if s, last := check.NewT(x.t), &found.Moves[len(found.Moves)-1]; s.Has(traits.Receipts) {
-			last.Insists = unreceipted(s)[last.command()]
-		}
-	}
-	if len(several) > 0 {
-		if slices.ContainsFunc(several, func(moves []move) bool { return len(x.possible(moves)) < len(moves) }) {
+	if several != nil {
+		if slices.ContainsFunc(several, func(steps stored.Session) bool { return generator.FirstImpossible(x.Abilities, steps) >= 0 }) {
 			x.t.Skipped("steps that the target cannot do")
 		}
 		x.t.Played(several)
 		x.repeat(counterexample{}, several, x.t.Timing().Reply/2)
 		return
 	}
-	state := newScene(x.abilities)
-	for i, m := range found.Moves {
-		if !state.Allows(m) {
-			x.t.Inconclusive("step %d of the replay (%s) makes no sense there, or the target cannot do it", i+1, m)
-		}
-		state = state.After(m)
+	if i := generator.FirstImpossible(x.Abilities, found.Steps); i >= 0 {
+		x.t.Inconclusive("step %d of the replay (%s) makes no sense there, or the target cannot do it", i+1, session.Brief(found.Steps[i]))
 	}
 	x.t.Steps(found)
-	x.repeat(found, [][]move{found.Moves}, x.t.Timing().Reply)
+	x.repeat(found, []stored.Session{found.Steps}, x.t.Timing().Reply)
+}
+
+func (x *search) readReplay(raw json.RawMessage) (found counterexample, several []stored.Session, err error) {
+	var list []json.RawMessage
+	if json.Unmarshal(raw, &list) != nil {
+		err = json.Unmarshal(raw, &found)
+		return found, nil, err
+	}
+	switch {
+	case len(list) == 0:
+		return found, nil, errNoSession
+	case list[0][0] != '{':
+		err = json.Unmarshal(raw, &several)
+	case x.oldInputs != nil:
+		several, err = x.oldInputs(raw, x.Abilities)
+	default:
+		// The first releases have the moves alone, and asked for every receipt. Their finding may be the missing RECEIPT of the last one.
+		if err = json.Unmarshal(raw, &found.Steps); err == nil && len(found.Steps) > 0 {
+			last := &found.Steps[len(found.Steps)-1]
+			session.MarkReceipt(last, scenario.NameAlways, x.Unreceipted[last.Frame.Command])
+		}
+	}
+	return found, several, err
+}
+
+var errNoSession = errors.New("they hold no session")
+
+// UnmarshalJSON also reads the session under the key that releases up to c62bafb2 have for it.
+func (c *counterexample) UnmarshalJSON(data []byte) error {
+	type plain counterexample
+	var file struct {
+		plain
+		Steps *stored.Session `json:"scenario"`
+		Moves *stored.Session `json:"moves"`
+	}
+	if err := json.Unmarshal(data, &file); err != nil {
+		return err
+	}
+	held := cmp.Or(file.Steps, file.Moves)
+	if held == nil {
+		return errNoSession
+	}
+	*c = counterexample(file.plain)
+	c.Steps = *held
+	return nil
 }
 
 // repeat plays sessions until one fails. A race needs several tries. Each is judged by itself, so that more of them accuse nobody wrongly.
-func (x *search) repeat(want counterexample, sessions [][]move, within time.Duration) {
+func (x *search) repeat(want counterexample, sessions []stored.Session, within time.Duration) {
 	tries, width := 20, 1
 	switch {
 	case want.Racy && !want.Timed: // a target may be silent because many plays at once have overloaded it
@@ -67,14 +94,14 @@ func (x *search) repeat(want counterexample, sessions [][]move, within time.Dura
 	var last, similar outcome
 	anyEnded := false
 	for start, try := time.Now(), 0; try == 0 || try < tries && (time.Since(start) < within || x.once && try < steadyPlays); try++ {
-		for _, moves := range sessions {
+		for _, steps := range sessions {
 			outcomes := make([]outcome, width)
-			triage.SideBySide(width, x.t.Parallel(), func(i int) { outcomes[i] = x.play(x.possible(moves), false) })
+			triage.SideBySide(width, x.t.Parallel(), func(i int) { outcomes[i] = x.play(x.tidy(steps), false) })
 			for _, o := range outcomes {
-				last, anyEnded = o, anyEnded || o.playedAll
+				last, anyEnded = o, anyEnded || o.end == complete
 				o.found = slices.DeleteFunc(slices.Clone(o.found), func(f conformance.Finding) bool { return f.Law != want.Law && want.Law != "" })
 				if i := slices.IndexFunc(o.found, func(f conformance.Finding) bool { return f.Base() == want.Base || want.Base == "" }); i >= 0 {
-					want.Moves, want.Law = o.moves, o.found[i].Law
+					want.Steps, want.Law = o.steps, o.found[i].Law
 					x.report(want, o.res, o.found[i])
 					return
 				}

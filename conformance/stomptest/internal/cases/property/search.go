@@ -1,10 +1,8 @@
 package property
 
 import (
-	"bytes"
 	"cmp"
 	"context"
-	"hash/crc32"
 	"maps"
 	"math/rand/v2"
 	"slices"
@@ -18,21 +16,24 @@ import (
 	"github.com/assay/assay/conformance/internal/suite/casecontext"
 	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
 	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
+	"github.com/assay/assay/conformance/stomptest/internal/session"
+	"github.com/assay/assay/conformance/stomptest/internal/session/coverage"
+	"github.com/assay/assay/conformance/stomptest/internal/session/generator"
+	"github.com/assay/assay/conformance/stomptest/internal/session/play"
+	"github.com/assay/assay/conformance/stomptest/internal/session/stored"
 )
 
 // A search is one round of a preset, or the sample with which a plain run ends.
 type search struct {
 	preset
-	abilities
-	t                *conformance.T
-	shared           casecontext.Search
-	known            *triggers
-	others           *triggers            // what the generators without settings know, for a preset with settings
-	onReport         func(counterexample) // may be nil
-	redelivers       bool
-	pairs            *metPairs
-	mutesUnsubscribe bool     // the target gives no receipt for it
-	paths            [][]move // see extendedPath
+	*generator.Generator
+	t          *conformance.T
+	shared     casecontext.Search
+	known      *triggers
+	others     *triggers            // what the generators without settings know, for a preset with settings
+	onReport   func(counterexample) // may be nil
+	redelivers bool
+	pairs      *coverage.Met
 
 	notedRefusal atomic.Bool // see noteRefusal
 
@@ -42,7 +43,7 @@ type search struct {
 	departed      int            // sessions that a failure has ended
 	unsupported   int            // sessions that the target has ended as it may, such as by flow control
 	early         map[string]int // why sessions ended early
-	recent        [][]move
+	recent        []stored.Session
 	failed        []outcome
 	unanswered    []outcome // that have missed an answer, and have no finding
 	silentSetting string    // that the target has neither served nor refused, and why
@@ -50,14 +51,17 @@ type search struct {
 	pursuing      time.Time // since when
 }
 
-type redeliversKey struct{ version string }
+type (
+	redeliversKey struct{ version string }
+	metPairsKey   struct{ version string }
+)
 
 func newSearch(t *conformance.T, p preset) *search {
 	x := newPlainSearch(t, p)
-	known := casecontext.Shared[atomic.Pointer[bool]](t.Context(), redeliversKey{x.version})
+	known := casecontext.Shared[atomic.Pointer[bool]](t.Context(), redeliversKey{x.Version})
 	if known.Load() == nil {
 		does := false
-		t.Try(check.Run(func(s *check.T) { does = redelivers(s, x.abilities) }))
+		t.Try(check.Run(func(s *check.T) { does = play.Redelivers(s, x.Abilities) }))
 		known.CompareAndSwap(nil, &does)
 	}
 	x.redelivers = *known.Load()
@@ -71,8 +75,14 @@ func newPlainSearch(t *conformance.T, p preset) *search {
 		s.Unsupported("the model knows queues and topics, and the target's destinations are neither")
 	}
 	x := &search{
-		preset: p, abilities: abilitiesOf(s, p.peers), t: t, shared: casecontext.SearchOf(t.Context()),
+		preset: p, t: t, shared: casecontext.SearchOf(t.Context()),
 		known: casecontext.Shared[triggers](t.Context(), triggersKey{}), early: map[string]int{},
+	}
+	x.Generator = &generator.Generator{
+		Abilities: abilitiesOf(s, p.peers), Recipe: p.recipe, PlainFrames: p.plainFrames, Words: x.shared.Words, Parallel: x.shared.Parallel,
+	}
+	if s.Has(traits.Receipts) {
+		x.Unreceipted = x.Mute
 	}
 	if p.settings != nil {
 		// A race of plain sessions is known by few needs, and would pass for the explanation of what a setting does.
@@ -81,9 +91,9 @@ func newPlainSearch(t *conformance.T, p preset) *search {
 	if p.sample {
 		x.known = &triggers{} // a sample that fails beside the others is played again alone, and has to find the same
 	}
-	x.pairs, x.mutesUnsubscribe = casecontext.Shared[metPairs](t.Context(), metPairsKey{x.version}), !s.Receipts("UNSUBSCRIBE")
-	x.webSocket = x.webSocket || p.needs.Transports != nil // as on the reference, whose cases have TCP unless they ask
-	if x.abilities.peers < x.leastPeers() {
+	x.pairs = casecontext.Shared[coverage.Met](t.Context(), metPairsKey{x.Version})
+	x.WebSocket = x.WebSocket || p.needs.Transports != nil // as on the reference, whose cases have TCP unless they ask
+	if x.Peers < x.LeastPeers() {
 		s.Unsupported("the target delivers nothing to the connection that has sent it")
 	}
 	return x
@@ -97,6 +107,8 @@ const (
 	mostUnconnected = 4
 	// mostRecent is how many sessions the replay of a crash gets.
 	mostRecent = 48
+	// freshEvery is how often a session gets new destinations although others are left empty, since a broker may treat those differently.
+	freshEvery = 8
 	// planTurn is for how long a round starts planned sessions, since the next rounds of other generators wait for it.
 	planTurn = 4 * time.Second
 )
@@ -126,15 +138,15 @@ func (x *search) explore() {
 	case planned.size() > 0:
 		count = x.t.Sessions(planned.size())
 		limit = min(limit, planTurn)
-		if x.version != check.NewT(x.t).Best() {
+		if x.Version != check.NewT(x.t).Best() {
 			width = 1
 		}
 	default:
 		count, width = x.t.Sessions(x.perRound), 1
 	}
-	x.shared.Coverage.Aim(x.goals()...)
+	x.shared.Coverage.Aim(coverage.Goals(x.Abilities)...)
 	if x.whole {
-		x.shared.Coverage.Aim(x.possiblePairs().names()...)
+		x.shared.Coverage.Aim(coverage.PossiblePairs(x.Abilities).Names()...)
 	}
 	defer casecontext.PaceOf(x.t.Context()).ListenAfterTrials()()
 	var wg sync.WaitGroup
@@ -149,10 +161,10 @@ func (x *search) explore() {
 		if n > 0 && (over || x.t.TimeUp() || time.Since(began) > limit) {
 			break
 		}
-		moves, keeping := x.next(planned, r)
+		steps, keeping := x.next(planned, r), rand.New(rand.NewPCG(r.Uint64(), 0))
 		wg.Go(func() {
 			defer func() { <-running }()
-			o := x.playOn(moves, false, reuses && (n+1)%freshEvery > 0, func() bool { return (n > 0 || x.once) && x.shared.Over() })
+			o := x.playWith(steps, false, play.Options{Reuses: reuses && (n+1)%freshEvery > 0, Needless: func() bool { return (n > 0 || x.once) && x.shared.Over() }})
 			x.mu.Lock()
 			defer x.mu.Unlock()
 			if unconnected++; o.connected {
@@ -169,8 +181,8 @@ func (x *search) explore() {
 }
 
 func (x *search) tally(o outcome, r *rand.Rand) {
-	if o.abandoned && len(o.found) == 0 {
-		x.recent = append(x.recent, o.moves) // it may still have crashed the target
+	if o.end == abandoned && len(o.found) == 0 {
+		x.recent = append(x.recent, o.steps) // it may still have crashed the target
 		return
 	}
 	if o.res.Listening && len(o.found) == 0 && confirm.Unsure(o.res) {
@@ -181,28 +193,28 @@ func (x *search) tally(o outcome, r *rand.Rand) {
 		return
 	}
 	x.played++
-	x.recent = append(x.recent[max(0, len(x.recent)-mostRecent+1):], o.moves)
+	x.recent = append(x.recent[max(0, len(x.recent)-mostRecent+1):], o.steps)
 	switch {
-	case o.lost:
+	case o.end == beyondTheModel:
 		x.lost++
-	case o.ended:
+	case o.end == complete:
 		x.ended++
 	case o.over != "", o.res.OutOfTime:
 		x.early[cmp.Or(o.over, o.res.Reason)]++
 	}
-	if !o.ended && len(o.found) > 0 {
+	if o.end != complete && len(o.found) > 0 {
 		x.departed++
 	}
 	if o.res.Verdict == conformance.Unsupported {
 		x.unsupported++
 	}
-	o.found = slices.DeleteFunc(o.found, func(f conformance.Finding) bool { return x.isKnown(f, o.moves) })
+	o.found = slices.DeleteFunc(o.found, func(f conformance.Finding) bool { return x.isKnown(f, o.steps) })
 	if len(o.found) > 0 {
 		x.failed = append(x.failed, o)
 	}
-	x.pairs.add(o.pairs)
-	if x.shared.Coverage.Played(append(o.points, o.pairs.names()...)...) && x.whole && o.ended && len(o.found) == 0 && cheap(o.moves) {
-		x.shared.Corpus.Keep(x.corpusKey(), encode(o.moves), r)
+	x.pairs.Add(o.pairs)
+	if x.shared.Coverage.Played(append(o.points, o.pairs.Names()...)...) && x.whole && o.end == complete && len(o.found) == 0 && generator.Cheap(o.steps) {
+		x.shared.Corpus.Keep(x.corpusKey(), []byte(session.Text(o.steps)), r)
 	}
 }
 
@@ -210,7 +222,7 @@ func (p preset) run(_ context.Context, t *conformance.T) { newSearch(t, p).run()
 
 func (x *search) run() {
 	p, t := x.preset, x.t
-	t.Untested(x.untested(check.NewT(t))...)
+	t.Untested(untestedLaws(check.NewT(t), x.Abilities)...)
 	t.Untested(p.unreachedLaws()...)
 	if raw := t.Replaying(); raw != nil {
 		x.replay(raw)
@@ -226,9 +238,7 @@ func (x *search) run() {
 		return
 	}
 	if input := t.Input(); input != nil {
-		moves := fromInput(input, func(r *rand.Rand) *swarm { return x.swarm(x.abilities, r) })
-		o := x.play(x.withHabits(moves, rand.New(rand.NewPCG(uint64(crc32.ChecksumIEEE(input)), 0))), false)
-		o = x.withRefusalTraced(o)
+		o := x.withRefusalTraced(x.play(x.FromInput(input), false))
 		x.tally(o, t.Rand())
 		t.Adopt(o.res)
 		t.Played(x.recent)
@@ -236,7 +246,7 @@ func (x *search) run() {
 		x.explore()
 	}
 	slices.SortStableFunc(x.failed, func(a, b outcome) int {
-		return cmp.Or(len(a.moves)-len(b.moves), bytes.Compare(encode(a.moves), encode(b.moves)))
+		return cmp.Or(len(a.steps)-len(b.steps), strings.Compare(session.Text(a.steps), session.Text(b.steps)))
 	})
 	x.pursuing = time.Now()
 	for i, o := range x.failed {
@@ -306,11 +316,11 @@ func (x *search) conclude() {
 		x.t.Untested(x.laws()...)
 	case x.ended == 0 && 2*x.unsupported > x.played && !x.sample:
 		x.t.Unsupported("none of %d sessions came to its end: %s", x.played, strings.Join(reasons, "; "))
-	case x.played == 0, x.ended == 0 && x.lost < x.played && (x.played > few || x.shared.Until.IsZero()):
+	case x.played == 0, x.ended == 0 && x.lost < x.played && (x.played > generator.Few || x.shared.Until.IsZero()):
 		undecided("none of %d sessions came to its end: %s", x.played, strings.Join(reasons, "; "))
 	case x.ended == 0 && x.lost < x.played:
 		x.t.Untested(x.laws()...) // a few sessions may all meet a known defect
-	case 2*x.lost > x.played && x.played > few:
+	case 2*x.lost > x.played && x.played > generator.Few:
 		undecided("%d of %d sessions left more states possible than the model may keep", x.lost, x.played)
 	case x.sample && !x.complete:
 		// A finding that the baseline lists may be among the sessions that a slow target has left no time for.
@@ -319,7 +329,7 @@ func (x *search) conclude() {
 	if x.settings != nil && (x.ended == 0 || x.sample && !x.complete) {
 		x.t.Untested(SettingLaw)
 	}
-	if x.recordsInterpreted && x.version != "1.0" {
+	if x.recordsInterpreted && x.Version != "1.0" {
 		interpretationsOf(x.t).report(x.t)
 	}
 	x.t.Step()

@@ -1,6 +1,7 @@
 package property
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -12,17 +13,13 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/connection/setting"
 	"github.com/assay/assay/conformance/stomptest/internal/judge/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/probe"
+	"github.com/assay/assay/conformance/stomptest/internal/session/reduce"
 )
 
 // SettingLaw says that a setting which cannot matter changes no outcome.
 const SettingLaw = "STOMP-HDR-017"
 
-// NeedOf returns what a failure needs that does not show without a setting.
-func NeedOf(one scenario.Setting) triage.Need {
-	return triage.Need{When: one.Name(), Family: setting.Family + one.Kind}
-}
-
-// NeedOfFeature is the same for a feature, whose findings are one defect with those of its own settings.
+// NeedOfFeature is [reduce.NeedOf] for a feature, whose findings are one defect with those of its own settings.
 func NeedOfFeature(sc *scenario.Scenario) triage.Need {
 	kind := sc.Name
 	if len(sc.Settings) > 0 {
@@ -31,16 +28,13 @@ func NeedOfFeature(sc *scenario.Scenario) triage.Need {
 	return triage.Need{When: "the feature " + sc.Name + " is used", Family: setting.Family + kind}
 }
 
-// IsOfSetting reports whether a need is one of those.
-func IsOfSetting(n triage.Need) bool { return strings.HasPrefix(n.Family, setting.Family) }
-
 // Conditioned is [triage.Conditioned] for a finding that may need settings. Such a finding does not show without them, so no defect of
 // plain sessions explains it. STOMP does not define them, so it is a fail only if a message is lost or comes twice.
 func Conditioned(f conformance.Finding, conditions []triage.Condition) conformance.Finding {
 	var families []string
 	var singly []conformance.Symptom
 	for _, n := range triage.Needs(conditions) {
-		if IsOfSetting(n) {
+		if reduce.IsOfSetting(n) {
 			families, singly = append(families, n.Family), append(singly, conformance.Symptom{Cause: "needs " + n.Family})
 		}
 	}
@@ -80,4 +74,9 @@ func AimAtSettings(s *check.T, all []scenario.Setting) {
 		}
 		casecontext.SearchOf(s.Context()).Coverage.AimAtSetting(setting.Name(), casecontext.EvidenceOf(s.Context()).Masker().Text(unused[setting.Name()]), partners) // it may quote the target
 	}
+}
+
+// ByManyFrames returns the defect that a symptom is if all it needs is that a connection has carried many frames.
+func ByManyFrames(s conformance.Symptom) conformance.Symptom {
+	return conformance.Symptom{Cause: cmp.Or(s.Cause, s.Base()) + " needs " + reduce.ManyFrames.Family}
 }

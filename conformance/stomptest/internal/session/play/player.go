@@ -1,0 +1,215 @@
+// Package play plays a session on a broker, and tells the oracle all that is sent and seen. The generators, a replay, a comparison and a
+// user's file with the line "model" all use it.
+//
+// The model judges up to six connections. What visitors receive is not judged. A session that flow control holds up ends there, without a
+// finding. During a pause a broker may end the connection, expire or redeliver an unacknowledged message, and delete a destination that
+// has no subscriber. It is a finding only if the broker keeps the connection open and then loses a new message.
+package play
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/suite/scenario"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/record"
+	"github.com/assay/assay/conformance/stomptest/internal/session"
+	"github.com/assay/assay/conformance/stomptest/internal/session/coverage"
+	"github.com/assay/assay/conformance/stomptest/internal/session/oracle"
+)
+
+// A Step is one line of a session.
+type Step = session.Step
+
+// Options say how a session is played.
+type Options struct {
+	session.Abilities
+	Redelivers bool // see [Redelivers]
+	// Reuses says that it may have the destinations that earlier sessions have left empty.
+	Reuses bool
+	// Lenient says that nothing is judged, and that no receipt of a frame in a transaction is waited for.
+	Lenient bool
+	// Needless, if not nil, reports that nobody waits for the outcome any more.
+	Needless func() bool
+	// Observer, if not nil, is shown each step.
+	Observer *coverage.Observer
+}
+
+// A Player plays one session, over connections and destinations of its own.
+type Player struct {
+	Options
+	Record
+
+	s        *check.T
+	settings []scenario.Setting // whose conditions it keeps
+	peers    []peer
+	places   places
+	ids      ids
+	visitors visitors
+	reads    record.Reads // of all its connections
+	serial   int          // of receipts
+
+	tardy     bool // the target keeps the RECEIPT of a transactional frame back until COMMIT
+	withholds bool // a delivery that a step has awaited did not come
+
+	resumed   time.Time       // when its pause ends; zero before a pause
+	mayExpire map[string]bool // the keys of the messages that were not settled during a pause
+}
+
+// A Record is what a play has come to.
+type Record struct {
+	Judge  *oracle.Judge
+	Played []Step
+	// Cause says why the session was cut short, and Why has the details. Both are empty while it goes on, and at a departure.
+	Cause Cause
+	Why   string
+	// Ended says that the end was reached.
+	Ended bool
+	// OfFraming says that the target has refused the session, for which only an unusual framing could be to blame.
+	OfFraming bool
+	// AfterFlood takes the place of the transcript from the first SEND on, since a transcript has no room for the end of a flood.
+	AfterFlood []conformance.Record
+}
+
+// A Cause says what became of the step that ended a session, in words that are the same for every broker.
+type Cause string
+
+// The causes.
+const (
+	Refused      Cause = "is refused"
+	NoReceipt    Cause = "gets no RECEIPT"
+	LateReceipt  Cause = "gets its RECEIPT late"
+	NotRead      Cause = "is not read" // so that the target may have half a frame
+	NotConnected Cause = "gets no session"
+	ForeignFrame Cause = "gets a frame that no server sends"
+	NotPlayed    Cause = "is not played"
+	Abandoned    Cause = "is not needed"
+)
+
+// Begin opens the connections that a session uses. The caller has to call [Player.Close].
+func Begin(s *check.T, steps []Step, o Options) *Player {
+	s.Recycle()
+	settings, sent := session.Settings(steps)
+	s.UseSettings(sent)
+	o.NoLoopback = o.NoLoopback || session.AnyNeeds(settings, scenario.OthersSend)
+	o.Peers = max(o.LeastPeers(), session.Peers(steps))
+	p := &Player{Options: o, s: s, settings: settings, peers: make([]peer, o.Peers), ids: newIDs(), tardy: o.Lenient, mayExpire: map[string]bool{}}
+	// A destination keeps the declaration that a setting has given it.
+	p.places = newPlaces(s, steps, o.Reuses && settings == nil)
+	p.visitors.promiseBeats = containsLeaving(steps, scenario.BySilence)
+	p.Judge = oracle.New(oracle.Config{Version: o.Version, Conns: o.Peers, Topics: p.places.topics, Redelivers: o.Redelivers, Lenient: o.Lenient})
+	p.connectAll()
+	return p
+}
+
+// Play takes all steps, and then looks at what is left.
+func (p *Player) Play(steps []Step) {
+	for _, st := range steps {
+		p.Take(st)
+	}
+	if p.prepare() {
+		p.end()
+	}
+}
+
+// Going reports whether there is a point in going on.
+func (p *Player) Going() bool {
+	return p.Cause == "" && p.Judge.Found == nil && !p.Judge.Lost && p.s.Context().Err() == nil && p.s.SettingsMatter() == ""
+}
+
+func (p *Player) stop(cause Cause, format string, args ...any) {
+	if p.Cause == "" {
+		p.Cause, p.Why = cause, fmt.Sprintf(format, args...)
+	}
+}
+
+func (p *Player) needless() bool { return p.Needless != nil && p.Needless() }
+
+// prepare reports whether a further step is to be taken.
+func (p *Player) prepare() bool {
+	if p.needless() {
+		p.stop(Abandoned, "the campaign ended first")
+	}
+	p.replaceRefused()
+	return p.Going()
+}
+
+// Take plays one step. Once the session is over, steps do nothing.
+func (p *Player) Take(st Step) {
+	if !p.prepare() || st.Do == scenario.With || st.Do == scenario.Without {
+		return
+	}
+	leaves := st.Sends("UNSUBSCRIBE", "DISCONNECT") || st.Do == scenario.Leave
+	// What is under way when one id gets two meanings could be of either.
+	if leaves && session.AnyNeeds(p.settings, scenario.Emptied) || st.Doubtful && st.Sends("SUBSCRIBE") {
+		if p.until(func() bool { return p.Judge.Unmet() == nil }, time.Now().Add(p.s.Timing().Quiet)); !p.Going() {
+			return
+		}
+	}
+	unconfirmed := st.Sends("UNSUBSCRIBE") && st.Unordered
+	mute := p.Mute[st.Frame.Command] && !session.IsVisit(st) && !unconfirmed
+	if mute && !st.Frame.Value("receipt").Has(scenario.NameAlways) {
+		if st.Sends("UNSUBSCRIBE") {
+			return
+		}
+		st.Unordered = true
+	}
+	p.Played = append(p.Played, st)
+	if p.Observer != nil && p.peers[session.Conn(st)].Conn != nil {
+		defer p.Observer.Step(st, p.Judge.View(session.Conn(st)))()
+	}
+	if p.perform(st); mute {
+		p.linger() // nothing else lets the frame take effect before the next
+	}
+}
+
+func (p *Player) perform(st Step) {
+	switch c := session.Conn(st); {
+	case session.IsPause(st):
+		p.pause(st.Time.Fixed)
+	case st.Do == scenario.Wait:
+		p.linger()
+	case st.Sends("CONNECT"):
+		p.connect(c)
+	case !p.open(c):
+	case st.Do == scenario.Await:
+		p.awaitDeliveries(c, st.Count)
+	case st.Do == scenario.Churn:
+		p.churn(st)
+	case session.IsVisit(st):
+		p.visit(st.Again + 1)
+	case st.Of == scenario.Visitors:
+		p.dismiss(st)
+	case st.Do == scenario.Leave:
+		p.drop(st)
+	default:
+		p.send(st)
+	}
+	p.drain()
+}
+
+// Report records the departure of the session, if it has one. The monitor adds its findings when the trial ends.
+func (p *Player) Report() {
+	f := p.Judge.Found
+	if f == nil || p.s.SettingsMatter() != "" {
+		return
+	}
+	for _, c := range p.conns() {
+		if f.Timed && !p.s.Hasty {
+			c.ExpectLate()
+		}
+	}
+	p.s.Step()
+	if f.Loose {
+		p.s.Tolerated(f.Break)
+	} else {
+		p.s.Broken(f.Break)
+	}
+}
+
+// SettingsMatter says which condition of its settings the session has broken; empty if none.
+func (p *Player) SettingsMatter() string { return p.s.SettingsMatter() }
+
+// LargestWrite returns the bytes of that.
+func (p *Player) LargestWrite() int { return p.s.Record().LargestWrite() }
