@@ -91,7 +91,7 @@ func (f spelledFeature) asCase() conformance.Case {
 	return conformance.Case{
 		ID:    f.id(),
 		Title: cmp.Or(f.Title, f.Name), Laws: []string{property.SettingLaw, lawDelivered}, Alone: f.Alone, Long: f.Waiting > 0, Waits: 3 * f.Waiting,
-		Needs: conformance.Needs{Options: append([]string{traits.Delivery}, f.Needs...), Transports: f.Transports},
+		Needs: needsOfFeature(f.Scenario),
 		Run: func(ctx context.Context, t *conformance.T) {
 			casecontext.PaceOf(ctx).Unrepeatable() // each play sees to stalls itself
 			if !f.hasEffect(t) {
@@ -102,8 +102,12 @@ func (f spelledFeature) asCase() conformance.Case {
 	}
 }
 
+func needsOfFeature(sc *scenario.Scenario) conformance.Needs {
+	return conformance.Needs{Options: append([]string{traits.Delivery}, sc.Needs...), Transports: sc.Transports}
+}
+
 func (f spelledFeature) play(ctx context.Context, t *conformance.T) (seen scripted.Observation, res conformance.CaseResult) {
-	trial := conformance.Case{ID: casecontext.CaseOf(ctx).ID, Waits: f.Waiting, Run: func(ctx context.Context, trial *conformance.T) {
+	trial := conformance.Case{ID: casecontext.CaseOf(ctx).ID, Waits: f.Waiting, Needs: needsOfFeature(f.Scenario), Run: func(ctx context.Context, trial *conformance.T) {
 		play := scripted.Play{Scenario: f.Scenario, Steps: scenario.Spelled(f.Steps, f.spelling), Names: map[string]string{}}
 		defer play.UndoAtCleanup(trial.Context(), f.spelling, &seen)
 		scripted.Observe(play, &seen)(ctx, trial)
@@ -150,6 +154,11 @@ func (f spelledFeature) hasEffect(t *conformance.T) bool {
 	return control.Course != scripted.Held && control.Course != scripted.Undecided && !plain.Same(control)
 }
 
+// works reports whether the feature's steps hold, and do so because of the spelling.
+func (f spelledFeature) works(t *conformance.T) bool {
+	return f.hasEffect(t) && f.withoutSettings(t).Course == scripted.Held
+}
+
 // judge holds a feature that works to its steps. Of one that does something else, it asks only that no setting turns it off.
 func (f spelledFeature) judge(t *conformance.T) {
 	seen, res := f.play(t.Context(), t)
@@ -178,7 +187,7 @@ func (f spelledFeature) judge(t *conformance.T) {
 // awaitsMessageAt reports whether the scenario goes on from a line only if a MESSAGE comes.
 func (f spelledFeature) awaitsMessageAt(line int) bool {
 	return slices.ContainsFunc(f.Steps, func(st scenario.Step) bool {
-		return st.Line == line && slices.ContainsFunc(st.Outcomes, func(o scenario.Outcome) bool { return o.Frame.Command == "MESSAGE" && o.Then == "" })
+		return st.Line == line && slices.ContainsFunc(st.Outcomes, goesOnWithMessage)
 	})
 }
 
