@@ -37,7 +37,7 @@ type Case struct {
 	Explores bool
 	// Endless marks a generator that goes on until [T.TimeUp], in a campaign that has a time limit. Its rounds get a few seconds each.
 	Endless bool
-	// Opens marks an Endless generator that works through a list. Such generators have the target to themselves at the beginning of a
+	// Opens marks a generator that works through a list. Such generators have the target to themselves at the beginning of a
 	// campaign of 40 s or more, since the findings of others can use up its time.
 	Opens bool
 	// Last marks a case that plays a fixed sample of generated input, alone and after all others. It can leave out what they have

@@ -2329,6 +2329,15 @@
   statement: "What a feature of the server keeps beyond a DISCONNECT, it also keeps when the connection is closed, reset or ended by an invalid frame."
   source: "decision; background: STOMP 1.0/1.1/1.2 spec: DISCONNECT"
   check: "Play each feature that has a DISCONNECT and works, with each other way of leaving in its place."
+- id: STOMP-DISCONNECT-010
+  role: server
+  versions: ["1.0", "1.1", "1.2"]
+  level: SHOULD
+  basis: assay
+  title: "A feature keeps its state when a client leaves"
+  statement: "A feature that keeps state goes on working when its owner, another subscriber or a sender leaves, in whatever way. An UNSUBSCRIBE without the headers that a vendor documents for deleting a subscription only detaches from it."
+  source: "decision; background: STOMP 1.0/1.1/1.2 spec: DISCONNECT, UNSUBSCRIBE"
+  check: "In a campaign, play each feature that works with each way of leaving, and compare a failure with the next plainer ways."
 # ---- CLIENT
 - id: STOMP-CLIENT-001
   role: reference-client

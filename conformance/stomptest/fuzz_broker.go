@@ -43,9 +43,9 @@ func FuzzListener(f *testing.F, serve func(t testing.TB, l net.Listener), o suit
 
 func fuzzedSuite() *conformance.Suite {
 	suite := Server()
-	// No input changes what the first three play. The others try each setting before they begin, which takes seconds.
+	// No input changes what the first three play. The others try each setting or feature before they begin, which takes seconds.
 	fixed := func(c conformance.Case) bool {
-		return named("growth", "overflow", "at-the-end", "settings", "features")(conformance.Instance{Case: &c})
+		return named("growth", "overflow", "at-the-end", "settings", "features", "leaving")(conformance.Instance{Case: &c})
 	}
 	suite.Cases, suite.Generators = slices.DeleteFunc(suite.Cases, fixed), slices.DeleteFunc(suite.Generators, fixed)
 	return suite
@@ -56,7 +56,7 @@ var brokerInputs = gofuzz.Inputs{
 	Slow:      named("heart-beats", "pauses", "counts"),
 	OnlyByID: named(
 		"words", "related", "many", "hurried", "pauses", "counts", "repeats", "bystanders", "growth", "overflow", "at-the-end", "settings", "features",
-		"doubtful", "doubts",
+		"doubtful", "leaving", "doubts",
 	),
 	SeedCount: func(in conformance.Instance) int {
 		if strings.Contains(in.ID(), "/property/") {

@@ -58,5 +58,5 @@ func All(features []*scenario.Scenario) (cases, generated []conformance.Case, er
 		All: append(doubtfulCases(), copiesCase()), Dimensions: varied.Dimensions, AtOnce: 6,
 	}
 	cases = slices.Concat(written, crossing, property.SettingCases(settings), property.Cases(), []conformance.Case{varied.Sample(), LeakCase()})
-	return cases, slices.Concat(generators(), []conformance.Case{varied.Generator(), variedDoubts.Generator()}, ofSettings), nil
+	return cases, slices.Concat(generators(), []conformance.Case{varied.Generator(), variedDoubts.Generator()}, ofSettings, []conformance.Case{leavingGenerator(features)}), nil
 }

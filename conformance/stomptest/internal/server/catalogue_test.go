@@ -21,6 +21,7 @@ func TestCatalogue(t *testing.T) {
 			"ack", "nack", "transaction", "receipt", "error", "disconnect", "robustness", "interop",
 		},
 		Roles: []string{"codec", "server"}, Levels: []spec.Level{spec.Must, spec.Should},
+		Hidden: map[string]string{"STOMP-DISCONNECT-010": "only a campaign has the time for its plays"},
 		Options: []string{
 			traits.Queues, traits.Topics, traits.Transactions, traits.Nack, traits.ClientIndividual, traits.Acks, traits.HeartBeats, traits.Receipts, traits.Loopback, traits.Redelivery, traits.BinaryBodies, traits.Prefetch,
 			traits.Delivery, traits.ByteStream,

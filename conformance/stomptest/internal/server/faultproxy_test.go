@@ -97,7 +97,12 @@ func (l *link) refuse(f *passing) {
 // faulty returns the reference behind a proxy with those faults.
 func faulty(t *testing.T, faults ...fault) conformance.Target {
 	t.Helper()
-	return proxied(t, broker.Config{}, func(_ *broker.Broker, client, server network.Conn) {
+	return faultyWith(t, broker.Config{}, faults...)
+}
+
+func faultyWith(t *testing.T, config broker.Config, faults ...fault) conformance.Target {
+	t.Helper()
+	return proxied(t, config, func(_ *broker.Broker, client, server network.Conn) {
 		l := &link{client: client, server: server, version: "1.2"}
 		var wg sync.WaitGroup
 		wg.Go(func() { l.relay(server, client, faults) })
