@@ -34,6 +34,8 @@ type preset struct {
 	slow bool
 	// comparesDestinations is for one preset only, since on a broker that renames them every session has that finding.
 	comparesDestinations bool
+	// share, if not 0, says that it plays for as long as the campaign, with one in so many of the sessions that run at a time.
+	share int
 	// perRound is how many sessions it plays in a round of a campaign, whose time belongs to the whole generator.
 	perRound      int
 	whole, sample bool
@@ -68,7 +70,7 @@ func (p preset) unreachedLaws() []string {
 func (p preset) asCase() conformance.Case {
 	c := conformance.Case{
 		ID: p.id, Title: p.title, Laws: p.laws(), Needs: p.needs, Run: p.run,
-		Explores: !p.sample, Last: p.sample, Races: p.sample && p.plan == nil, Endless: p.whole, Monitored: true, Idles: p.slow || p.once,
+		Explores: !p.sample, Last: p.sample, Races: p.sample && p.plan == nil, Endless: p.whole || p.share > 0, Monitored: true, Idles: p.slow || p.once,
 	}
 	if p.once {
 		c.Waits = play.FloodTime
@@ -166,7 +168,7 @@ func Generators() (cases []conformance.Case) {
 			recipe: generator.Bystanders, plan: func(x *search) [][]step { return x.Departures() },
 		},
 		{
-			id: "doubts", title: "behind a frame whose outcome STOMP leaves open, a session goes on as one of its readings allows", peers: 2, perRound: 24,
+			id: "doubts", title: "behind a frame whose outcome STOMP leaves open, a session goes on as one of its readings allows", peers: 2, share: 8,
 			recipe: generator.Doubts, plainFrames: true, anyVersion: true, needs: conformance.Needs{Options: []string{traits.Receipts}}, unreached: []string{"SEND-003"},
 		},
 		{

@@ -131,8 +131,8 @@ func (x *search) explore() {
 	case x.once:
 		count, width = planned.size(), 1
 	case x.shared.Until.IsZero():
-	case x.settings != nil:
-		count, width = x.t.Sessions(mostPerRound), max(1, x.t.Parallel()/6)
+	case x.share > 0:
+		count, width = x.t.Sessions(mostPerRound), max(1, x.t.Parallel()/x.share)
 	case x.whole:
 		count, width = x.t.Sessions(mostPerRound), max(1, x.t.Parallel()*3/4/versions)
 	case planned.size() > 0:

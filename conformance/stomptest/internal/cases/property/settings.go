@@ -43,10 +43,10 @@ func SettingCases(all []scenario.Setting) (cases []conformance.Case) {
 func SettingGenerator(all []scenario.Setting) conformance.Case {
 	c := preset{
 		id: "stomp/server/fuzz/settings", title: "sessions do what the model allows with settings that should change nothing",
-		peers: 3, plainFrames: true, anyVersion: true, settings: all,
+		peers: 3, plainFrames: true, anyVersion: true, settings: all, share: 6,
 		plan: func(x *search) [][]step { return x.withEachSetting(generator.AllScripts) },
 	}.asCase()
-	c.Endless, c.Opens, c.Laws = true, true, []string{SettingLaw}
+	c.Opens, c.Laws = true, []string{SettingLaw}
 	return c
 }
 
