@@ -256,6 +256,29 @@ func TestSearchGoesOnBesideASlowRoundAndEndsOnTime(t *testing.T) {
 	})
 }
 
+func TestSearchGoesOnBesideASlowRoundWithMoreGeneratorsThanPlayAtOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		sessions, others := 0, 0
+		other := func(*conformance.T) {
+			others++
+			time.Sleep(time.Second)
+		}
+		suite := new(digitTarget).suite().WithCases(
+			sleeper("slow", false, func(*conformance.T) { time.Sleep(30 * time.Second) }),
+			sleeper("endless", true, func(t *conformance.T) {
+				for ; !t.TimeUp(); sessions++ {
+					time.Sleep(101 * time.Millisecond)
+				}
+			}),
+			sleeper("third", false, other), sleeper("fourth", false, other),
+		)
+		suitetest.Whole(t, suite, conformance.Config{Target: suitetest.Target(t, "ref"), For: 29 * time.Second, Parallel: 2}, time.Hour)
+		if sessions < 250 || others != 2 {
+			t.Errorf("%d sessions of 101 ms in 29 s, and %d rounds of the two other generators", sessions, others)
+		}
+	})
+}
+
 func TestSearchGoesOnWhileAnEndlessRoundShrinksForLong(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		sessions := 0

@@ -65,6 +65,7 @@ func (c *campaign[R]) attemptAll(ctx context.Context, rounds []*round[R]) (playe
 		running = slices.Clone(rounds)
 		began   = time.Now()
 		slots   = make(chan struct{}, c.Parallel)
+		waiting = len(rounds) // for their first slot; guarded by mu
 	)
 	// Further rounds can hold a turn up too, and must not keep each other going for ever.
 	mayHoldUp := func(o *round[R]) bool { return slices.Contains(rounds, o) || time.Since(began) < c.Patience }
@@ -78,11 +79,12 @@ func (c *campaign[R]) attemptAll(ctx context.Context, rounds []*round[R]) (playe
 			o.confirming = c.confirmInBackground(ctx, new(*o)) // a confirmation changes the round
 		}
 		class := c.runner.Describe(o.res).Class
-		if !o.of.Endless || o.Until.IsZero() || len(rounds) > c.Parallel || o.final || class != Clean && class != Deviates {
+		if !o.of.Endless || o.Until.IsZero() || o.final || class != Clean && class != Deviates {
 			return nil
 		}
-		// An endless round that has not ended yet may be finishing its last session, or beginning to shrink one.
-		for slices.ContainsFunc(running, mayHoldUp) && !slices.ContainsFunc(running, holdsUp) {
+		// The rounds that have not begun go first. An endless one that has not ended yet may be finishing its last session, or beginning to
+		// shrink one.
+		for waiting > 0 || slices.ContainsFunc(running, mayHoldUp) && !slices.ContainsFunc(running, holdsUp) {
 			mu.Unlock()
 			time.Sleep(extraRound / 100)
 			mu.Lock()
@@ -97,15 +99,24 @@ func (c *campaign[R]) attemptAll(ctx context.Context, rounds []*round[R]) (playe
 		running = append(running, again)
 		return again
 	}
+	// attempt gives back the slot that its caller has taken.
+	attempt := func(o *round[R]) {
+		defer func() { <-slots }()
+		started := time.Now()
+		res, ok := c.runner.Attempt(ctx, o.Round, 1)
+		o.of.lasted = time.Since(started)
+		o.res, o.final, o.ended = res, o.final || !ok, time.Now()
+	}
 	for _, o := range rounds {
 		slots <- struct{}{}
+		mu.Lock()
+		waiting--
+		mu.Unlock()
 		wg.Go(func() {
-			defer func() { <-slots }()
-			for ; o != nil; o = next(o) {
-				started := time.Now()
-				res, ok := c.runner.Attempt(ctx, o.Round, 1)
-				o.of.lasted = time.Since(started)
-				o.res, o.final, o.ended = res, o.final || !ok, time.Now()
+			attempt(o)
+			for o = next(o); o != nil; o = next(o) {
+				slots <- struct{}{}
+				attempt(o)
 			}
 		})
 	}
