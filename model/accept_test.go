@@ -131,3 +131,18 @@ func TestAcceptorAllowsForWhatIsHidden(t *testing.T) {
 		t.Errorf("want too many states at once, got %v", err)
 	}
 }
+
+func TestStepOneOfKeepsTheStatesOfEveryReadingThatIsAllowed(t *testing.T) {
+	send, none := windowStep{"send", "ok"}, windowStep{"count", "0"}
+	acc := NewAcceptor[window, string, string](windowMachine{limit: 3, total: 20}, nil)
+	if err := acc.StepOneOf([]windowStep{send}, []windowStep{send, none}, []windowStep{send, send}, []windowStep{none, send}); err != nil {
+		t.Fatal(err)
+	}
+	if want := []window{{1, 0}, {2, 0}}; !slices.Equal(acc.Possible(), want) || acc.Steps() != 1 {
+		t.Errorf("want %v after one step, got %v after %d", want, acc.Possible(), acc.Steps())
+	}
+	err := acc.StepOneOf([]windowStep{none}, []windowStep{send, none})
+	if rejected, is := errors.AsType[*Rejected[window, string, string]](err); !is || rejected.Step != none || acc.Step("send", "ok") != err {
+		t.Errorf("want the first reading to be rejected for good, got %v", err)
+	}
+}

@@ -131,7 +131,27 @@ func TestJudgesSeeOnlyRecords(t *testing.T) {
 		if name := qualified(n); live.MatchString(name) {
 			t.Errorf("%s: a judge uses %s", at, name)
 		}
-	}, stompSuite+"judge", sseSuite+"judge", sharedSSE+"eventdiff")
+	}, stompSuite+"judge", stompSuite+"session/oracle", sseSuite+"judge", sharedSSE+"eventdiff")
+}
+
+// What makes a session, and what judges it, gives the same result for the same input.
+func TestOnlyThePlayerOfASessionDoesIO(t *testing.T) {
+	pure := []string{stompSuite + "session", stompSuite + "session/generator", stompSuite + "session/oracle"}
+	outside := regexp.MustCompile(`^(os|io|net|sync|crypto/rand)(/|$)|/(wire|check|casecontext|place|probe|play)$`)
+	for _, p := range packages(t) {
+		if !slices.Contains(pure, strings.TrimPrefix(p.ImportPath, module)) {
+			continue
+		}
+		if at := slices.IndexFunc(p.Imports, outside.MatchString); at >= 0 {
+			t.Errorf("%s imports %s", p.ImportPath, p.Imports[at])
+		}
+	}
+	live := regexp.MustCompile(`^(conformance\.(T|Conn)|time\.(Now|Since|Until|Sleep|After)|rand\.(IntN|N|Float64|Uint64|Shuffle))$`)
+	inspect(t, func(n ast.Node, at token.Position) {
+		if name := qualified(n); live.MatchString(name) {
+			t.Errorf("%s uses %s", at, name)
+		}
+	}, pure...)
 }
 
 // A function that others can set would let a connection call a later layer without importing it.

@@ -14,6 +14,8 @@ type T struct {
 	*wire.Client
 	// Generated says that a generator plays the session, and finds out by itself what a failure needs.
 	Generated bool
+	// Provoked says that the case has sent a doubtful frame, which explains an ERROR at any later time.
+	Provoked bool
 
 	watch      *judge.Watch // nil: the suite plays the broker
 	controls   []control

@@ -10,7 +10,7 @@ import (
 
 // noteUnexplained tells of the first frame that neither the monitor nor the case has accounted for. A finding accounts for all.
 func noteUnexplained(s *T) {
-	if s.Verdict().Deviation() {
+	if s.Provoked || s.Verdict().Deviation() {
 		return
 	}
 	if i := slices.IndexFunc(s.watch.Unexplained, func(u judge.Unexplained) bool { return isUnread(s, u) }); i >= 0 {

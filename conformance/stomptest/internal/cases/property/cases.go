@@ -34,7 +34,11 @@ type preset struct {
 	slow bool
 	// comparesDestinations is for one preset only, since on a broker that renames them every session has that finding.
 	comparesDestinations bool
-	// share, if not 0, says that it plays for as long as the campaign, with one in so many of the sessions that run at a time.
+	// hasDoubts says that its sessions may have doubtful frames. Only behind one of those are destinations compared, which is no test of
+	// their law.
+	hasDoubts bool
+	// share, if not 0, says that it opens a campaign with its plan and plays until the end, with one in so many of the sessions that run at
+	// a time.
 	share int
 	// perRound is how many sessions it plays in a round of a campaign, whose time belongs to the whole generator.
 	perRound      int
@@ -55,7 +59,7 @@ func (p preset) laws() []string {
 	if !p.sample && p.recipe.DropsPrecautions(p.plainFrames) {
 		all = append(all, "STOMP-HDR-009", "STOMP-SUBSCRIBE-004")
 	}
-	if p.comparesDestinations {
+	if p.comparesDestinations || p.hasDoubts {
 		all = append(all, "STOMP-SEND-002")
 	}
 	return all
@@ -71,6 +75,7 @@ func (p preset) asCase() conformance.Case {
 	c := conformance.Case{
 		ID: p.id, Title: p.title, Laws: p.laws(), Needs: p.needs, Run: p.run,
 		Explores: !p.sample, Last: p.sample, Races: p.sample && p.plan == nil, Endless: p.whole || p.share > 0, Monitored: true, Idles: p.slow || p.once,
+		Opens: p.share > 0,
 	}
 	if p.once {
 		c.Waits = play.FloodTime
@@ -125,7 +130,7 @@ func Generators() (cases []conformance.Case) {
 	for _, p := range []preset{
 		{
 			id: "sessions", title: "sessions that are drawn from the whole protocol do what the model allows", peers: session.MaxPeers, whole: true,
-			recipe: generator.Whole,
+			recipe: generator.Whole, hasDoubts: true, unreached: []string{"SEND-002"},
 		},
 		{
 			id: "messages", title: "generated headers and bodies, in any pieces, arrive unchanged", peers: 2, perRound: 4,
@@ -169,7 +174,8 @@ func Generators() (cases []conformance.Case) {
 		},
 		{
 			id: "doubts", title: "behind a frame whose outcome STOMP leaves open, a session goes on as one of its readings allows", peers: 2, share: 8,
-			recipe: generator.Doubts, plainFrames: true, anyVersion: true, needs: conformance.Needs{Options: []string{traits.Receipts}}, unreached: []string{"SEND-003"},
+			recipe: generator.Doubts, plainFrames: true, anyVersion: true, needs: conformance.Needs{Options: []string{traits.Receipts}},
+			hasDoubts: true, unreached: []string{"SEND-002", "SEND-003"}, plan: func(x *search) [][]step { return x.EachDoubt() },
 		},
 		{
 			id: "overflow", title: "subscribers lose nothing when others stop reading", peers: session.MaxPeers, plainFrames: true, anyVersion: true,

@@ -27,6 +27,10 @@ type counterexample struct {
 }
 
 func (c counterexample) name(f conformance.Finding) conformance.Finding {
+	// The oracle blames a valid ACK for a message that is gone, but the doubtful frame may have taken it.
+	if c.hasDoubtfulFrame() && f.Kind == conformance.SymptomMissing && f.Subject == "ACK" {
+		f.Symptom = oracle.Absences["STOMP-SUBSCRIBE-008"]
+	}
 	if c.Racy && f.Headline != "" {
 		f.Symptom = triage.Unexplained(f.Symptom)
 	}
@@ -50,6 +54,10 @@ func (c counterexample) name(f conformance.Finding) conformance.Finding {
 		f.Cause = "the COMMIT of an ACK affects other deliveries"
 	}
 	return f
+}
+
+func (c counterexample) hasDoubtfulFrame() bool {
+	return slices.ContainsFunc(c.Steps, func(st step) bool { return st.Doubtful })
 }
 
 // spoiltByCommit reports whether the least session needs a committed ACK and a further delivery, and no unusual text. Whether that
@@ -87,7 +95,7 @@ func (x *search) report(c counterexample, res conformance.CaseResult, f conforma
 		f.Verdict = conformance.Lax
 	}
 	// STOMP promises nothing to a client that has sent a doubtful frame.
-	if slices.ContainsFunc(c.Steps, func(st step) bool { return st.Doubtful }) {
+	if c.hasDoubtfulFrame() {
 		f.Verdict = conformance.Lax
 	}
 	if x.onReport != nil {

@@ -172,6 +172,10 @@ func (x *search) pursue(o outcome) (reported bool) {
 	if x.refusesInterpreted(f, steady) {
 		return false
 	}
+	var ofDoubts []triage.Condition
+	if !steady {
+		ofDoubts = x.doubtsNeeded(f)
+	}
 	found := counterexample{Steps: f.Input.Steps, Law: finding.Law, Base: finding.Base(), Racy: !steady, Timed: f.Timed}
 	if steady {
 		found.Needs = x.conditionsOf(f, learnt, needs)
@@ -183,6 +187,9 @@ func (x *search) pursue(o outcome) (reported bool) {
 	}
 	if learnt.Unfinished {
 		found.Needs = triage.Unnamed(found.Needs)
+	}
+	if ofDoubts != nil {
+		found.Needs, found.Suspect = ofDoubts, ""
 	}
 	if ofSettings != nil {
 		found.Needs, found.Suspect = append(ofSettings, besideSettings(found.Needs, f.Input.Steps)...), ""
@@ -196,6 +203,18 @@ func (x *search) pursue(o outcome) (reported bool) {
 	}
 	x.report(found, f.Evidence.res, finding)
 	return true
+}
+
+// doubtsNeeded returns the doubtful frame without which a race was not seen, and takes the others out of its session. A headline without
+// it would blame the broker for what it does to a client that keeps the rules.
+func (x *search) doubtsNeeded(f *failure) []triage.Condition {
+	for _, doubt := range reduce.Doubts {
+		if doubt.In(f.Input.Steps) && f.Count(2*triage.RacyPlays, x.without(doubt, f.Input), true) == 0 {
+			doubt.When += " (not every time)"
+			return triage.Compare(triage.Fails, triage.Passes, doubt.Need)
+		}
+	}
+	return nil
 }
 
 // leaveToOthers notes a failure that is not the subject of this case.

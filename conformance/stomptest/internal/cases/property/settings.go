@@ -46,7 +46,7 @@ func SettingGenerator(all []scenario.Setting) conformance.Case {
 		peers: 3, plainFrames: true, anyVersion: true, settings: all, share: 6,
 		plan: func(x *search) [][]step { return x.withEachSetting(generator.AllScripts) },
 	}.asCase()
-	c.Opens, c.Laws = true, []string{SettingLaw}
+	c.Laws = []string{SettingLaw}
 	return c
 }
 

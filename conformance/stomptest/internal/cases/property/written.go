@@ -19,14 +19,14 @@ import (
 // any broker.
 func Written(prefix string, sc *scenario.Scenario) (conformance.Case, error) {
 	steps := generator.Reconnecting(sc.Steps)
-	if len(steps) == 0 {
-		return conformance.Case{}, fmt.Errorf("%s:%d: the scenario has no step", sc.File, sc.Line)
+	if !slices.ContainsFunc(steps, session.Does(scenario.Send)) {
+		return conformance.Case{}, fmt.Errorf("%s:%d: the scenario sends no frame, so it could not fail", sc.File, sc.Line)
 	}
 	if at := firstSenseless(steps, sc.Versions); at >= 0 {
 		return conformance.Case{}, fmt.Errorf("%s:%d: the model cannot follow this step here; see the steps under model in docs/scenarios-reference.md", sc.File, steps[at].Line)
 	}
 	p := preset{
-		id: prefix + sc.Name, title: cmp.Or(sc.Title, sc.Name), peers: session.MaxPeers, anyVersion: true,
+		id: prefix + sc.Name, title: cmp.Or(sc.Title, sc.Name), peers: session.MaxPeers, anyVersion: true, hasDoubts: true,
 		needs: conformance.Needs{Options: sc.Needs, Transports: sc.Transports},
 	}
 	c := p.asCase()

@@ -129,11 +129,8 @@ func (subscribe) allowed(s *scene, c *connection, st Step) bool {
 	return session.Label(st) != "" && c.find(st) < 0 && s.HasMode(session.Mode(st)) && s.maySubscribe(st) && !shared
 }
 
-// Both subscriptions of an id are in auto mode, since nobody could tell which of the two an ACK is for.
 func (subscribe) isDoubtful(s *scene, c *connection, st Step) bool {
-	at := c.find(st)
-	return session.Label(st) != "" && at >= 0 && !c.subs[at].needsAcks() && session.Mode(st) == "auto" && !c.hasTwins(st) && s.maySubscribe(st) &&
-		!s.Mute["UNSUBSCRIBE"]
+	return session.Label(st) != "" && c.find(st) >= 0 && !c.hasTwins(st) && s.HasMode(session.Mode(st)) && s.maySubscribe(st) && !s.Mute["UNSUBSCRIBE"]
 }
 
 func (subscribe) apply(_ *scene, c *connection, st Step) {

@@ -131,6 +131,5 @@ var Bystanders = Recipe{habit: application.hasVisitors, narrow: func(w *swarm, r
 var Doubts = Recipe{narrow: func(w *swarm, r *rand.Rand) {
 	w.unadorned()
 	w.doubts, w.length, w.subscribesFirst = generate.OneOf(r, 0.1, 0.25, 0.4), min(w.length, 16), true
-	// Few SUBSCRIBEs meet the id of an open subscription, and only one in auto mode may.
-	w.weights["SUBSCRIBE"], w.modes = 2*w.weights["SUBSCRIBE"], append(w.modes, "auto")
+	w.weights["SUBSCRIBE"] *= 2 // few of those that are drawn have the id of an open subscription
 }}

@@ -135,24 +135,9 @@ func (w *swarm) ending(steps []Step, r *rand.Rand) []Step {
 		}
 	}
 	steps = possible(w.Abilities, steps)
-	if w.doubts > 0 {
+	// Twins that stay are owed messages at the end, and those that are ended must get none.
+	if w.doubts > 0 && r.IntN(3) > 0 {
 		return possible(w.Abilities, append(steps, newScene(w.Abilities, steps...).endingTwins()...))
-	}
-	return steps
-}
-
-// endingTwins ends each id that has had two SUBSCRIBEs with two UNSUBSCRIBEs. Messages behind each show what is left.
-func (s *scene) endingTwins() (steps []Step) {
-	for conn, c := range s.conns {
-		for pair := range slices.Chunk(c.twins, 2) {
-			first, shows := session.Frame(conn, "UNSUBSCRIBE", "id", pair[0].label), []Step{session.Watch}
-			second := first
-			second.Doubtful = true
-			for _, sub := range slices.CompactFunc(pair, func(a, b subscription) bool { return a == b }) {
-				shows = slices.Insert(shows, 0, session.Send(0, sub.destination))
-			}
-			steps = slices.Concat(steps, []Step{first}, shows, []Step{second}, shows)
-		}
 	}
 	return steps
 }
@@ -210,19 +195,6 @@ func (w *swarm) draw(s *scene, op drawer, r *rand.Rand) Step {
 	st.Unordered = mayAskReceipt(st) && !st.Sends("UNSUBSCRIBE") && r.Float64() < w.bare
 	if with(w.doubts, r) {
 		return doubted(st, r)
-	}
-	return st
-}
-
-// doubted returns a step that makes sense only where STOMP leaves its outcome open.
-func doubted(st Step, r *rand.Rand) Step {
-	st.Doubtful, st.Unordered = true, false
-	switch st.Frame.Command {
-	case "SEND":
-		st.Frame.Set("transaction", scenario.Literal(generate.OneOf(r, transactionIDs...)))
-		st.Doubtful = r.IntN(4) == 0 // it is doubtful almost anywhere, and would crowd out the others
-	case "ACK", "NACK":
-		st.Frame.Pick, st.Frame.Settles = 0, generate.OneOf(r, scenario.SettlesAgain, scenario.SettlesAgain, scenario.SettlesLate, scenario.SettlesUnknown)
 	}
 	return st
 }

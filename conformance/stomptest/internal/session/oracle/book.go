@@ -54,6 +54,9 @@ type subscription struct {
 	twinned        bool   // another has its id, so that the broker may have only one of the two
 }
 
+// mayHold reports whether what comes under its id may need an ACK.
+func (sub *subscription) mayHold() bool { return sub.mode != "auto" || sub.twinned }
+
 type postFate int
 
 const (
@@ -354,6 +357,7 @@ func (b *book) Waiting(conn int) (out []*Delivery) {
 	for _, h := range b.hands {
 		switch {
 		case h.session != s || h.sub.closing || h.sub.mode == "auto":
+		case h.sub.twinned: // nobody knows which of the two an ACK would be for
 		case h.state == handStaged && h.sub.mode == "client":
 			staged[h.sub] = true
 		case h.state == handWaiting && !h.repeated && !staged[h.sub]:
@@ -367,7 +371,7 @@ func (b *book) Waiting(conn int) (out []*Delivery) {
 // ACK to its subscription, and does not say so of NACK.
 func (b *book) NackIsAmbiguous(h *Delivery) bool {
 	return h.sub.mode == "client" && slices.ContainsFunc(b.hands[:slices.Index(b.hands, h)], func(o *Delivery) bool {
-		return o.session == h.session && o.sub != h.sub && o.sub.mode != "auto" && (o.state == handWaiting || o.state == handStaged)
+		return o.session == h.session && o.sub != h.sub && o.sub.mayHold() && (o.state == handWaiting || o.state == handStaged)
 	})
 }
 
@@ -395,7 +399,7 @@ func (b *book) idle(sub *subscription) bool {
 // unsettled returns the deliveries of a session that may still need an ACK, also those of subscriptions that have ended.
 func (b *book) unsettled(s *connection) (held []*Delivery) {
 	for _, h := range b.hands {
-		if h.session == s && h.sub.mode != "auto" && h.state != handAcked && h.state != handNacked {
+		if h.session == s && h.sub.mayHold() && h.state != handAcked && h.state != handNacked {
 			held = append(held, h)
 		}
 	}

@@ -199,8 +199,11 @@ func (j *Judge) check(conn int, f *codec.Frame) {
 	if j.Lost = err != nil; j.Lost {
 		return
 	}
-	if f.Command == "ERROR" {
+	switch t := s.twins[out.Subscription]; {
+	case f.Command == "ERROR":
 		j.Found = s.keptTwin()
+	case t != nil && j.version == "1.2":
+		j.Found = t.mislabelled(j.DestinationOf(out.Body), f.Get("destination"))
 	}
 	j.read(conn, f)
 }

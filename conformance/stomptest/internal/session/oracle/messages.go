@@ -124,13 +124,17 @@ func (j *Judge) Renamed() *Departure {
 	for _, h := range j.hands {
 		sent := j.posts[h.body].dest
 		if got, has := h.frame.Lookup("destination"); has && got != sent && j.version == "1.2" {
-			return &Departure{Loose: true, Break: conformance.Break{
-				Law: "STOMP-SEND-002", Reason: "a MESSAGE should carry the destination that its SEND named", Expected: sent, Seen: got,
-				Symptom: monitor.RenamesDestination,
-			}}
+			return renamed(sent, got)
 		}
 	}
 	return nil
+}
+
+func renamed(sent, got string) *Departure {
+	return &Departure{Loose: true, Break: conformance.Break{
+		Law: "STOMP-SEND-002", Reason: "a MESSAGE should carry the destination that its SEND named", Expected: sent, Seen: got,
+		Symptom: monitor.RenamesDestination,
+	}}
 }
 
 // unknownBody compares a body that nobody has sent with the one that is most like it.

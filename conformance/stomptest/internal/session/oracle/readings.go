@@ -142,6 +142,14 @@ func (t *twins) delivered(p *post, f *codec.Frame) {
 	}
 }
 
+// mislabelled returns the departure of a MESSAGE that was sent to the destination of one twin, and has that of the other.
+func (t *twins) mislabelled(sent, got string) *Departure {
+	if got == sent || got != t.first.dest && got != t.second.dest {
+		return nil
+	}
+	return renamed(sent, got)
+}
+
 // keptTwin returns the departure of an ERROR that refuses to end a subscription which has outlived an UNSUBSCRIBE; nil for another ERROR.
 func (s *connection) keptTwin() *Departure {
 	for _, t := range s.twins {

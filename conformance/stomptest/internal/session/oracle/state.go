@@ -55,6 +55,9 @@ func (b *book) Disconnected(conn int) bool { return b.session(conn).ended }
 // MayBeRefused reports whether a connection has sent a doubtful frame.
 func (b *book) MayBeRefused(conn int) bool { return b.session(conn).doubted }
 
+// HasTwins reports whether a connection has made a subscription with the id of an open one.
+func (b *book) HasTwins(conn int, id string) bool { return b.session(conn).twins[id] != nil }
+
 // Doubted reports whether any has.
 func (b *book) Doubted() bool {
 	return slices.ContainsFunc(b.sessions, func(s *connection) bool { return s.doubted })
@@ -105,7 +108,7 @@ func (b *book) Doubtful(conn int, which string) *Delivery {
 	for _, h := range slices.Backward(b.hands) {
 		again := which == scenario.SettlesAgain && h.state == handAcked && h.confirmed && !h.sub.closing && h.sub == h.session.sub(h.sub.id)
 		late := which == scenario.SettlesLate && h.state == handWaiting && h.sub.removed && h.sub == h.session.sub(h.sub.id)
-		if h.session == b.session(conn) && h.sub.mode != "auto" && b.deliveries(h.body) == 1 && (again || late) {
+		if h.session == b.session(conn) && h.sub.mode != "auto" && !h.sub.twinned && b.deliveries(h.body) == 1 && (again || late) {
 			return h
 		}
 	}
@@ -159,7 +162,7 @@ func (b *book) MayHold(queue string) bool {
 
 // MayHideMessages reports whether a queue may have messages that show only once all connections have ended.
 func (b *book) MayHideMessages() bool {
-	return slices.ContainsFunc(b.hands, func(h *Delivery) bool { return h.sub.mode != "auto" && !b.IsTopic(h.sub.dest) }) ||
+	return slices.ContainsFunc(b.hands, func(h *Delivery) bool { return h.sub.mayHold() && !b.IsTopic(h.sub.dest) }) ||
 		b.anyPost(func(_ string, p *post) bool { return p.fate == postStaged && !b.IsTopic(p.dest) })
 }
 

@@ -192,6 +192,7 @@ func (p *Player) perform(st Step) {
 // Report records the departure of the session, if it has one. The monitor adds its findings when the trial ends.
 func (p *Player) Report() {
 	f := p.Judge.Found
+	p.s.Provoked = p.Judge.Doubted()
 	if f == nil || p.s.SettingsMatter() != "" {
 		return
 	}

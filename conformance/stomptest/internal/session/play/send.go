@@ -89,6 +89,9 @@ func (p *Player) unsubscribe(st Step) {
 	if id == "" {
 		return
 	}
+	if st.Doubtful && p.Judge.HasTwins(h.conn, id) {
+		p.Collect(2 * p.moment()) // what a subscription that is left gets has to come before a refusal ends the connection
+	}
 	if st.Unordered {
 		p.retire(h, id, p.ids.opened[h].destination)
 	}

@@ -101,7 +101,10 @@ func WithReceipts(steps []Step) []Step { return session.EditIf(steps, isBare, or
 var Overflow = grouping(ofLeaving("another subscriber stops reading", "overflow", "", scenario.ByOverflow, scenario.BeforeFlood))
 
 // Plain are the features without a number or a text. Shrinking takes them out in this order, and a headline names them in it.
-var Plain = slices.Concat(doubts(), spellings(), operations())
+var Plain = slices.Concat(Doubts, spellings(), operations())
+
+// Doubts has a feature for each kind of doubtful frame.
+var Doubts = doubts()
 
 const twinFamily = "id in use"
 
