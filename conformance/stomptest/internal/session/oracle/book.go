@@ -18,6 +18,7 @@ type book struct {
 	hands    []*Delivery
 	byBody   map[string][]*Delivery
 	nacked   *Delivery // what the latest frame of all refused, nil if it was no NACK
+	nacks    []cumulativeNack
 }
 
 // A connection is one session on the wire. The latest with a number is the current one.
@@ -211,6 +212,7 @@ func (b *book) wrote(s *connection, f *codec.Frame, hand *Delivery) {
 	case "ACK", "NACK":
 		if f.Command == "NACK" && tx == "" {
 			b.nacked = hand
+			b.noteNack(hand)
 		}
 		for _, h := range b.covered(hand) {
 			h.command, h.receipt = f.Command, receipt

@@ -69,12 +69,15 @@ type Judge struct {
 	fresh bool
 	// mayLose are the destinations of which no message is demanded, for a reason that the model does not know.
 	mayLose map[string]bool
+
+	redelivers     bool // see [Config]
+	demandsReturns bool // see [Judge.DemandReturns]
 }
 
 // New returns the judge of a session in which nothing has been sent.
 func New(c Config) *Judge {
 	j := &Judge{book: newBook(c.Version, c.Topics, c.Conns), messages: messages{byBody: map[string]*message{}}, mayLose: map[string]bool{}}
-	if c.Lenient {
+	if j.redelivers = c.Redelivers; c.Lenient {
 		return j
 	}
 	var err error
@@ -233,6 +236,10 @@ func (j *Judge) UnmetExcept(excused func(dest string) bool) *Departure {
 	if j.Lost || j.Found != nil || j.acc == nil {
 		return nil
 	}
+	return cmp.Or(j.unmetInModel(excused), j.unreturned(excused))
+}
+
+func (j *Judge) unmetInModel(excused func(dest string) bool) *Departure {
 	states := j.acc.Possible()
 	lists := make([][]Departure, len(states))
 	for i, s := range states {

@@ -19,6 +19,7 @@ func (p *Player) end() {
 	p.demandUnsubscribed()
 	queues := slices.DeleteFunc(slices.Clone(p.places.all), func(dest string) bool { return !p.Judge.SentTo(dest) || p.Judge.IsTopic(dest) })
 	p.empty(queues, "left")
+	p.demandReturns()
 	hidden := p.Judge.MayHideMessages()
 	if defaulted := p.disconnectDefaulted(); p.Going() && (hidden || defaulted) {
 		for c := range p.peers {
@@ -30,6 +31,17 @@ func (p *Player) end() {
 		p.linger() // a broker may learn later of a consumer's end than of the next one's SUBSCRIBE
 	}
 	p.Ended = p.Going()
+}
+
+// demandReturns waits for the messages that a cumulative NACK has covered, if only some of them have come again.
+func (p *Player) demandReturns() {
+	for _, c := range p.Judge.DemandReturns() {
+		for p.Going() && p.acknowledge(p.own(session.Frame(c, "ACK"))) {
+		}
+	}
+	if owed := p.Judge.Unmet(); p.Going() && owed != nil && owed.Law == "STOMP-NACK-002" {
+		p.flush()
+	}
 }
 
 // disconnectDefaulted ends the connections that have taken messages of a queue in the default ack mode, and reports whether there are
