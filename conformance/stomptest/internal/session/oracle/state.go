@@ -139,6 +139,13 @@ func (b *book) Overtaken(key string, later []string) bool {
 	})
 }
 
+// ServedSinceOneDelivery reports whether a message has come exactly once, and one of some later ones has come from its queue.
+func (b *book) ServedSinceOneDelivery(key string, later []string) bool {
+	dest := b.DestinationOf(key)
+	return b.deliveries(key) == 1 && !b.IsTopic(dest) &&
+		slices.ContainsFunc(later, func(key string) bool { return b.DestinationOf(key) == dest && b.Arrived(key) })
+}
+
 // SentTo reports whether a destination has had a SEND.
 func (b *book) SentTo(dest string) bool {
 	return b.anyPost(func(_ string, p *post) bool { return p.dest == dest })

@@ -163,6 +163,9 @@ func (p *Player) demand(markers []string) {
 		limit := within
 		if p.overtaken(owed, markers) {
 			limit = p.s.WithoutUtmost(within)
+		} else if p.Judge.ServedSinceOneDelivery(owed.Key, markers) {
+			// The broker does not stand still, and has been seen to redeliver promptly. The written cases wait as long for a first redelivery.
+			limit = min(within, p.s.WithoutUtmost(2*within))
 		}
 		if time.Now().Before(p.extended(began, limit)) {
 			continue
