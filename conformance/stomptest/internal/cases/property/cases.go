@@ -166,7 +166,12 @@ func Generators() (cases []conformance.Case) {
 		},
 		{
 			id: "repeats", title: "a step works the second time, and after any other, as it did at first", peers: 3, perRound: 8, plainFrames: true,
-			recipe: generator.Repeats, plan: func(x *search) [][]step { return x.Repetitions() },
+			recipe: generator.Repeats, plan: func(x *search) [][]step { return append(x.Insistences(), x.Repetitions()...) },
+		},
+		{
+			id: "overlaps", title: "an ACK, a NACK or the end of a transaction acts on all that it covers, and on nothing beside it", peers: 2, perRound: 8,
+			recipe: generator.Overlapping, plan: func(x *search) [][]step { return x.Overlaps() }, plainFrames: true, anyVersion: true,
+			needs: conformance.Needs{Options: []string{traits.Acks}},
 		},
 		{
 			id: "bystanders", title: "subscribers lose nothing when others leave or are refused", peers: session.MaxPeers, perRound: 8, plainFrames: true, anyVersion: true,

@@ -2,6 +2,7 @@ package generator
 
 import (
 	"cmp"
+	"maps"
 	"math/rand/v2"
 	"slices"
 
@@ -49,6 +50,22 @@ func Basics(a session.Abilities) []Basic {
 		all = append(all, Basic{mode + " mode", session.Lines(subscribe+mode, send, send, "c1 > ACK")})
 	}
 	return slices.DeleteFunc(all, func(s Basic) bool { return ifPossible(a, s.Steps) == nil })
+}
+
+// Insistences returns a short session for each command whose receipt the probe has missed. No other planned session asks for it.
+func (g *Generator) Insistences() (sessions [][]Step) {
+	for _, command := range slices.Sorted(maps.Keys(g.Unreceipted)) {
+		var shortest []Step
+		for _, steps := range shortestPaths(g.Abilities, g.AckModes(), rankOther) {
+			if slices.ContainsFunc(steps, session.Sends(command)) && (shortest == nil || len(steps) < len(shortest)) {
+				shortest = steps
+			}
+		}
+		if shortest != nil {
+			sessions = append(sessions, session.EditIf(shortest, session.Sends(command), func(st *Step) { session.MarkReceipt(st, scenario.NameAlways, true) }))
+		}
+	}
+	return sessions
 }
 
 // Repetitions returns the basic sessions, each twice over and with one receipt id throughout, and then all shortest paths.

@@ -41,7 +41,11 @@ func texts(w *swarm, _ *rand.Rand) {
 }
 
 // Messages have headers and bodies, in any pieces.
-var Messages = Recipe{narrow: texts}
+var Messages = Recipe{narrow: texts, campaign: func(w *swarm, r *rand.Rand) {
+	if r.IntN(2) == 0 {
+		w.suffixed = 1 // a destination is a text too, and elsewhere few sessions vary it
+	}
+}}
 
 // Fragments are [Messages] in the pieces that a WebSocket has.
 var Fragments = Recipe{narrow: func(w *swarm, r *rand.Rand) {
@@ -63,6 +67,14 @@ var Acks = Recipe{
 		}
 	},
 }
+
+// Overlapping settles messages while two transactions are open.
+var Overlapping = Recipe{narrow: func(w *swarm, r *rand.Rand) {
+	Acks.narrow(w, r)
+	w.unadorned()
+	w.Peers, w.subscribesFirst, w.beginsFirst, w.finishes = w.LeastPeers(), true, true, false
+	w.weights["BEGIN"], w.weights["ABORT"], w.weights["COMMIT"] = 40, 10, 10
+}}
 
 // Deliveries sends messages of any size to any number of subscribers.
 var Deliveries = Recipe{
