@@ -9,6 +9,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/generate"
 	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
 	"github.com/assay/assay/conformance/stomptest/internal/judge/monitor"
 )
@@ -108,9 +109,7 @@ func (h handshake) checkVariation(s *check.T, version string, connected *wire.Fr
 	}
 	switch {
 	case h.Variation == "early":
-		p.Send(withReceipt(s, wire.NewFrame("SEND", "destination", s.Topic()), "early"))
-		s.Means(beforeConnect)
-		p.Quiet("STOMP-CONNECT-007", "CONNECTED comes before any RECEIPT", wire.Is("RECEIPT"))
+		checkEarlySend(p)
 	case h.Variation == "header":
 		s.Means(decodesConnect)
 		f.With("x-verbatim", "v"+h.Value.String())
@@ -131,12 +130,60 @@ func (h handshake) checkVariation(s *check.T, version string, connected *wire.Fr
 			s.CheckEqual(law, "both answers carry the same set of headers", names(connected), names(o.Frame))
 		}
 	case h.Variation == "login":
-		f.Without("login").Without("passcode").With("login", s.Unique("nobody")).With("passcode", "wrong")
+		withWrongLogin(s, f)
 		if o := answer(); o.Error != nil {
 			p.End("STOMP-CONNECT-008", "a rejected connection is closed after its ERROR")
 		} else if o.Frame == nil {
 			s.Means(check.NoError("a wrong passcode", o))
 			p.Miss("STOMP-CONNECT-008", "a rejected connection is told why by an ERROR", "ERROR", o)
+		} else {
+			checkAcceptsAnybody(s, version, o)
+		}
+	}
+}
+
+// checkEarlySend sends a message before CONNECT. A broker may process it without an answer, which only a subscriber sees.
+func checkEarlySend(p *check.Conn) {
+	s, place := p.T, p.T.Topic()
+	var witness *check.Conn
+	if s.Has(traits.Delivery) {
+		place, witness = s.Place(), s.Connect("witness")
+		witness.Subscribe("w", place, "auto")
+	}
+	p.Send(withReceipt(s, wire.NewFrame("SEND", "destination", place).Carrying("early"), "early"))
+	s.Means(beforeConnect)
+	if !p.Quiet("STOMP-CONNECT-007", "CONNECTED comes before any RECEIPT", wire.Is("RECEIPT")) || witness == nil {
+		return
+	}
+	// No text says what a server may not do with such a frame.
+	if m := witness.Watch(wire.HasBody("early"), s.Timing().Quiet/3); m != nil {
+		s.Means(beforeConnect)
+		s.Tolerated(conformance.Break{Law: "STOMP-CONNECT-007", Reason: "what is sent before CONNECT is not processed", Expected: "no such frame", Seen: m.String()})
+	}
+}
+
+func withWrongLogin(s *check.T, connect *wire.Frame) *wire.Frame {
+	return connect.Without("login").Without("passcode").With("login", s.Unique("nobody")).With("passcode", "wrong")
+}
+
+// checkAcceptsAnybody judges a broker that has accepted a wrong login in one version. It may accept anybody, but then does so in
+// every version.
+func checkAcceptsAnybody(s *check.T, version string, accepted wire.Reply) {
+	answer := func(connect *wire.Frame) wire.Reply {
+		p := s.Open("other version")
+		defer p.Close()
+		p.Send(connect)
+		return p.Await(wire.Is("CONNECTED"), s.Timing().Reply)
+	}
+	for _, other := range s.Known.Versions {
+		refuses := func() bool { return answer(withWrongLogin(s, s.ConnectFrame(other))).Error != nil }
+		// The right login between two refusals shows that neither the version nor a passing limit on connections is their cause.
+		if other != version && refuses() && answer(s.ConnectFrame(other)).Frame != nil && refuses() {
+			s.Means(accepts("a wrong passcode"))
+			s.Tolerated(conformance.Break{
+				Law: "STOMP-CONNECT-008", Reason: "a login that is refused in one version is refused in all", Expected: "ERROR, as in " + other, Seen: accepted.String(),
+			})
+			return
 		}
 	}
 }
