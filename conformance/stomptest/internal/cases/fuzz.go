@@ -34,6 +34,10 @@ func generators() []conformance.Case {
 		},
 		Versions: traits.AllVersions, Alone: true, Run: fromInputs(48, drawRequests, checkRequests),
 	}, {
+		ID: "packets", Title: "a valid frame is processed whichever invalid one follows in its packet", Laws: []string{"STOMP-FRAME-012"},
+		Versions: traits.AllVersions, Needs: conformance.Needs{Options: []string{traits.Delivery, traits.ByteStream}, Transports: []string{"tcp", "tls"}},
+		Run: fromInputs(6, drawPacket, checkPacket),
+	}, {
 		ID: "mutations", Title: "the broker survives mutated frames and cut connections",
 		Laws: []string{"STOMP-DISCONNECT-004"}, Versions: traits.AllVersions, Alone: true, Run: check.Run(mutations),
 	}, {
