@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
+	"sync"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/defect/triage"
@@ -186,7 +187,7 @@ func replayLeavings(t *conformance.T, features []spelledFeature) {
 		if !known {
 			t.Inconclusive("the steps of the replay ask for a play of %s that this generator never draws", one.Feature)
 		}
-		p := l.playPatiently(t)
+		p, blame := l.playBesideControls(t, len(saved) == 1)
 		t.Adopt(p.result)
 		switch {
 		case p.held():
@@ -195,7 +196,7 @@ func replayLeavings(t *conformance.T, features []spelledFeature) {
 		case !p.failed():
 			undecided = "the play says nothing of the feature: " + p.whyUndecided()
 		default:
-			if plainest, isFinding := p.blame(t); isFinding && plainest.report(t) {
+			if plainest, isFinding := blame(); isFinding && plainest.report(t) {
 				return
 			}
 			undecided = "a control of the play does not hold either"
@@ -204,4 +205,20 @@ func replayLeavings(t *conformance.T, features []spelledFeature) {
 	if undecided != "" {
 		t.Inconclusive("%s", undecided)
 	}
+}
+
+// playBesideControls returns a play, and its [leavingPlay.blame]. The controls of a play that is expected to fail do not wait for its
+// end, since both spend their time in the same long pause.
+func (l leaving) playBesideControls(t *conformance.T, expectsFailure bool) (p leavingPlay, blame func() (leavingPlay, bool)) {
+	if !expectsFailure || t.Parallel() == 1 {
+		p = l.playPatiently(t)
+		return p, func() (leavingPlay, bool) { return p.blame(t) }
+	}
+	var wg sync.WaitGroup
+	wg.Go(func() { p = l.playPatiently(t) })
+	plainest, isFinding := leavingPlay{leaving: l}.blame(t)
+	if wg.Wait(); plainest.leaving == l {
+		plainest = p
+	}
+	return p, func() (leavingPlay, bool) { return plainest, isFinding }
 }
