@@ -10,40 +10,37 @@ import (
 // Overlaps returns the shortest sessions in which a frame could act on more or less than it names: an ACK or NACK beside another open
 // delivery, and the end of a transaction beside another open one. That takes five or six particular steps in a row, which draws seldom give.
 func (g *Generator) Overlaps() (sessions [][]Step) {
-	sessions = g.overlappingTransactions()
-	for _, mode := range g.AckModes() {
+	add := func(parts ...[]Step) { sessions = append(sessions, ifPossible(g.Abilities, slices.Concat(parts...))) }
+	ends := [][2]string{{"COMMIT", "ABORT"}, {"ABORT", "COMMIT"}}
+	// Client mode comes first, since a cumulative frame has the most ways to go wrong.
+	for _, mode := range slices.Backward(g.AckModes()) {
+		for _, end := range ends {
+			add(g.holding(1, mode), besideTransaction(session.Frame(g.consumer(), "ACK"), end[0], end[1]))
+		}
 		for _, command := range []string{"NACK", "ACK"} {
 			for _, pick := range []int{1, 0} {
 				settle := session.Frame(g.consumer(), command)
 				settle.Frame.Pick = pick
-				steps := append(g.holding(2, mode), settle)
-				if sessions = append(sessions, ifPossible(g.Abilities, steps)); command == "NACK" {
-					sessions = append(sessions, ifPossible(g.Abilities, slices.Concat(steps, g.replacingConsumer())))
+				if add(g.holding(2, mode), []Step{settle}); command == "NACK" {
+					add(g.holding(2, mode), []Step{settle}, g.replacingConsumer())
 				}
 			}
 		}
 	}
+	for _, end := range ends {
+		add(besideTransaction(session.Send(0, queue), end[0], end[1]))
+	}
 	return existing(sessions)
 }
 
-// overlappingTransactions stages a frame in one of two transactions, and ends the other first and in the opposite way.
-func (g *Generator) overlappingTransactions() (sessions [][]Step) {
-	for _, ends := range [][2]string{{"COMMIT", "ABORT"}, {"ABORT", "COMMIT"}} {
-		around := func(staged Step) []Step {
-			conn := session.Conn(staged)
-			staged.Frame.Set("transaction", scenario.Literal("t1"))
-			return []Step{
-				session.Frame(conn, "BEGIN", "transaction", "t1"), session.Frame(conn, "BEGIN", "transaction", "t2"), staged,
-				session.Frame(conn, ends[0], "transaction", "t2"), session.Frame(conn, ends[1], "transaction", "t1"),
-			}
-		}
-		sessions = append(sessions, ifPossible(g.Abilities, around(session.Send(0, queue))))
-		for _, mode := range g.AckModes() {
-			steps := slices.Concat(g.holding(1, mode), around(session.Frame(g.consumer(), "ACK")))
-			sessions = append(sessions, ifPossible(g.Abilities, steps))
-		}
+// besideTransaction stages a frame in one of two transactions, and ends the other first.
+func besideTransaction(staged Step, otherEnd, ownEnd string) []Step {
+	conn := session.Conn(staged)
+	staged.Frame.Set("transaction", scenario.Literal("t1"))
+	return []Step{
+		session.Frame(conn, "BEGIN", "transaction", "t1"), session.Frame(conn, "BEGIN", "transaction", "t2"), staged,
+		session.Frame(conn, otherEnd, "transaction", "t2"), session.Frame(conn, ownEnd, "transaction", "t1"),
 	}
-	return sessions
 }
 
 func (g *Generator) consumer() int { return g.LeastPeers() - 1 }
