@@ -90,7 +90,9 @@ func (c *campaign[R]) attemptAll(ctx context.Context, rounds []*round[R]) (playe
 			mu.Lock()
 		}
 		now := time.Now()
-		if !now.Before(c.end()) || !slices.ContainsFunc(running, holdsUp) {
+		// A finding that waits for the end of the turn would wait for the further round too.
+		awaitsTurn := func(o *round[R]) bool { return !o.confirming && c.needsConfirming(o) }
+		if !now.Before(c.end()) || !slices.ContainsFunc(running, holdsUp) || slices.ContainsFunc(played, awaitsTurn) {
 			return nil
 		}
 		c.Corpus.Next += c.Corpus.stride
