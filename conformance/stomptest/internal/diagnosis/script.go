@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"errors"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -278,5 +279,18 @@ func playOnReference(ctx context.Context, r *repro.Repro, ref *conformance.Refer
 			values[n.Token] = n.Text.Raw() + rand.Text()[:8]
 		}
 	}
-	return r.Play(ctx, repro.Peer{Dial: dialer.Dial, Values: values, Quick: referenceIsDone})
+	return withReferenceTopics(r).Play(ctx, repro.Peer{Dial: dialer.Dial, Values: values, Quick: referenceIsDone})
+}
+
+var topicLine = regexp.MustCompile(`\ndestination:[^\r\n{]*(\{t\d+\})`)
+
+// withReferenceTopics spells the topics of a program as the reference does. It would take "topic.x" for a queue, and a program would then
+// accuse every target that gives a message to both of two subscribers.
+func withReferenceTopics(r *repro.Repro) *repro.Repro {
+	own := *r
+	own.Steps = slices.Clone(r.Steps)
+	for i, step := range own.Steps {
+		own.Steps[i].Text = repro.TextOf(topicLine.ReplaceAllString(step.Text.Raw(), "\ndestination:/topic/$1"))
+	}
+	return &own
 }
