@@ -28,11 +28,12 @@ type step = session.Step
 
 // An outcome is what came of a session.
 type outcome struct {
-	steps []step
-	res   conformance.CaseResult
-	found []conformance.Finding
-	end   ending
-	over  string // why it was cut short
+	steps  []step
+	played []step // those that were taken before it ended
+	res    conformance.CaseResult
+	found  []conformance.Finding
+	end    ending
+	over   string // why it was cut short
 
 	connected bool
 	reused    bool // it may have had the destinations of earlier sessions
@@ -149,6 +150,7 @@ func (x *search) playWith(steps []step, hasty bool, options play.Options) outcom
 // takeIn has the outcome of a play whose trial has ended.
 func (o *outcome) takeIn(p *play.Player) {
 	o.end, o.over, o.paused, o.ofFraming, o.redeliveries = endingOf(p), p.Why, p.Paused(), p.OfFraming, p.Judge.Redeliveries
+	o.played = p.Played
 	o.largestWrite = max(p.LargestWrite(), reduce.LargestBody(p.Played)) // the record gives up what is very large
 	if p.Observer != nil {
 		o.points, o.pairs = p.Observer.Points, coverage.PairsOf(p.Played)

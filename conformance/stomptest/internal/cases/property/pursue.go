@@ -205,11 +205,11 @@ func (x *search) pursue(o outcome) (reported bool) {
 	return true
 }
 
-// doubtsNeeded returns the doubtful frame without which a race was not seen, and takes the others out of its session. A headline without
-// it would blame the broker for what it does to a client that keeps the rules.
+// doubtsNeeded returns the doubtful frame that came before a race, and without which the race was not seen. A headline without it would
+// blame the broker for what it does to a client that keeps the rules.
 func (x *search) doubtsNeeded(f *failure) []triage.Condition {
 	for _, doubt := range reduce.Doubts {
-		if doubt.In(f.Input.Steps) && f.Count(2*triage.RacyPlays, x.without(doubt, f.Input), true) == 0 {
+		if doubt.In(f.Evidence.played) && f.Count(2*triage.RacyPlays, x.without(doubt, f.Input), true) == 0 {
 			doubt.When += " (not every time)"
 			return triage.Compare(triage.Fails, triage.Passes, doubt.Need)
 		}
