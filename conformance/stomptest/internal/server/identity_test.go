@@ -129,7 +129,7 @@ func TestAReplayThatAnotherDefectCutsShortDoesNotPass(t *testing.T) {
 	t.Parallel()
 	const steps = `{"law":"STOMP-RECEIPT-001","moves":[{"op":"subscribe","mode":"auto"},{"op":"begin","tx":1},{"op":"send","tx":1},
 		{"op":"abort","tx":1},{"op":"watch"},{"op":"disconnect"},{"op":"end"}]}`
-	for name, reason := range map[string]string{"abort-commits": "another defect came first", "refuses-abort": "after c0 abort t1"} {
+	for name, reason := range map[string]string{"abort-commits": "another defect came first", "refuses-abort": "after c0 > ABORT transaction:t1"} {
 		virtual.Run(t, name, func(t *testing.T) {
 			cfg := conformance.Config{Target: faulty(t, faultNamed(name)), Steps: []byte(steps)}
 			got := suitetest.One(t, Suite(), cfg, "stomp/server/varied/sessions")
