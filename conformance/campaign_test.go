@@ -258,9 +258,10 @@ func TestSearchGoesOnBesideASlowRoundAndEndsOnTime(t *testing.T) {
 
 func TestSearchGoesOnBesideASlowRoundWithMoreGeneratorsThanPlayAtOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		sessions, others := 0, 0
+		sessions := 0
+		var others atomic.Int32
 		other := func(*conformance.T) {
-			others++
+			others.Add(1)
 			time.Sleep(time.Second)
 		}
 		suite := new(digitTarget).suite().WithCases(
@@ -273,8 +274,8 @@ func TestSearchGoesOnBesideASlowRoundWithMoreGeneratorsThanPlayAtOnce(t *testing
 			sleeper("third", false, other), sleeper("fourth", false, other),
 		)
 		suitetest.Whole(t, suite, conformance.Config{Target: suitetest.Target(t, "ref"), For: 29 * time.Second, Parallel: 2}, time.Hour)
-		if sessions < 250 || others != 2 {
-			t.Errorf("%d sessions of 101 ms in 29 s, and %d rounds of the two other generators", sessions, others)
+		if sessions < 250 || others.Load() != 2 {
+			t.Errorf("%d sessions of 101 ms in 29 s, and %d rounds of the two other generators", sessions, others.Load())
 		}
 	})
 }
