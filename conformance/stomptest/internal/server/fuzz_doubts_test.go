@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -158,4 +159,21 @@ c1 > SUBSCRIBE id:orders destination:{queue}
 	if _, err := WithScenarios(file); err == nil || !strings.Contains(err.Error(), "mine.stomp:7") {
 		t.Errorf("a COMMIT of no transaction: %v", err)
 	}
+}
+
+// A later session gets the same queue, and would take the marker for a changed message of its own.
+func TestASessionTakesItsMarkerOutOfAQueue(t *testing.T) {
+	t.Parallel()
+	virtual.Run(t, "unacknowledged", func(t *testing.T) {
+		var cameAgain atomic.Bool
+		watching := func(_ *link, f *passing) {
+			if f.is("MESSAGE") && f.Get("subscription") != "s" && f.Get("redelivered") == "true" {
+				cameAgain.Store(true)
+			}
+		}
+		got := playScenario(t, "model\nc0 > SUBSCRIBE id:s destination:{queue} ack:client\n", fault{apply: watching})
+		if got.Verdict != conformance.Pass || !cameAgain.Load() {
+			t.Errorf("the marker came again: %v\n%s", cameAgain.Load(), suitetest.Told(got))
+		}
+	})
 }

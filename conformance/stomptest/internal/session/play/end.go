@@ -17,8 +17,7 @@ import (
 // delivered comes before them.
 func (p *Player) end() {
 	p.demandUnsubscribed()
-	queues := slices.DeleteFunc(slices.Clone(p.places.all), func(dest string) bool { return !p.Judge.SentTo(dest) || p.Judge.IsTopic(dest) })
-	p.empty(queues, "left")
+	p.empty("left")
 	p.demandReturns()
 	hidden := p.Judge.MayHideMessages()
 	if defaulted := p.disconnectDefaulted(); p.Going() && (hidden || defaulted) {
@@ -27,7 +26,7 @@ func (p *Player) end() {
 			p.leave(c)
 		}
 		p.Judge.BeginAfresh()
-		p.empty(queues, "rest")
+		p.empty("rest")
 		p.linger() // a broker may learn later of a consumer's end than of the next one's SUBSCRIBE
 	}
 	p.Ended = p.Going()
@@ -60,9 +59,10 @@ func (p *Player) disconnectDefaulted() bool {
 	return conns != nil
 }
 
-// empty gives each of the queues a subscriber that takes whatever it holds, and flushes.
-func (p *Player) empty(queues []string, name string) {
+// empty gives each queue that has had a message, be it only a marker, a subscriber that takes whatever it holds, and flushes.
+func (p *Player) empty(name string) {
 	reader := p.LeastPeers() - 1
+	queues := slices.DeleteFunc(slices.Clone(p.places.all), func(dest string) bool { return !p.Judge.SentTo(dest) || p.Judge.IsTopic(dest) })
 	for i, q := range queues {
 		if !p.Going() || p.Judge.TakesAll(q) {
 			continue
