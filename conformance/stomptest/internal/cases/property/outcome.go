@@ -118,6 +118,8 @@ func (x *search) playWith(steps []step, hasty bool, options play.Options) outcom
 			p.Judge.Found = p.Judge.Renamed()
 		}
 		p.Report()
+		// The monitor knows no limits. Whether a size was the reason for an ERROR is for noteRefusal to find out.
+		s.Provoked = s.Provoked || p.Cause == play.Refused && x.mayBeTooLarge(largestWrite(p))
 	}))
 	done()
 	if p == nil || p.Cause == play.NotRead || x.t.Context().Err() != nil {
@@ -151,7 +153,7 @@ func (x *search) playWith(steps []step, hasty bool, options play.Options) outcom
 func (o *outcome) takeIn(p *play.Player) {
 	o.end, o.over, o.paused, o.ofFraming, o.redeliveries = endingOf(p), p.Why, p.Paused(), p.OfFraming, p.Judge.Redeliveries
 	o.played = p.Played
-	o.largestWrite = max(p.LargestWrite(), reduce.LargestBody(p.Played)) // the record gives up what is very large
+	o.largestWrite = largestWrite(p)
 	if p.Observer != nil {
 		o.points, o.pairs = p.Observer.Points, coverage.PairsOf(p.Played)
 	}
@@ -175,6 +177,9 @@ func (o *outcome) takeIn(p *play.Player) {
 		o.over = cmp.Or(o.over, o.res.Reason) // flow control has explained the departure
 	}
 }
+
+// largestWrite also looks at the steps, since the record gives up what is very large.
+func largestWrite(p *play.Player) int { return max(p.LargestWrite(), reduce.LargestBody(p.Played)) }
 
 // isMisread reports whether a finding is the monitor's, and rests on less than the oracle knows.
 func isMisread(f conformance.Finding, j *oracle.Judge) bool {
@@ -214,12 +219,17 @@ func (x *search) trial(steps []step, run func(context.Context, *conformance.T)) 
 // noteRefusal tells of a session that the target has ended, where the monitor could not vouch for every frame of it. One note a round is
 // enough, since a fault may end many.
 func (x *search) noteRefusal(o outcome) {
-	if x.notedRefusal.Load() || o.largestWrite > cmp.Or(x.MaxBody, traits.ProbedBody) && x.refusesPlain(o.largestWrite) {
+	if x.notedRefusal.Load() || x.mayBeTooLarge(o.largestWrite) && x.refusesPlain(o.largestWrite) {
 		return
 	}
 	if !x.notedRefusal.Swap(true) {
 		x.t.Note(result.NoteUnexplained, "the broker has ended a generated session, and Assay cannot tell whether it had a reason: %s", o.over)
 	}
+}
+
+// mayBeTooLarge reports whether a write is larger than any message that the probe has seen the target take.
+func (x *search) mayBeTooLarge(written int) bool {
+	return written > cmp.Or(x.MaxBody, traits.ProbedBody)
 }
 
 // isOverLimit reports whether the target has a limit on sizes, and takes no plain message as large as a write. The limit may be on all
