@@ -3,6 +3,8 @@ package main
 import (
 	"context"
 	"errors"
+	"os"
+	"runtime/debug"
 	"time"
 
 	"github.com/assay/assay/cmd/assay/internal/exit"
@@ -74,6 +76,7 @@ func (c *fuzzCommand) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	defer stop()
+	defer collectLessOften()()
 	bar := newProgress(s, "fuzz")
 	cfg.Calibrate = conformance.Calibrator{Suite: whole, Dir: conformance.CacheDir()}.Calibrate
 	followCampaign(&cfg, bar.line)
@@ -92,4 +95,14 @@ func (c *fuzzCommand) words() (all []string, err error) {
 		all = append(all, words...)
 	}
 	return all, nil
+}
+
+// collectLessOften trades memory for sessions, unless the user has set GOGC. A campaign keeps little and discards much, so that by
+// default the collector runs some twenty times a second and takes a fifth of the processor.
+func collectLessOften() (undo func()) {
+	if os.Getenv("GOGC") != "" {
+		return func() {}
+	}
+	before := debug.SetGCPercent(300)
+	return func() { debug.SetGCPercent(before) }
 }

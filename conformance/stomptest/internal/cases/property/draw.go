@@ -30,7 +30,7 @@ func (x *search) next(planned *plan, r *rand.Rand) []step {
 		steps = x.Next(r, nil)
 	default:
 		if steps = x.stored(x.shared.Corpus.Unplayed(x.corpusKey())); steps == nil {
-			parent := func() []step { return x.stored(x.shared.Corpus.Pick(x.corpusKey(), r)) }
+			parent := func() []step { return x.parent(r) }
 			return x.pairs.MostNovel(func() []step { return x.avoiding(x.known, x.Next(r, parent), r) })
 		}
 	}
@@ -59,6 +59,18 @@ func (x *search) stored(entry []byte) []step {
 		return steps
 	}
 	return nil
+}
+
+// parent returns a session of the corpus to mutate; nil if there is none. Reading its text costs more than mutating it, so a round
+// reads each only once.
+func (x *search) parent(r *rand.Rand) []step {
+	entry := x.shared.Corpus.Pick(x.corpusKey(), r)
+	steps, read := x.parents[string(entry)]
+	if !read {
+		steps = x.stored(entry)
+		x.parents[string(entry)] = steps
+	}
+	return steps
 }
 
 func (x *search) corpusKey() string { return x.id + "@" + x.Version }

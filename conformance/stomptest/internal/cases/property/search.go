@@ -34,6 +34,7 @@ type search struct {
 	onReport   func(counterexample) // may be nil
 	redelivers bool
 	pairs      *coverage.Met
+	parents    map[string][]step // by their text; see parent
 
 	notedRefusal atomic.Bool // see noteRefusal
 
@@ -76,7 +77,7 @@ func newPlainSearch(t *conformance.T, p preset) *search {
 	}
 	x := &search{
 		preset: p, t: t, shared: casecontext.SearchOf(t.Context()),
-		known: casecontext.Shared[triggers](t.Context(), triggersKey{}), early: map[string]int{},
+		known: casecontext.Shared[triggers](t.Context(), triggersKey{}), early: map[string]int{}, parents: map[string][]step{},
 	}
 	x.Generator = &generator.Generator{
 		Abilities: abilitiesOf(s, p.peers), Recipe: p.recipe, PlainFrames: p.plainFrames, Words: x.shared.Words, Parallel: x.shared.Parallel,

@@ -60,7 +60,7 @@ func (g *Generator) Next(r *rand.Rand, parent func() []Step) []Step {
 	case g.extendsPaths:
 		steps = g.extendedPath(w, r)
 	case len(steps) > 0:
-		steps = w.mutate(steps, parent(), r)
+		steps = w.mutate(steps, parent, r)
 	case g.DropsPrecautions(g.PlainFrames):
 		steps = withoutPrecautions(w.session(r), g.Unreceipted, r)
 	default:

@@ -132,5 +132,5 @@ func (g *Generator) extendedPath(w *swarm, r *rand.Rand) []Step {
 	if w.Topics && r.IntN(4) == 0 {
 		steps = session.EditIf(steps, session.Sends("SEND", "SUBSCRIBE"), func(st *Step) { session.SetDestination(st, topic) })
 	}
-	return w.mutate(steps, generate.OneOf(r, g.paths...), r)
+	return w.mutate(steps, func() []Step { return generate.OneOf(r, g.paths...) }, r)
 }

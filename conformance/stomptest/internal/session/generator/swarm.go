@@ -203,8 +203,8 @@ func mayAskReceipt(st Step) bool {
 	return st.Do == scenario.Send && !st.Sends("CONNECT") && !session.IsVisit(st)
 }
 
-// mutate returns a session like one that has reached something new. other is another such session.
-func (w *swarm) mutate(steps, other []Step, r *rand.Rand) []Step {
+// mutate returns a session like one that has reached something new. another returns a second such session, which few mutations need.
+func (w *swarm) mutate(steps []Step, another func() []Step, r *rand.Rand) []Step {
 	w.Peers = max(w.Peers, session.Peers(steps))
 	for range 1 + r.IntN(3) {
 		steps = possible(w.Abilities, steps)
@@ -217,6 +217,7 @@ func (w *swarm) mutate(steps, other []Step, r *rand.Rand) []Step {
 		case 2:
 			steps = append(head, tail[n:]...)
 		case 3:
+			other := another()
 			steps = append(head, other[r.IntN(len(other)+1):]...)
 		case 4:
 			// What a broker gets right once it may get wrong when a counter or a buffer has filled.

@@ -25,8 +25,12 @@ type (
 	brokerRejected = model.Rejected[stompmodel.BrokerState, stompmodel.Action, stompmodel.Output]
 )
 
-// maxStates bounds those of the machine that one session may leave possible.
-const maxStates = 1024
+// maxStates returns how many states of the machine a session with so many messages may leave possible. Each step costs their product,
+// and one session with a thousand states of hundreds of messages would take as long as a thousand others.
+func maxStates(messages int) int {
+	const most, mostProduct = 1024, 1 << 16
+	return min(most, mostProduct/max(1, messages))
+}
 
 // maxDeliveries is how often a message may come before what becomes of it is no longer asked: a target may put aside what it delivered
 // too often.
@@ -86,12 +90,15 @@ func New(c Config) *Judge {
 		panic(fmt.Sprintf("broker machine: %v", err))
 	}
 	j.acc = model.NewAcceptor(j.machine, stompmodel.Match)
-	j.acc.MaxStates = maxStates
+	j.acc.MaxStates = maxStates(0)
 	return j
 }
 
 // Sent tells that the client writes f on conn. hand is the delivery that an ACK or NACK names; nil if it names none.
 func (j *Judge) Sent(conn int, f *codec.Frame, hand *Delivery) {
+	if j.acc != nil {
+		j.acc.MaxStates = maxStates(j.Posted())
+	}
 	j.follow(conn, j.messages.keyed(f), hand)
 }
 
