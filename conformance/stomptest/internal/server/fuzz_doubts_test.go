@@ -167,7 +167,7 @@ func TestASessionTakesItsMarkerOutOfAQueue(t *testing.T) {
 	virtual.Run(t, "unacknowledged", func(t *testing.T) {
 		var cameAgain atomic.Bool
 		watching := func(_ *link, f *passing) {
-			if f.is("MESSAGE") && f.Get("subscription") != "s" && f.Get("redelivered") == "true" {
+			if f.is("MESSAGE") && f.Get("subscription") == "rest-0" && f.Get("redelivered") == "true" {
 				cameAgain.Store(true)
 			}
 		}
