@@ -79,7 +79,11 @@ func (t *T) startAdapter() (*adapted, error) {
 		a.conn = adapter.Local(local, cfg)
 		return a, nil
 	case t.env.cfg.Target.Scheme == "exec":
-		proc, requests, replies, err := shell.StartPiped(t.env.cfg.Target.Command)
+		env, err := t.env.raceVariables()
+		if err != nil {
+			return nil, err
+		}
+		proc, requests, replies, err := shell.StartPiped(t.env.cfg.Target.Command, env...)
 		if err != nil {
 			return nil, err
 		}

@@ -17,6 +17,7 @@ import (
 	"github.com/assay/assay/conformance/internal/files/filelock"
 	"github.com/assay/assay/conformance/internal/files/outdir"
 	"github.com/assay/assay/conformance/internal/process/gauge"
+	"github.com/assay/assay/conformance/internal/process/race"
 	"github.com/assay/assay/conformance/internal/runner/liveness"
 	"github.com/assay/assay/conformance/internal/runner/stall"
 	"github.com/assay/assay/conformance/internal/search/campaign"
@@ -53,6 +54,7 @@ type environment struct {
 	restart    func() bool         // for the probe; nil: the target has not died
 
 	adapters *pool.Processes // of *adapted
+	races    race.Log        // of testees and adapters
 	stalls   *stall.Detector
 	throttle *pool.Throttle
 
@@ -112,7 +114,8 @@ func (e *environment) connect(ctx context.Context) (stop func(), err error) {
 		e.testees = pool.NewProcesses(room, func(p pool.Process) { p.(*Testee).end() })
 	}
 	e.adapters = pool.NewProcesses(e.cfg.Parallel, func(p pool.Process) { _ = p.(*adapted).end() }) // no case is left to blame
-	e.atEnd = append(e.atEnd, e.testees.Close, e.adapters.Close)
+	dropRaces := func() { _, _ = e.races.Take() } // of processes that have outlasted the result
+	e.atEnd = append(e.atEnd, dropRaces, e.testees.Close, e.adapters.Close)
 	if err == nil {
 		e.masker = e.newMasker()
 		e.cfg.Command = e.masker.With(Redact, e.cfg.Command)

@@ -84,6 +84,8 @@ type Suite struct {
 	Death string
 	// Crash is the law that a crash of a started server breaks, for a suite without Death.
 	Crash string
+	// Race is the law, a SHOULD, that a library breaks by a data race, if its testee or adapter is built with Go's race detector.
+	Race string
 	// Secrets are credentials that the cases hold. Results mask them like those of the profile.
 	Secrets []string
 

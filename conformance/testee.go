@@ -88,7 +88,11 @@ func (x *Testee) startProcess() error {
 	if err != nil {
 		return err
 	}
-	x.proc, err = shell.Start(x.t.env.cfg.Target.Command, "ASSAY_HOST="+host, "ASSAY_PORT="+port, "ASSAY_URL=ws://"+x.Address()+"/")
+	env, err := x.t.env.raceVariables()
+	if err != nil {
+		return err
+	}
+	x.proc, err = shell.Start(x.t.env.cfg.Target.Command, append(env, "ASSAY_HOST="+host, "ASSAY_PORT="+port, "ASSAY_URL=ws://"+x.Address()+"/")...)
 	if err != nil {
 		return err
 	}

@@ -64,9 +64,9 @@ func (r *runner) trace(ctx context.Context, ids []string, key string) {
 	d.drive(ctx, schedule.Trace(r.scheduleRules(), r.scheduleCases(r.cases.all...), suspects), d.perform)
 }
 
-// recordUnblamed records the crashes and hangs that no case reports.
+// recordUnblamed records the crashes, hangs and data races that no case reports.
 func (r *runner) recordUnblamed() {
-	for _, unblamed := range []func([]CaseResult) []CaseResult{r.player.unblamed, r.target.unblamed, r.settledOfProcess} {
+	for _, unblamed := range []func([]CaseResult) []CaseResult{r.player.unblamed, r.player.raced, r.target.unblamed, r.settledOfProcess} {
 		for _, res := range unblamed(r.recorder.result.Cases) {
 			r.recorder.record(res)
 		}

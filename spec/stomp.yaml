@@ -1706,6 +1706,16 @@
   source: "decision; background: STOMP 1.0/1.1/1.2 spec: MESSAGE"
   check: "A callback throws, blocks, sends, subscribes, unsubscribes, acknowledges or disconnects while further messages arrive. The callback returns, its frame is sent, and the messages are delivered."
   notes: "STOMP says nothing of a library's API, hence SHOULD. An uncaught exception may end the connection or the process. From 1.1 on, losing messages on a connection that stays open breaks SUBSCRIBE-016."
+- id: STOMP-SUBSCRIBE-021
+  role: client
+  versions: ["1.0", "1.1", "1.2"]
+  level: SHOULD
+  basis: assay
+  title: "A client should have no data race"
+  statement: "A library should synchronise its own threads with each other, and with the calls that an application makes while messages arrive."
+  source: "decision; background: STOMP 1.0/1.1/1.2 spec: MESSAGE; The Go Memory Model"
+  check: "A testee in Go is built with the race detector. No report has both of its accesses in the library."
+  notes: "STOMP says nothing of a library's threads, hence SHOULD. A race with the testee's own code is recorded as info."
 # ---- UNSUBSCRIBE
 - id: STOMP-UNSUBSCRIBE-001
   role: client

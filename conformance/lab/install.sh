@@ -177,7 +177,14 @@ go_program() {
 	mkdir -p "$lab/bin" && (cd "$here/${3:-.}" && CGO_ENABLED=0 bounded go build -o "$lab/bin/$1" "$2") >>"$log" 2>&1
 }
 
-# The same with the releases in thirdparty/go.mod.
+# The same for a testee or an adapter, with the race detector if this machine can build it, which takes a C compiler.
+watched_program() {
+	mkdir -p "$lab/bin" && (cd "$here/${3:-.}" && CGO_ENABLED=1 bounded go build -race -o "$lab/bin/$1" "$2") >>"$log" 2>&1 && return 0
+	say "$1 is built without the race detector"
+	go_program "$@"
+}
+
+# Builds a program with the releases in thirdparty/go.mod.
 third_party_program() { go_program "$1" "$2" thirdparty; }
 
 # Builds a program of another module into the lab, unless that release is there: go_release NAME PACKAGE VERSION
@@ -267,9 +274,9 @@ install_qwen-serve-0.21.2() {
 	npm_folder qwen-serve-0.21.2 "$node" @qwen-code/qwen-code@0.21.2 && go_program fakemodel ./fakemodel
 }
 
-install_assay-client() { go_program testee-assay ../testees/assay; }
+install_assay-client() { watched_program testee-assay ../testees/assay; }
 
-install_go-stomp-client() { go_program testee-go-stomp ../testees/go-stomp; }
+install_go-stomp-client() { watched_program testee-go-stomp ../testees/go-stomp; }
 
 install_stomp.py() { apt python3 python3-stomp; }
 

@@ -80,13 +80,18 @@ func goTrace(lines []string) *trace {
 		case name == "runtime/debug.Stack":
 			t.uncaught = false
 		case !InGoLibrary(name):
-			t.frame = goGenerated.ReplaceAllString(path.Base(goMajorVersion.ReplaceAllString(name, ".")), "")
+			t.frame = ShortGoName(name)
 		}
 	}
 	return t
 }
 
 var goMajorVersion = regexp.MustCompile(`/v\d+\.`)
+
+// ShortGoName returns a function of a stack with its package alone, and without what the compiler adds for closures and generics.
+func ShortGoName(function string) string {
+	return goGenerated.ReplaceAllString(path.Base(goMajorVersion.ReplaceAllString(function, ".")), "")
+}
 
 var (
 	pythonHeader   = regexp.MustCompile(`^([ |+]*)(?:Exception Group )?Traceback \(most recent call last\):$`)

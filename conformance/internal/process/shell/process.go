@@ -24,8 +24,8 @@ func Start(command string, env ...string) (*Process, error) {
 	return start(command, child.Config{Env: append(os.Environ(), env...)})
 }
 
-// StartPiped starts a command and returns its standard input and output, which the caller closes. Only standard error is logged.
-func StartPiped(command string) (p *Process, stdin, stdout *os.File, err error) {
+// StartPiped is like [Start], and returns the standard input and output, which the caller closes. Only standard error is logged.
+func StartPiped(command string, env ...string) (p *Process, stdin, stdout *os.File, err error) {
 	in, stdin, err := os.Pipe()
 	if err != nil {
 		return nil, nil, nil, err
@@ -34,7 +34,7 @@ func StartPiped(command string) (p *Process, stdin, stdout *os.File, err error) 
 	if err != nil {
 		return nil, nil, nil, errors.Join(err, in.Close(), stdin.Close())
 	}
-	if p, err = start(command, child.Config{Env: os.Environ(), Stdin: in, Stdout: out}); err != nil {
+	if p, err = start(command, child.Config{Env: append(os.Environ(), env...), Stdin: in, Stdout: out}); err != nil {
 		return nil, nil, nil, errors.Join(err, stdin.Close(), stdout.Close())
 	}
 	return p, stdin, stdout, nil

@@ -34,6 +34,7 @@ func TestClientCatalogue(t *testing.T) {
 		Roles: []string{"client"}, Levels: []spec.Level{spec.Must, spec.Should},
 		Hidden: map[string]string{
 			"STOMP-NACK-004":    "whether a message was processed is known to the user of a library, who also decides to refuse it",
+			raceLaw:             "the runner decides it, from the reports of the race detector",
 			callbackLaw:         "only generators decide it",
 			reuseLaw:            "only generators decide it",
 			driver.GoesOnIn10:   "only generators decide it",

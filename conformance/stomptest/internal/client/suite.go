@@ -11,6 +11,8 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/client/limits"
 )
 
+const raceLaw = "STOMP-SUBSCRIBE-021"
+
 // Suite returns the suite that judges STOMP clients: it plays the broker, fair and deviant, to a testee
 // (spec/testee.md). Laws of the roles codec and client, and on the reference those of reference-client.
 func Suite() *conformance.Suite {
@@ -50,6 +52,7 @@ func Suite() *conformance.Suite {
 		SelfTest:     []string{"stomp/client/{send,decode}/*"},
 		Probe:        limits.Probe,
 		Alive:        driver.Alive,
+		Race:         raceLaw,
 		Invariants:   driver.Invariants,
 	}
 }
