@@ -686,6 +686,16 @@
   source: "STOMP 1.0 spec: RECEIPT"
   check: "All captured RECEIPT frames have zero body bytes and, if present, content-length 0."
   notes: "1.1 repeats the sentence; 1.1 and 1.2 are covered by the general body rule."
+- id: STOMP-BODY-016
+  role: client
+  versions: ["1.0", "1.1", "1.2"]
+  level: SHOULD
+  basis: assay
+  title: "A client that shows text should survive a binary body"
+  statement: "After a MESSAGE whose body is not UTF-8, a library should deliver the later messages. It may change that body, or drop it."
+  source: "decision; background: STOMP 1.0/1.1/1.2 spec: MESSAGE; STOMP 1.1/1.2 spec: Header content-type"
+  check: "The scripted server sends a body that is not UTF-8, and then a text, which is delivered."
+  notes: "A broker delivers the same message to the next session, which it would end too. BODY-014 holds a library that offers binary bodies to every byte."
 # ---- LIMIT
 - id: STOMP-LIMIT-001
   role: codec
@@ -1513,6 +1523,16 @@
   statement: "A server may reorder messages, drop those that have no subscriber, and give each to one subscriber or to all."
   source: "STOMP 1.1/1.2 spec: Protocol Overview; SEND"
   check: "Send a burst of 500, and one message after the consumer has left; record the order, and whether that message waits. A message that the burst loses breaks STOMP-SEND-004."
+- id: STOMP-SEND-010
+  role: client
+  versions: ["1.0", "1.1", "1.2"]
+  level: SHOULD
+  basis: assay
+  title: "A client should be able to send a received message on"
+  statement: "Given the headers of a received message, a library should send a frame with the destination and the body of the call, or return an error. The received message should stay as it was."
+  source: "decision; background: STOMP 1.0/1.1/1.2 spec: SEND, MESSAGE; STOMP 1.1/1.2 spec: Header content-length"
+  check: "The application sends the headers of a MESSAGE to another destination, with its own body, a longer one and a shorter one. It then acknowledges the message."
+  notes: "The application has a part in such a frame, hence SHOULD. A library that leaves content-length to its user is not held to the count."
 # ---- SUBSCRIBE
 - id: STOMP-SUBSCRIBE-001
   role: server
@@ -1704,7 +1724,7 @@
   title: "A callback should be able to block and to call its library"
   statement: "A session should go on when a callback blocks for a while or calls the library. Such a call should take effect or return an error."
   source: "decision; background: STOMP 1.0/1.1/1.2 spec: MESSAGE"
-  check: "A callback throws, blocks, sends, subscribes, unsubscribes, acknowledges or disconnects while further messages arrive. The callback returns, its frame is sent, and the messages are delivered."
+  check: "A callback throws, blocks or calls the library while further messages arrive, once or for each message of a burst. The callback returns, its frame is sent, and the messages are delivered."
   notes: "STOMP says nothing of a library's API, hence SHOULD. An uncaught exception may end the connection or the process. From 1.1 on, losing messages on a connection that stays open breaks SUBSCRIBE-016."
 - id: STOMP-SUBSCRIBE-021
   role: client

@@ -54,19 +54,25 @@ func Clients() []Client {
 		c.args = "--ws"
 		return c
 	}
+	forBinary := func(c Client, name string) Client {
+		c.Name, c.Title, c.args = name, c.Title+", set up for binary bodies", strings.TrimSpace(c.args+" --binary")
+		return c
+	}
 	stompPy := func(version, distribution string) Client {
 		c := overWebSocket("stomp.py-ws-"+version, "stomp.py over WebSocket (Python)", "stomp.py/testee.py", pip("stomp.py-"+version, distribution))
 		c.env = "PYTHONPATH=" + inHome("stomp.py-"+version)
-		return c
+		return forBinary(c, c.Name)
 	}
+	// The system's Python and no other: that is where the package manager puts the library.
+	systemStompPy := script("stomp.py", "stomp.py (Python)", "stomp.py/testee.py",
+		says("/usr/bin/python3", "-c", `import os; os.environ["STOMP_SKIP_HOSTNAME_SCAN"] = "1"; import stomp; print(".".join(map(str, stomp.__version__)))`))
+	stompit := script("stompit", "stompit (JavaScript)", "stompit/testee.js", npm("stompit"))
 	clients := []Client{
 		binary("assay-client", "Assay's own client (Go)", "testee-assay", "github.com/assay/assay"),
 		binary("go-stomp-client", "go-stomp/stomp/v3 client (Go)", "testee-go-stomp", "github.com/go-stomp/stomp/v3"),
-		// The system's Python and no other: that is where the package manager puts the library.
-		script("stomp.py", "stomp.py (Python)", "stomp.py/testee.py",
-			says("/usr/bin/python3", "-c", `import os; os.environ["STOMP_SKIP_HOSTNAME_SCAN"] = "1"; import stomp; print(".".join(map(str, stomp.__version__)))`)),
+		systemStompPy, forBinary(systemStompPy, "stomp.py-binary"),
 		script("stompjs", "@stomp/stompjs over TCP (JavaScript)", "stompjs/testee.js", npm("@stomp/stompjs")),
-		script("stompit", "stompit (JavaScript)", "stompit/testee.js", npm("stompit")),
+		stompit, forBinary(stompit, "stompit-binary"),
 		script("net-stomp", "Net::Stomp (Perl)", "net-stomp/testee.pl", says("perl", "-MNet::Stomp", "-e", "print $Net::Stomp::VERSION")),
 		script("ruby-stomp", "stomp gem (Ruby)", "ruby-stomp/testee.rb", says("ruby", "-e", `require "stomp"; print Stomp::Version::STRING`)),
 		script("php-stomp", "stomp extension (PHP)", "php-stomp/testee.php", says("php", "-r", `print phpversion("stomp");`)),

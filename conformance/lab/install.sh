@@ -14,7 +14,7 @@ set -u
 
 brokers="rabbitmq activemq-classic-debian stompserver stomp-broker-js go-stomp activemq-classic artemis rabbitmq4 spring vertx openmq coilmq"
 daemons="qwen-serve-0.35.1 qwen-serve-0.24.4 qwen-serve-0.21.2"
-clients="assay-client go-stomp-client stomp.py stompjs stompit net-stomp ruby-stomp php-stomp"
+clients="assay-client go-stomp-client stomp.py stomp.py-binary stompjs stompit stompit-binary net-stomp ruby-stomp php-stomp"
 clients="$clients spring-client stompjs-ws stomp.py-ws-8.1.0 stomp.py-ws-8.2.0"
 buses="qwen-bus-0.35.1 qwen-bus-0.24.4 qwen-bus-0.21.2"
 sse_clients="go-sse r3labs-sse launchdarkly-eventsource eventsource node-eventsource qwen-sdk httpx-sse eventsource-parser fetch-event-source mcp-client chromium-eventsource"
@@ -280,6 +280,8 @@ install_go-stomp-client() { watched_program testee-go-stomp ../testees/go-stomp;
 
 install_stomp.py() { apt python3 python3-stomp; }
 
+install_stomp.py-binary() { install_stomp.py; }
+
 install_stompjs() { npm_packages @stomp/stompjs@7.5.0 @stomp/tcp-wrapper@1.0.1; }
 
 install_stompjs-ws() { npm_packages @stomp/stompjs@7.5.0 ws@8.23.4; }
@@ -291,6 +293,8 @@ install_stomp.py-ws-8.2.0() { pip_module stomp.py-8.2.0 stomp stomp.py==8.2.0 we
 install_spring-client() { java_program spring 3.5.16 "$here/../testees/spring"; }
 
 install_stompit() { npm_packages stompit@1.0.0; }
+
+install_stompit-binary() { install_stompit; }
 
 install_net-stomp() { apt perl libnet-stomp-perl; }
 

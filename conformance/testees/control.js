@@ -26,16 +26,38 @@ exports.catchAsBrowsersDo = socket => {
   };
 };
 
+/**
+ * Holds up the only thread.
+ * @param {number} ms
+ */
+const block = ms => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
+
 // What a library tells is kept until it is asked for.
 exports.Events = class {
   constructor() { this.queue = []; this.taker = undefined; }
   put(event) {
     this.queue.push(event);
     this.taker?.();
-    if (this.reaction?.on !== event.event) return;
-    const { action } = this.reaction;
-    this.reaction = undefined;
-    action();
+    if (this.reaction?.on === event.event) {
+      const { action } = this.reaction;
+      this.reaction = undefined;
+      action();
+    }
+    if (event.event === 'message') this.follow?.(event.message);
+  }
+
+  /**
+   * Carries out the order habit: the callback that puts a message does more, every time.
+   * @param {{each: {do: string, wait: number}[]}} order
+   * @param {(order: object) => Promise<unknown>} carryOut
+   */
+  keepHabit({ each }, carryOut) {
+    this.follow = message => {
+      for (const order of each) {
+        if (order.do === 'block') block(order.wait);
+        else carryOut({ ...order, message }).catch(error => this.put({ event: 'refused', reason: String(error) }));
+      }
+    };
   }
 
   /**
@@ -50,7 +72,7 @@ exports.Events = class {
         done();
         throw new ApplicationError('thrown by the application');
       } else if (then.do === 'block') {
-        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, then.wait);
+        block(then.wait);
         done();
       } else {
         carryOut(then).then(() => done(), error => done(String(error)));

@@ -71,6 +71,19 @@ def within(order: dict[str, Any], call: Callable[[], dict[str, Any]]) -> dict[st
         return {"error": order["do"] + " does not return", "hangs": True}
 
 
+def follow(
+    habit: list[dict[str, Any]], message: int, carry_out: Callable[[dict[str, Any]], dict[str, Any]], tell: Callable[[dict[str, Any]], None]
+) -> None:
+    """Carries out the orders of a habit for one message, and tells of each that fails."""
+    for order in habit:
+        try:
+            report = carry_out({**order, "message": message, "wait": order["wait"] / 1000})
+        except Exception as e:
+            report = {"error": repr(e)}
+        if failure := report.get("error") or report.get("unsupported"):
+            tell({"event": "refused", "reason": failure})
+
+
 def release(library):
     """The version of a library in the folder given."""
     return next(iter(importlib.metadata.distributions(name=library, path=[sys.argv[1]]))).version

@@ -7,7 +7,7 @@ from typing import Any
 
 os.environ["STOMP_SKIP_HOSTNAME_SCAN"] = "1"  # the library's own switch against name look-ups on import
 import stomp  # noqa: E402
-from control import ADDRESS, content, given, serve, within  # noqa: E402
+from control import ADDRESS, content, follow, given, serve, within  # noqa: E402
 
 CLASSES = {"default": "Connection", "1.0": "Connection10", "1.1": "Connection11", "1.2": "Connection12"}
 VERSION = stomp.__version__ if isinstance(stomp.__version__, str) else ".".join(map(str, stomp.__version__))
@@ -25,6 +25,7 @@ class Subject(stomp.ConnectionListener):
         self.events, self.messages = queue.Queue(), []
         self.settled, self.gone = threading.Event(), threading.Event()
         self.reactions: dict[str, dict[str, Any]] = {}  # orders, by the kind of event that they wait for
+        self.habit: list[dict[str, Any]] = []  # orders, for each message
         self.asked: threading.Semaphore | None = None  # for a message, if the subscription is unread
 
     def tell(self, event: dict[str, Any]) -> None:
@@ -50,8 +51,9 @@ class Subject(stomp.ConnectionListener):
         headers, body = parts(told)
         if self.asked is not None:
             self.asked.acquire()
-        self.messages.append(headers)
+        self.messages.append((headers, body))
         self.tell({"event": "message", "message": len(self.messages), **content(headers, body)})
+        follow(self.habit, len(self.messages), lambda order: carry_out(self, order), self.events.put)
 
     def on_error(self, *told):
         headers, body = parts(told)
@@ -99,6 +101,11 @@ def carry_out(s, o):
         return s.open_session(o["wait"])
     if do == "react":
         s.reactions = {o["on"]: {**o["then"], "wait": o["then"]["wait"] / 1000}}
+    elif do == "habit":
+        s.habit = o["each"]
+    elif do == "forward":
+        headers, body = s.messages[o["message"] - 1]
+        s.conn.send(o["destination"], given(o).decode() if "body" in o else body, headers=headers)
     elif do == "block":
         time.sleep(o["wait"])
     elif do == "send":
@@ -113,7 +120,7 @@ def carry_out(s, o):
     elif do in ("ack", "nack"):
         if not hasattr(s.conn, do):
             return {"unsupported": "Connection10 has no nack"}
-        headers = s.messages[o["message"] - 1]
+        headers, _ = s.messages[o["message"] - 1]
         getattr(s.conn, do)(*[headers[name] for name in ACK[s.conn.version]], transaction=tx)
     elif do in ("begin", "commit", "abort"):
         getattr(s.conn, do)(tx)
@@ -128,11 +135,12 @@ def carry_out(s, o):
 def run(can, kind=None, **options):
     """Serves what the library can do; options are of its connections, and kind is their class if not that of the version."""
     subject = None
+    settings = ", ".join(f"{name}={value}" for name, value in options.items())
 
     def one(o):
         nonlocal subject
         if o["do"] == "hello":
-            return {"library": "stomp.py", "version": VERSION, "language": "Python", "can": can.split()}
+            return {"library": "stomp.py", "version": VERSION, "language": "Python", "can": can.split(), "settings": settings}
         if o["do"] == "connect":
             subject = Subject()
             return within(o, lambda: subject.connect(o, options, kind))

@@ -123,6 +123,18 @@ func (s *subject) Settle(_ context.Context, o gotestee.Order, message any) error
 	return calls[o.Do](message.(*stomp.Message))
 }
 
+func (s *subject) Forward(_ context.Context, o gotestee.Order, message any) error {
+	m := message.(*stomp.Message)
+	var opts []func(*frame.Frame) error
+	for i := range m.Header.Len() {
+		opts = append(opts, stomp.SendOpt.Header(m.Header.GetAt(i)))
+	}
+	if o.Body == nil {
+		o.Body = m.Body
+	}
+	return s.conn.Send(o.Destination, m.ContentType, o.Body, opts...)
+}
+
 func (s *subject) Transact(_ context.Context, o gotestee.Order) (err error) {
 	switch o.Do {
 	case "begin":

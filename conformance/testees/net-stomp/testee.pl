@@ -5,17 +5,17 @@ use warnings;
 use JSON::PP ();
 use MIME::Base64 qw(encode_base64 decode_base64);
 use Net::Stomp;
-use Time::HiRes qw(alarm time);
+use Time::HiRes qw(alarm sleep time);
 
 # The library opens a new connection whenever it finds one lost, and has no switch against it.
 @Once::ISA = ('Net::Stomp');
 sub Once::_reconnect { die "connection lost, the library would reconnect\n" }
 
 # The library's documentation names no version, and what it does is that of 1.0.
-my @can = qw(receipt transaction transaction-ack binary headers unsubscribe-receipt ack-mode error-event closed-event choose-id unread 1.0);
+my @can = qw(receipt transaction transaction-ack binary headers unsubscribe-receipt ack-mode error-event closed-event choose-id unread habit forward 1.0);
 my %address = (hostname => $ENV{ASSAY_HOST}, port => $ENV{ASSAY_PORT});
 my $json    = JSON::PP->new->ascii->canonical;
-my ($control, $subject, @events, @messages, $closed);
+my ($control, $subject, @events, @messages, @habit, $closed);
 
 # Runs a call that may block; the library's own timeouts start anew with every read.
 sub within {
@@ -45,6 +45,9 @@ sub event {
     return { event => 'error', %event } if $command eq 'ERROR';
     return if $command ne 'MESSAGE';
     push @messages, $frame;
+    for my $o (@habit) {
+        eval { carry_out({ %$o, message => scalar @messages }, $o->{wait} / 1000) } or push @events, { event => 'refused', reason => "$@" };
+    }
     return { event => 'message', message => scalar @messages, %event };
 }
 
@@ -67,7 +70,7 @@ sub receive {
 
 sub connect_subject {
     my ($o, $wait) = @_;
-    (@events, @messages, $closed) = ();
+    (@events, @messages, @habit, $closed) = ();
     $subject = Once->new({ %address, timeout => $wait });
     my %headers = (host => 'assay', map { defined $o->{$_} ? ($_ => $o->{$_}) : () } qw(login passcode));
     my $frame = $subject->connect(\%headers) or die "connect returned undef\n";
@@ -89,6 +92,12 @@ sub send_message {
     die $frame ? "not a RECEIPT\n" : "no RECEIPT\n";
 }
 
+sub forward {
+    my ($o, $frame) = @_;
+    my $body = defined $o->{body} ? decode_base64($o->{body}) : $frame->body;
+    return $subject->send({ %{ $frame->headers }, destination => $o->{destination}, body => $body, 'content-length' => length $body }) && {};
+}
+
 sub carry_out {
     my ($o, $wait) = @_;
     my $do = $o->{do};
@@ -98,6 +107,9 @@ sub carry_out {
     my %tx = $o->{transaction} ? (transaction => $o->{transaction}) : ();
     my %receipt = $o->{receipt} ? (receipt => "receipt-$o->{n}") : ();
     if    ($do eq 'send') { return send_message($o, $wait, %tx) }
+    elsif ($do eq 'forward') { return forward($o, $messages[ $o->{message} - 1 ]) }
+    elsif ($do eq 'habit') { @habit = @{ $o->{each} } }
+    elsif ($do eq 'block') { sleep $wait }
     elsif ($do eq 'subscribe') { $subject->subscribe({ destination => $o->{destination}, id => $o->{id}, ack => $o->{ack} // 'auto', %receipt }) }
     elsif ($do eq 'unsubscribe') { $subject->unsubscribe({ id => $o->{id}, %receipt }) }
     elsif ($do eq 'ack' || $do eq 'nack') { $subject->$do({ frame => $messages[ $o->{message} - 1 ], %tx }) }

@@ -4,7 +4,7 @@
 declare(strict_types=1);
 
 // The extension's documentation names no version, and what it does is that of 1.0.
-const CAN = 'receipt transaction transaction-ack binary headers unsubscribe-receipt ack-mode error-event closed-event choose-id unread 1.0';
+const CAN = 'receipt transaction transaction-ack binary headers unsubscribe-receipt ack-mode error-event closed-event choose-id unread habit forward 1.0';
 
 function open_connection(string $login, string $passcode, array $headers): Stomp {
     return new Stomp(sprintf('tcp://%s:%s', getenv('ASSAY_HOST'), getenv('ASSAY_PORT')), $login, $passcode, $headers);
@@ -14,7 +14,7 @@ function open_connection(string $login, string $passcode, array $headers): Stomp
 final class Subject {
     private ?Stomp $stomp = null;
     private bool $closed = false;
-    private array $messages = [], $destinations = [];
+    private array $messages = [], $destinations = [], $habit = [], $refusals = [];
 
     public function __construct(private Stomp $control) {}
 
@@ -40,11 +40,15 @@ final class Subject {
         $destination = $this->destinations[$id] = $order->destination ?? $this->destinations[$id] ?? '';
         $body = base64_decode($order->body ?? '');
         $body = isset($order->size) ? str_pad('', $order->size, $body) : $body;
+        $message = $this->messages[($order->message ?? 0) - 1] ?? null;
         $done = match ($order->do) {
+            'habit' => $this->habit = $order->each,
+            'block' => usleep($wait * 1000),
+            'forward' => $stomp->send($destination, isset($order->body) ? $body : $message->body, $message->headers),
             'send' => $stomp->send($destination, $body, $headers + (array) ($order->headers ?? [])),
             'subscribe' => $stomp->subscribe($destination, ['id' => $id, 'ack' => $order->ack ?? 'auto'] + $headers),
             'unsubscribe' => $stomp->unsubscribe($destination, ['id' => $id] + $headers),
-            'ack', 'nack' => $stomp->{$order->do}($this->messages[$order->message - 1], $headers),
+            'ack', 'nack' => $stomp->{$order->do}($message, $headers),
             'begin', 'commit', 'abort' => $stomp->{$order->do}($order->transaction),
             'disconnect' => $stomp = $this->stomp = null, // the destructor sends DISCONNECT
         };
@@ -59,6 +63,9 @@ final class Subject {
     }
 
     private function receive(object $order, int $wait): array {
+        if ($this->refusals) {
+            return ['event' => 'refused', 'reason' => array_shift($this->refusals)];
+        }
         $this->limit($this->control, 0);
         for ($until = microtime(true) + $wait / 1000; $this->stomp && !$this->closed;) {
             $this->control->hasFrame() && exit(0); // no order comes while one is carried out: it has ended
@@ -92,7 +99,22 @@ final class Subject {
         if ($frame->command !== 'MESSAGE') return ['event' => 'closed', 'reason' => "readFrame returned a frame $frame->command"];
         $body = (string) $frame->body;
         $content = strlen($body) > 65536 ? ['size' => strlen($body), 'sha256' => hash('sha256', $body)] : ['body' => base64_encode($body)];
-        return ['event' => 'message', 'message' => array_push($this->messages, $frame), 'headers' => (object) $frame->headers] + $content;
+        $event = ['event' => 'message', 'message' => array_push($this->messages, $frame), 'headers' => (object) $frame->headers] + $content;
+        $this->followHabit($event['message']);
+        return $event;
+    }
+
+    private function followHabit(int $message): void {
+        foreach ($this->habit as $order) {
+            try {
+                $error = $this->carryOut((object) (['message' => $message] + (array) $order), $order->wait)['error'] ?? null;
+            } catch (StompException $e) {
+                $error = $e->getMessage();
+            }
+            if ($error !== null) {
+                $this->refusals[] = $error;
+            }
+        }
     }
 }
 

@@ -6,4 +6,4 @@ sys.path[:0] = [sys.argv[1], os.path.dirname(sys.path[0])]
 from stomppy_subject import run  # noqa: E402
 
 # Bodies are left to be decoded, which is the default.
-run("headers nack ack-mode beats error-event closed-event choose-version choose-id react throw reconnect 1.0 1.1 1.2")
+run("headers nack ack-mode beats error-event closed-event choose-version choose-id react throw reconnect habit forward 1.0 1.1 1.2")

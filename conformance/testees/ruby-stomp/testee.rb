@@ -6,7 +6,7 @@ require 'json'
 require 'stomp'
 
 CAN = %w[receipt nack transaction transaction-ack beats binary headers unsubscribe-receipt disconnect-receipt ack-mode
-         error-event closed-event choose-version choose-id unread 1.0 1.1 1.2].freeze
+         error-event closed-event choose-version choose-id unread habit forward 1.0 1.1 1.2].freeze
 
 # The gem refuses a host without accept-version, and has neither by itself: then it speaks 1.0.
 def open_connection(login, passcode, headers, limit = 0)
@@ -18,7 +18,7 @@ end
 class Subject
   def initialize(control)
     @control = control
-    @messages, @told, @destinations = [], [], {}
+    @messages, @told, @destinations, @habit = [], [], {}, []
   end
 
   def connect(order, wait)
@@ -38,6 +38,11 @@ class Subject
     raise 'the connection is over' unless @conn
 
     case order['do']
+    when 'habit' then @habit = order['each']
+    when 'block' then sleep(wait)
+    when 'forward'
+      message = @messages[order['message'] - 1]
+      @conn.publish(order['destination'], order['body']&.unpack1('m') || message.body, message.headers)
     when 'send' then publish(order, headers)
     when 'subscribe'
       @destinations[order['id']] = order['destination']
@@ -70,7 +75,7 @@ class Subject
 
   # A read has no limit in the library; one that outlasts the order goes on and is waited for by the next.
   def receive(wait)
-    return @told.shift || { event: 'none' } unless @conn
+    return @told.shift || { event: 'none' } unless @conn && @told.empty?
     @reader ||= Thread.new { @conn.receive }.tap { |thread| thread.report_on_exception = false }
     until @reader.join([wait, 0.5].min)
       exit if @control.poll || @control.closed? # no order comes while one is carried out: it has ended
@@ -98,7 +103,15 @@ class Subject
     case frame.command
     when 'RECEIPT' then { event: 'receipt', id: headers['receipt-id'] }
     when 'ERROR' then { event: 'error', **content }
-    else { event: 'message', message: @messages.push(frame).size, **content }
+    else { event: 'message', message: @messages.push(frame).size, **content }.tap { follow_habit }
+    end
+  end
+
+  def follow_habit
+    @habit.each do |order|
+      carry_out(order.merge('message' => @messages.size), order['wait'] / 1000.0)
+    rescue StandardError => e
+      @told << { event: 'refused', reason: e.inspect.scrub }
     end
   end
 end

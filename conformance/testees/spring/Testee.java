@@ -1,6 +1,7 @@
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -36,15 +37,18 @@ import org.springframework.web.socket.messaging.WebSocketStompClient;
  */
 public final class Testee extends StompSessionHandlerAdapter {
     private static final List<String> CAN = List.of(
-        "receipt nack beats binary headers ack-mode error-event closed-event choose-version choose-id 1.1 1.2".split(" "));
+        "receipt nack beats binary headers ack-mode error-event closed-event choose-version choose-id habit forward 1.1 1.2".split(" "));
     private static final JsonMapper JSON = JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
     private static final ThreadPoolTaskScheduler SCHEDULER = new ThreadPoolTaskScheduler();
 
     private final BlockingQueue<Map<String, Object>> events = new LinkedBlockingQueue<>();
     private final CompletableFuture<StompHeaders> connected = new CompletableFuture<>();
-    private final List<StompHeaders> messages = new ArrayList<>();
+    private final List<Message> messages = new ArrayList<>();
     private final Map<String, StompSession.Subscription> subscriptions = new HashMap<>();
     private volatile StompSession session;
+    private volatile JsonNode habit = JSON.createArrayNode();
+
+    private record Message(StompHeaders headers, Object payload) {}
 
     @Override
     public void afterConnected(StompSession opened, StompHeaders headers) {
@@ -127,10 +131,11 @@ public final class Testee extends StompSessionHandlerAdapter {
             public void handleFrame(StompHeaders frame, Object payload) {
                 Map<String, Object> event = event("message", frame, payload);
                 synchronized (messages) {
-                    messages.add(frame);
+                    messages.add(new Message(frame, payload));
                     event.put("message", messages.size());
                 }
                 events.add(event);
+                followHabit((int) event.get("message"));
             }
         });
         subscriptions.put(headers.getId(), subscription);
@@ -142,11 +147,33 @@ public final class Testee extends StompSessionHandlerAdapter {
         if (id != null) frame.addReceiptTask(() -> events.add(Map.of("event", "receipt", "id", id)));
     }
 
-    private void acknowledge(JsonNode order) {
-        StompHeaders message;
-        synchronized (messages) {
-            message = messages.get(order.get("message").asInt() - 1);
+    private void followHabit(int message) {
+        for (JsonNode order : habit) {
+            try {
+                carryOut(order.<ObjectNode>deepCopy().put("message", message));
+            } catch (Exception e) {
+                events.add(Map.of("event", "refused", "reason", e.toString()));
+            }
         }
+    }
+
+    private Message messageOf(JsonNode order) {
+        synchronized (messages) {
+            return messages.get(order.get("message").asInt() - 1);
+        }
+    }
+
+    /** The library takes the destination only as a header, and the headers that it hands over cannot be changed. */
+    private void forward(JsonNode order) throws IOException {
+        Message message = messageOf(order);
+        StompHeaders headers = new StompHeaders();
+        headers.addAll(message.headers());
+        headers.setDestination(order.get("destination").asText());
+        session.send(headers, order.has("body") ? order.get("body").binaryValue() : message.payload());
+    }
+
+    private void acknowledge(JsonNode order) {
+        StompHeaders message = messageOf(order).headers();
         boolean consumed = order.get("do").asText().equals("ack");
         if ("1.1".equals(connected.join().getFirst("version"))) {
             // The short form has no subscription header; the library offers this one for other headers.
@@ -171,6 +198,9 @@ public final class Testee extends StompSessionHandlerAdapter {
             case "receive":
                 Map<String, Object> event = events.poll(order.get("wait").asLong(), TimeUnit.MILLISECONDS);
                 return event == null ? Map.of("event", "none") : event;
+            case "habit": habit = order.get("each"); break;
+            case "block": Thread.sleep(order.get("wait").asLong()); break;
+            case "forward": forward(order); break;
             case "send": send(order, headers); break;
             case "subscribe": subscribe(order, headers); break;
             case "unsubscribe": subscriptions.get(order.get("id").asText()).unsubscribe(); break;

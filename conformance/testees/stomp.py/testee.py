@@ -1,7 +1,8 @@
 #!/usr/bin/python3
 """Testee for stomp.py 8: carries out the orders of Assay with the library, see spec/testee.md.
 
-With --ws it connects over WebSocket, which needs 8.1 or later.
+With --ws it connects over WebSocket, which needs 8.1 or later. By default the library decodes each body as text. With --binary
+it gets the settings for bodies of any bytes.
 """
 import os
 import sys
@@ -10,8 +11,12 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 from stomppy_subject import run  # noqa: E402
 
-CAN = ("receipt nack transaction transaction-ack beats binary headers unsubscribe-receipt disconnect-receipt ack-mode"
-       " error-event closed-event choose-id unread react react-receipt throw reconnect 1.2")
+CAN = ("receipt nack transaction transaction-ack beats headers unsubscribe-receipt disconnect-receipt ack-mode"
+       " error-event closed-event choose-id unread react react-receipt throw reconnect habit forward 1.2")
+SETTINGS: dict[str, bool] = {}
+if "--binary" in sys.argv:
+    CAN += " binary"
+    SETTINGS["auto_decode"] = False
 
 if "--ws" in sys.argv:
     import inspect
@@ -19,7 +24,8 @@ if "--ws" in sys.argv:
     from stomp.adapter.ws import WSStompConnection
 
     # From 8.2 on, binary_mode is the library's way to send bodies that are not text.
-    binary = {"binary_mode": True} if "binary_mode" in inspect.signature(WSStompConnection).parameters else {}
-    run(CAN, WSStompConnection, auto_decode=False, **binary)
+    if "--binary" in sys.argv and "binary_mode" in inspect.signature(WSStompConnection).parameters:
+        SETTINGS["binary_mode"] = True
+    run(CAN, WSStompConnection, **SETTINGS)
 else:
-    run(CAN + " choose-version 1.0 1.1", auto_decode=False)
+    run(CAN + " choose-version 1.0 1.1", **SETTINGS)

@@ -1,17 +1,22 @@
 #!/usr/bin/env node
 // Testee for stompit 1: carries out the orders of Assay with the library, see spec/testee.md.
+// It reads each body as a string, as the library's README does. With --binary it reads the bytes.
 'use strict';
 const modules = require('../control.js').modulesWith('stompit');
 const { address, Events, content, given, serve, within } = require('../control.js');
 const stompit = require(modules + 'stompit');
 
-const can = ('receipt nack transaction transaction-ack beats binary headers disconnect-receipt ack-mode error-event closed-event ' +
-  'choose-version choose-id react react-receipt throw unread 1.0 1.1 1.2').split(' ');
+const can = ('receipt nack transaction transaction-ack beats headers disconnect-receipt ack-mode error-event closed-event ' +
+  'choose-version choose-id react react-receipt throw unread habit forward 1.0 1.1 1.2').split(' ');
+const binary = process.argv.includes('--binary');
+if (binary) can.push('binary');
 
 let subject, events, messages, subscriptions, transactions, unread;
+const bodies = new WeakMap(); // by message, which is a stream that can be read only once
 
 // A message is a stream, and the next frame is read only after its end.
 function read(message, done) {
+  if (!binary) return message.readString('utf-8', (error, text) => error || done(Buffer.from(text))); // the client tells of an error as well
   const chunks = [];
   message.on('data', chunk => chunks.push(chunk));
   message.on('end', () => done(Buffer.concat(chunks)));
@@ -19,7 +24,10 @@ function read(message, done) {
 
 function onMessage(mine, error, message) {
   if (error) return; // the client tells of it as well
-  const take = () => read(message, body => mine.put({ event: 'message', message: messages.push(message), ...content(message.headers, body) }));
+  const take = () => read(message, body => {
+    bodies.set(message, body);
+    mine.put({ event: 'message', message: messages.push(message), ...content(message.headers, body) });
+  });
   if (unread?.asked === false) unread.takes.push(take);
   else take();
   if (unread) unread.asked = false;
@@ -68,11 +76,16 @@ async function carryOut(order) {
   switch (order.do) {
     case 'hello': {
       const { version } = require(modules + 'stompit/package.json');
-      return { library: 'stompit', version, language: 'JavaScript', can };
+      return { library: 'stompit', version, language: 'JavaScript', can, settings: binary ? 'bodies read as streams' : '' };
     }
     case 'connect': return connect(order);
     case 'react': return events.react(order, carryOut);
+    case 'habit': return events.keepHabit(order, carryOut);
     case 'send': return send(order);
+    case 'forward': {
+      const message = messages[order.message - 1], headers = { ...message.headers, destination: order.destination };
+      return send({ body: bodies.get(message).toString('base64'), ...order, headers });
+    }
     case 'subscribe':
       if (order.receipt) return { unsupported: 'a RECEIPT that the library did not ask for itself ends the connection' };
       unread = order.unread ? { asked: false, takes: [] } : undefined;

@@ -7,7 +7,7 @@ const { address, Events, catchAsBrowsersDo, content, given, serve, within } = re
 const { Client, Versions } = need('@stomp/stompjs');
 
 const can = ('receipt nack transaction transaction-ack beats binary headers unsubscribe-receipt disconnect-receipt ack-mode ' +
-  'error-event closed-event choose-version choose-id react react-receipt throw reconnect 1.0 1.1 1.2').split(' ');
+  'error-event closed-event choose-version choose-id react react-receipt throw reconnect habit forward 1.0 1.1 1.2').split(' ');
 const overWebSocket = process.argv.includes('--ws');
 if (overWebSocket) global.WebSocket = need('ws'); // as the library's documentation has users of Node do
 const { TCPWrapper } = overWebSocket ? {} : need('@stomp/tcp-wrapper');
@@ -80,6 +80,11 @@ async function carryOut(order) {
     case 'react':
       if (order.then.do === 'throw') catchAsBrowsersDo(subject.webSocket);
       return events.react(order, carryOut);
+    case 'habit': return events.keepHabit(order, carryOut);
+    case 'forward': {
+      const { headers, body } = messages[order.message - 1];
+      return subject.publish({ destination: order.destination, headers, body: order.body ? given(order).toString() : body });
+    }
     case 'send': {
       const octets = given(order);
       const body = order.text ? { body: octets.toString() } : { binaryBody: new Uint8Array(octets) };

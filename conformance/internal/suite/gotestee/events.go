@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"fmt"
+	"maps"
 	"sync"
 )
 
@@ -11,47 +12,51 @@ const (
 	// longestShown is how many octets of a body are reported as they are.
 	longestShown = 64 << 10
 	// queued bounds the events that were not asked for yet.
-	queued = 4096
+	queued = 16 << 10
 )
 
 // Events keeps what a library told until it is asked for. Its exported methods may be called from any goroutine.
 type Events struct {
-	queue chan event
+	queue chan Report
 
 	mu        sync.Mutex
-	messages  []any             // shown so far
+	messages  []any             // told so far
+	habit     func(message int)
 	reactions map[string]func() // by the kind of event that they wait for
 	take      func(context.Context)
 }
 
-type event struct {
-	report  Report
-	message any
-}
-
-func newEvents() *Events { return &Events{queue: make(chan event, queued)} }
+func newEvents() *Events { return &Events{queue: make(chan Report, queued)} }
 
 // Message tells of a message; m is what the library acknowledges it by.
 func (e *Events) Message(m any, headers map[string]string, body []byte) {
-	e.put(event{show("message", headers, body), m})
+	e.mu.Lock()
+	e.messages = append(e.messages, m)
+	number, habit := len(e.messages), e.habit
+	e.mu.Unlock()
+	r := show("message", headers, body)
+	r["message"] = number
+	if e.put(r); habit != nil {
+		habit(number)
+	}
 }
 
 // Error tells of an ERROR frame.
 func (e *Events) Error(headers map[string]string, body []byte) {
-	e.put(event{report: show("error", headers, body)})
+	e.put(show("error", headers, body))
 }
 
 // Receipt tells of the RECEIPT of an id.
-func (e *Events) Receipt(id string) { e.put(event{report: Report{"event": "receipt", "id": id}}) }
+func (e *Events) Receipt(id string) { e.put(Report{"event": "receipt", "id": id}) }
 
 // Closed tells that the connection is over.
 func (e *Events) Closed(reason string) {
-	e.put(event{report: Report{"event": "closed", "reason": reason}})
+	e.put(Report{"event": "closed", "reason": reason})
 }
 
 // Waited tells that a call of [Waiter.Wait] has ended.
 func (e *Events) Waited(reason string) {
-	e.put(event{report: Report{"event": "waited", "reason": reason}})
+	e.put(Report{"event": "waited", "reason": reason})
 }
 
 // OnReceive has take called for each order to receive that finds no event. It takes one message from the library, if that comes
@@ -63,12 +68,12 @@ func (e *Events) OnReceive(take func(context.Context)) {
 }
 
 // put keeps an event; beyond what fits it is lost, as on a user who does not look.
-func (e *Events) put(ev event) {
+func (e *Events) put(ev Report) {
 	select {
 	case e.queue <- ev:
 	default:
 	}
-	kind, _ := ev.report["event"].(string)
+	kind, _ := ev["event"].(string)
 	e.mu.Lock()
 	reaction := e.reactions[kind]
 	delete(e.reactions, kind)
@@ -84,8 +89,15 @@ func (e *Events) react(kind string, carryOut func() Report) {
 	defer e.mu.Unlock()
 	e.reactions = map[string]func(){kind: func() {
 		failure, _ := carryOut()["error"].(string)
-		e.put(event{report: Report{"event": "reacted", "reason": failure}})
+		e.put(Report{"event": "reacted", "reason": failure})
 	}}
+}
+
+// keepHabit has the goroutine that tells of a message call habit with its number, from now on.
+func (e *Events) keepHabit(habit func(message int)) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	e.habit = habit
 }
 
 // next reports the next event, or that none came before ctx was done.
@@ -96,25 +108,17 @@ func (e *Events) next(ctx context.Context, r Report) {
 	if take != nil && len(e.queue) == 0 {
 		take(ctx)
 	}
-	var ev event
+	var ev Report
 	select {
 	case ev = <-e.queue:
 	default:
 		select {
 		case ev = <-e.queue:
 		case <-ctx.Done():
-			ev.report = Report{"event": "none"}
+			ev = Report{"event": "none"}
 		}
 	}
-	for k, v := range ev.report {
-		r[k] = v
-	}
-	if ev.message != nil {
-		e.mu.Lock()
-		defer e.mu.Unlock()
-		e.messages = append(e.messages, ev.message)
-		r["message"] = len(e.messages)
-	}
+	maps.Copy(r, ev)
 }
 
 // message returns what the n-th message, from 1, is acknowledged by.

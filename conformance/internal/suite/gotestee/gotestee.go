@@ -40,6 +40,12 @@ type Waiter interface {
 	Wait(ctx context.Context, timeout time.Duration) error
 }
 
+// A Forwarder is a [Subject] that knows the order forward.
+type Forwarder interface {
+	// Forward sends the headers of what [Events.Message] was given, with [Order.Body] or, if that is nil, with its own body.
+	Forward(ctx context.Context, o Order, message any) error
+}
+
 // A Testee is a library under judgement.
 type Testee struct {
 	Library, Release string
@@ -66,6 +72,9 @@ type Order struct {
 	// Of react: the kind of event, and what its callback is to do.
 	On   string
 	Then *Order
+
+	// Each, of habit, is what the callback of every message is to do.
+	Each []Order
 }
 
 // Content is the body of a message to send.
@@ -203,6 +212,9 @@ func (s *session) try(ctx context.Context, o Order, r Report) (err error) {
 			return s.carryOut(ctx, *o.Then)
 		})
 		return nil
+	case "habit":
+		s.events.keepHabit(func(message int) { s.follow(context.WithoutCancel(ctx), o.Each, message) })
+		return nil
 	case "block":
 		<-ctx.Done()
 		return nil
@@ -221,17 +233,38 @@ func (s *session) try(ctx context.Context, o Order, r Report) (err error) {
 	case "unsubscribe":
 		return s.subject.Unsubscribe(ctx, o)
 	case "ack", "nack":
-		m, ok := s.events.message(o.Message)
-		if !ok {
-			return fmt.Errorf("no message %d", o.Message)
+		return s.withMessage(ctx, o, s.subject.Settle)
+	case "forward":
+		if forwarder, can := s.subject.(Forwarder); can {
+			return s.withMessage(ctx, o, forwarder.Forward)
 		}
-		return s.subject.Settle(ctx, o, m)
 	case "begin", "commit", "abort":
 		return s.subject.Transact(ctx, o)
 	case "disconnect":
 		return s.subject.Disconnect(ctx)
 	}
 	return Unsupported(fmt.Sprintf("no order %q", o.Do))
+}
+
+func (s *session) withMessage(ctx context.Context, o Order, call func(context.Context, Order, any) error) error {
+	m, ok := s.events.message(o.Message)
+	if !ok {
+		return fmt.Errorf("no message %d", o.Message)
+	}
+	return call(ctx, o, m)
+}
+
+// follow carries out the orders of a habit for one message. A panic ends the process, as it would end an application.
+func (s *session) follow(ctx context.Context, habit []Order, message int) {
+	for _, o := range habit {
+		o.Message = message
+		limited, cancel := context.WithTimeout(ctx, time.Duration(o.Wait)*time.Millisecond)
+		err := s.try(limited, o, Report{})
+		cancel()
+		if err != nil {
+			s.events.put(Report{"event": "refused", "reason": err.Error()})
+		}
+	}
 }
 
 // ascii escapes what is not printable ASCII in JSON text.

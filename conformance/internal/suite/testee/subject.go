@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/assay/assay/conformance/internal/connection/network"
@@ -203,6 +204,21 @@ func (s *subject) Settle(ctx context.Context, o gotestee.Order, message any) err
 	default:
 		return tx.Nack(ctx, d)
 	}
+}
+
+// Forward leaves out the destination, which the client documents that it does not take as a header.
+func (s *subject) Forward(ctx context.Context, o gotestee.Order, message any) error {
+	c, _, _, err := s.connected("", "")
+	if err != nil {
+		return err
+	}
+	f := message.(*client.Delivery).Frame()
+	m := client.Message{Destination: o.Destination, Body: f.Body}
+	m.Headers = slices.DeleteFunc(slices.Clone(f.Headers), func(h frame.Header) bool { return h.Name == "destination" })
+	if o.Body != nil {
+		m.Body = o.Body
+	}
+	return c.Send(ctx, m)
 }
 
 func (s *subject) Transact(ctx context.Context, o gotestee.Order) error {

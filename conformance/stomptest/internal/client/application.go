@@ -20,6 +20,10 @@ func applicationGenerators() []conformance.Case {
 			Laws: []string{callbackLaw}, Needs: conformance.Needs{Options: []string{driver.Reactions}},
 		}, 8, drawCallback),
 		scenarios(conformance.Case{
+			ID: "stomp/client/fuzz/habits", Title: "what the application does with each message of a burst costs no message and no frame",
+			Laws: []string{callbackLaw}, Needs: conformance.Needs{Options: []string{driver.Habits}},
+		}, 4, drawRoutine),
+		scenarios(conformance.Case{
 			ID: "stomp/client/fuzz/reuse", Title: "a client object works again each time that it is connected anew",
 			Laws: []string{reuseLaw}, Needs: conformance.Needs{Options: []string{driver.Reconnects, driver.ClosedEvents}},
 		}, 3, drawReuse),

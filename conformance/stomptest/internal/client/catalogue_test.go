@@ -21,7 +21,7 @@ func TestClientCatalogue(t *testing.T) {
 	for i, name := range options {
 		options[i] = driver.OptionOf(name)
 	}
-	options = append(options, driver.LeavesUnread, driver.Waits)
+	options = append(options, driver.LeavesUnread, driver.Waits, driver.Habits, driver.Forwards)
 	for field := range reflect.TypeFor[clientlimits.Limits]().Fields() {
 		options = append(options, "limits."+field.Tag.Get("yaml"))
 	}
@@ -29,13 +29,12 @@ func TestClientCatalogue(t *testing.T) {
 		Protocol: "stomp", Paths: []string{"stomp/client"}, Nested: "own", Least: 250,
 		Groups: []string{
 			"connect", "send", "escape", "subscribe", "ack", "transaction", "receipt", "disconnect", "decode", "chunk",
-			"heart-beat", "error", "cut", "crossed", "deviant", "own", "limit", "ambiguity", "websocket",
+			"heart-beat", "error", "cut", "crossed", "habit", "forward", "deviant", "own", "limit", "ambiguity", "websocket",
 		},
 		Roles: []string{"client"}, Levels: []spec.Level{spec.Must, spec.Should},
 		Hidden: map[string]string{
 			"STOMP-NACK-004":    "whether a message was processed is known to the user of a library, who also decides to refuse it",
 			raceLaw:             "the runner decides it, from the reports of the race detector",
-			callbackLaw:         "only generators decide it",
 			reuseLaw:            "only generators decide it",
 			driver.GoesOnIn10:   "only generators decide it",
 			"STOMP-RECEIPT-008": "only generators decide it",

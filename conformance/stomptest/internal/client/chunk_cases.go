@@ -88,6 +88,13 @@ func clientSplitCases() []conformance.Case {
 			}),
 		},
 		{
+			ID:       "stomp/client/chunk/more-behind-a-cut-body",
+			Title:    "a body that is cut is read the same whatever follows it in its last packet",
+			Laws:     []string{"STOMP-FRAME-012"},
+			Versions: traits.AllVersions,
+			Run:      driver.Run(cutsBodyBeforeMore),
+		},
+		{
 			ID:       "stomp/client/chunk/body-in-many-packets",
 			Title:    "a body is put together however its packets cut it, also inside a character",
 			Laws:     []string{"STOMP-FRAME-012"},

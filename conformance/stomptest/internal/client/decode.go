@@ -49,6 +49,13 @@ func clientDecodeBodyCases() []conformance.Case {
 			}),
 		},
 		{
+			ID:       "stomp/client/decode/goes-on-after-binary",
+			Title:    "a body that is not UTF-8 costs no later message, also in a library that shows text",
+			Laws:     []string{textOnlyLaw},
+			Versions: traits.AllVersions,
+			Run:      driver.Run(goesOnAfterBinary),
+		},
+		{
 			ID:       "stomp/client/decode/no-content-type",
 			Title:    "a body without content-type is a binary blob",
 			Laws:     []string{"STOMP-HDR-015"},

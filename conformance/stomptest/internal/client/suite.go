@@ -32,6 +32,8 @@ func Suite() *conformance.Suite {
 		clientWebSocketCases(),
 		clientCutCases(),
 		clientCrossedCases(),
+		habitCases(),
+		forwardCases(),
 		clientDeviantCases(),
 		limits.Cases(),
 		clientOwnCases(),

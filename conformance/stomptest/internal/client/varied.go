@@ -13,7 +13,7 @@ import (
 // Cases by the start of their id, without stomp/client/.
 var (
 	// These measure time, count, judge the handshake or break the protocol, so that a varied session would be no legal one, or another test.
-	notVaried = []string{"heart-beat/", "deviant/", "ambiguity/", "connect/", "crossed/", "websocket/", "error/no-new-connection", "limit/", "own/limit/"}
+	notVaried = []string{"heart-beat/", "deviant/", "ambiguity/", "connect/", "crossed/", "habit/", "forward/", "websocket/", "error/no-new-connection", "limit/", "own/limit/"}
 	// What these send and order is legal in every version.
 	portable = []string{
 		"subscribe/others-go-on", "subscribe/again-after-", "subscribe/message-that-crosses-", "subscribe/many-messages-cross-",

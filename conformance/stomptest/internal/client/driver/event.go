@@ -34,7 +34,7 @@ func (e Event) String() string {
 		return fmt.Sprintf("%s [%s] body %s", e.Kind, strings.Join(names, " "), wire.Quoted(e.Body, 120))
 	case "receipt":
 		return "receipt " + e.ID
-	case "closed", "lost":
+	case "closed", "lost", "refused":
 		return e.Kind + ": " + conformance.EscapeMax([]byte(e.Reason), 200)
 	default:
 		return "nothing"

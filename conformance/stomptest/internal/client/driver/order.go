@@ -41,6 +41,7 @@ type Report struct {
 	Library     string            `json:"library"`
 	Release     string            `json:"version"` // of the library for hello, of the protocol for connect
 	Language    string            `json:"language"`
+	Settings    string            `json:"settings"`
 	Can         []string          `json:"can"`
 	ID          string            `json:"id"`
 	Event       string            `json:"event"`

@@ -69,6 +69,9 @@ func (x *Prober) hello(c *T) {
 	if r.Language != "" {
 		x.Caps.Software += " (" + r.Language + ")"
 	}
+	if r.Settings != "" {
+		x.Caps.Software += " with " + r.Settings
+	}
 	known := slices.Clone(traits.AllVersions)
 	for _, name := range slices.Concat(Options, OptionalOrders) {
 		option := OptionOf(name)

@@ -25,7 +25,7 @@ var (
 	needNewProcess = []string{"connect/", "escape/no-header-made-of-a-login", "error/no-new-connection", "websocket/subprotocol-", "limit/declared-"}
 	// Their broker breaks the protocol, which may damage more than one session.
 	spendProcess = []string{"deviant/", "websocket/subprotocol-not-offered", "crossed/message-headers-empty", "crossed/receipt-id-", "limit/declared-"}
-	takeSeconds  = []string{"heart-beat/", "ambiguity/heart-beat-in-1.0", "error/no-new-connection", "crossed/life-", "limit/receipts", "limit/unacknowledged"}
+	takeSeconds  = []string{"heart-beat/", "ambiguity/heart-beat-in-1.0", "error/no-new-connection", "crossed/life-", "habit/answers-", "limit/receipts", "limit/unacknowledged"}
 )
 
 // Keeping returns run as a case that offers its process to a later one.

@@ -79,6 +79,8 @@ const (
 	Reconnects          = "reconnect"
 	LeavesUnread        = "unread"
 	Waits               = "wait"
+	Habits              = "habit"
+	Forwards            = "forward"
 )
 
 // optionNames maps the names of hello to options of this package where they differ.
@@ -92,8 +94,8 @@ var Options = []string{
 	ChoiceOfAck, ErrorEvents, ClosedEvents, ChoiceOfVersion, ChoiceOfID,
 }
 
-// OptionalOrders are the capabilities that only generators and limits need.
-var OptionalOrders = []string{Reactions, ReceiptReactions, Throws, Reconnects, LeavesUnread, Waits}
+// OptionalOrders are the capabilities that a testee has for an order beyond the basic ones.
+var OptionalOrders = []string{Reactions, ReceiptReactions, Throws, Reconnects, LeavesUnread, Waits, Habits, Forwards}
 
 // A CaseFunc is what a case runs.
 type CaseFunc = func(context.Context, *conformance.T)
