@@ -193,6 +193,48 @@
     - stomp/client/connect/close-is-told@1.1
     - stomp/client/connect/close-is-told@1.2
 
+- name: stomppy-dies-of-binary
+  library: stomp.py
+  registry: pypi
+  package: 'stomp.py'
+  affected: '4.1.20'
+  fixed: '4.1.21'
+  law: STOMP-BODY-016
+  versions: ["1.0", "1.1", "1.2"]
+  report: 'jasonrbriggs/stomp.py#147'
+  what: 'With the default decoding of bodies, one that is not UTF-8 raises in the receiving thread, which ends without telling a listener.'
+  direction: server-to-client
+  wire:
+    - 'MESSAGE\nsubscription:1\nmessage-id:m1\ndestination:/queue/q\ncontent-length:2\n\n\x1f\x8b\0'
+  right: 'the later messages are delivered.'
+  testee: stomppy.py
+  cases:
+    - stomp/client/decode/goes-on-after-binary@1.0
+    - stomp/client/decode/goes-on-after-binary@1.1
+    - stomp/client/decode/goes-on-after-binary@1.2
+
+- name: stomppy-keeps-a-received-length
+  library: stomp.py
+  registry: pypi
+  package: 'stomp.py'
+  affected: '4.1.20'
+  fixed: '4.1.21'
+  law: STOMP-SEND-010
+  versions: ["1.0", "1.1", "1.2"]
+  report: 'jasonrbriggs/stomp.py#196'
+  what: 'A body is counted only if the headers have no content-length, so an answer with the headers of its request has the length of the request.'
+  direction: client-to-server
+  wire:
+    - 'SEND\ncontent-length:2\ndestination:/queue/q\n\nanswer\0'
+  corrected:
+    - 'SEND\ncontent-length:6\ndestination:/queue/q\n\nanswer\0'
+  right: 'content-length is that of the body which is sent.'
+  testee: stomppy.py
+  cases:
+    - stomp/client/forward/other-body@1.0
+    - stomp/client/forward/other-body@1.1
+    - stomp/client/forward/other-body@1.2
+
 - name: stompman-connect-escaped
   library: stompman
   registry: pypi

@@ -35,6 +35,8 @@ stomp.py 4.1.11
 stomp.py 4.1.12
 stomp.py 4.1.18
 stomp.py 4.1.19
+stomp.py 4.1.20
+stomp.py 4.1.21
 stompit 0.13.0
 stompit 0.15.0
 stompit 0.21.0

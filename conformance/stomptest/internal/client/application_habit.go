@@ -78,7 +78,7 @@ func habitCases() (cases []conformance.Case) {
 	}{
 		{"answers-a-burst", "each message can be answered and acknowledged while its burst is still coming", routine{Habits: []string{"reply", "ack"}, Burst: hundreds}},
 		{"replies-slowly", "a slow application can reply to each of many large messages", routine{Habits: []string{"slow", "reply"}, Burst: dozens, Body: "large"}},
-		{"loses-the-connection", "an application that replies to each message learns of a reset", routine{Habits: []string{"reply"}, Burst: dozens, End: "reset"}},
+		{"loses-the-connection", "a slow application that replies to each message learns of a close", routine{Habits: []string{"slow", "reply"}, Burst: dozens, End: "close"}},
 	} {
 		needs := []string{driver.Habits}
 		for _, h := range x.habits() {
@@ -205,10 +205,14 @@ func (x routine) try(c *driver.T) *conformance.Break {
 	case x.End != "":
 		return s.awaitEnd()
 	}
-	if b := s.awaitMessages(); b != nil || s.refusal != "" {
-		return b
+	b := s.awaitMessages()
+	if b == nil && s.refusal == "" {
+		b = s.awaitFrames(x.habits())
 	}
-	return s.awaitFrames(x.habits())
+	if b == nil && s.refusal != "" {
+		c.Unsupported("the library refuses a call from its callback, as it may: %s", s.refusal)
+	}
+	return b
 }
 
 func (x routine) install(c *driver.T) {

@@ -25,7 +25,7 @@ import (
 func TestApplicationsAreQuietOnTheReference(t *testing.T) {
 	t.Parallel()
 	virtual.Simulate(t, testtier.Seeds(1, 20), func(t *testing.T, r *rand.Rand) {
-		if got := playRound(virtual.Context(t), t, Suite(), "fuzz/{callbacks,heart-beats,ended}", r.Uint64(), 2); got.Verdict != conformance.Pass {
+		if got := playRound(virtual.Context(t), t, Suite(), "fuzz/{callbacks,habits,heart-beats,ended}", r.Uint64(), 2); got.Verdict != conformance.Pass {
 			t.Error(suitetest.Told(got))
 		}
 	})

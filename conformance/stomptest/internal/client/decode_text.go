@@ -26,15 +26,16 @@ func goesOnAfterBinary(c *driver.T) {
 	last := got.last
 	if shown.Over() {
 		last = shown
-	} else if last.Kind == "none" && driver.Over(s.Conn) {
-		last = driver.Event{Kind: "closed", Reason: "the client has ended the connection, and tells the application nothing"}
 	}
-	symptom := c.Unread(last)
+	symptom, seen, isOpen := c.Unread(last), last.String(), !driver.Over(s.Conn)
 	if last.Kind == "none" {
 		symptom.Headline = "Delivers nothing more after " + driver.FeatureNames[driver.BinaryBody]
 	}
+	if last.Kind == "none" && !isOpen {
+		seen = "the client ends the connection, and the application learns nothing"
+	}
 	c.Broken(conformance.Break{
 		Law: textOnlyLaw, Reason: "one message that the library cannot show does not cost the later ones", Expected: "the next message is delivered",
-		Seen: last.String(), Timed: last.Kind == "none" || last.Hangs, Symptom: symptom,
+		Seen: seen, Timed: last.Kind == "none" && isOpen || last.Hangs, Symptom: symptom,
 	})
 }
