@@ -30,6 +30,7 @@ func deliveryCases() []conformance.Case {
 			}
 			t.Verify(s, judge.LawDelivery, judge.InOrder)
 		}, feed.HasPublish, feed.HasFanOut),
+		check.NewCase("delivery/while-another-joins", "a new subscriber costs another no event", judge.LawDelivery, anotherJoins, feed.HasPublish, feed.HasFanOut),
 		check.NewCase("delivery/burst", "a burst arrives whole", judge.LawDelivery, burst, feed.HasPublish, wire.WebBurst),
 	}
 }

@@ -14,6 +14,12 @@ func (t *T) NoteLeftOut(e *wire.Event) {
 	t.noteOnce(e, "have ids, and replays leave them out. That is right only if a client may miss them")
 }
 
+// NoteSharedGreeting notes an event that an open stream gets whenever another client connects.
+func (t *T) NoteSharedGreeting(e *wire.Event) {
+	t.Note(result.NoteUnexplained, "whenever a client connects, a stream that is open already gets that client's greeting too (an event of type %.60q). "+
+		"That is right only if it is meant for all clients", e.Kind())
+}
+
 func (t *T) noteOnce(e *wire.Event, what string) {
 	const mostTypes = 3 // a server may have a type for each event
 	if key := e.Kind() + what; len(t.noted) < mostTypes && !slices.Contains(t.noted, key) {
