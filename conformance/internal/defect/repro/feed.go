@@ -78,6 +78,7 @@ const (
 	FeedSameEvents FeedAction = "expect_same_events"
 	FeedResumes    FeedAction = "expect_exact_replays"
 	FeedOldID      FeedAction = "expect_replay_or_notice"
+	FeedLongerIDs  FeedAction = "expect_longer_ids"
 )
 
 // feedActions have the arguments of each function, and the step in words.
@@ -108,6 +109,7 @@ var feedActions = map[FeedAction]struct{ arguments, words string }{
 	FeedSameEvents: {"events={n}", "readers come and go, and are owed the next {n} events of the witness"},
 	FeedResumes:    {"missed={n}, tries={size}", "readers resume, {n} behind the witness, and are owed each event once, in order"},
 	FeedOldID:      {"missed={n}", "a reader resumes, {n} behind the witness, and is owed each event, or a notice"},
+	FeedLongerIDs:  {"", "a reader resumes from the last id before the ids grow longer, and is owed each event"},
 }
 
 // FeedTarget is the Text of a [FeedReplica] that returns to the target.

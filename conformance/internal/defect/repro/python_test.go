@@ -207,7 +207,7 @@ func TestFeedScript(t *testing.T) {
 	witnessed := &Feed{ID: attack, Clients: feed.Clients, Witness: "id,data"}
 	for _, action := range slices.Sorted(maps.Keys(feedActions)) {
 		step := FeedStep{Do: action, Reader: "a", N: 1, Text: attack}
-		if action == FeedSameEvents || action == FeedResumes || action == FeedOldID {
+		if action == FeedSameEvents || action == FeedResumes || action == FeedOldID || action == FeedLongerIDs {
 			witnessed.Steps = append(witnessed.Steps, step)
 		} else {
 			feed.Steps = append(feed.Steps, step)

@@ -95,6 +95,8 @@ func (f *ticker) add() {
 	switch {
 	case f.is("ids start again"):
 		e.id = strconv.Itoa(e.n)
+	case f.is("hexadecimal ids"):
+		e.id = strconv.FormatInt(int64(e.n), 16)
 	case f.is("opaque ids"):
 		e.id = strconv.FormatUint(f.random.Uint64(), 36)
 	case f.is("an id twice") && e.n%25 == 0:
@@ -224,6 +226,8 @@ func (f *ticker) opening(id string) (blocks []string, status int) {
 		missed = nil
 	case at < 0:
 		blocks = append(blocks, appNotice)
+	case f.is("compares ids as text"):
+		missed = slices.DeleteFunc(slices.Clone(f.ring), func(e tick) bool { return e.id <= id })
 	case f.is("repeats an event"):
 		missed = f.ring[at:]
 	case f.is("skips the first"):

@@ -155,6 +155,23 @@ def expect_exact_replays(missed: int, tries: int) -> None:
             fault(f"A reader was owed the events from number {after + 1} on, and got status {reader.status} and {got[:30]}")
         reader.close()
 
+def expect_longer_ids() -> None:
+    witness = watch()
+    after = len(keys(witness)) - 1
+    print("Waiting for the ids to grow longer, which is soonest on a feed that has just started.", flush=True)
+    while True:
+        wait_for(witness, after + 3 - len(keys(witness)))
+        short, long = keys(witness)[after:after + 2]
+        if len(long[0]) > len(short[0]):
+            break
+        after += 1
+    reader = Reader(short[0])
+    got = numbers(witness, reader)
+    if not got:
+        end(2, f"Cannot tell: the resumed stream got status {reader.status} and no event")
+    if after + 1 not in got:
+        fault(f"A reader was owed the events from number {after + 1} on, and got {got[:30]}")
+
 def expect_replay_or_notice(missed: int) -> None:
     witness = watch()
     after, usual = len(keys(witness)) - 1, {kind for _, kind, _ in witness.events}
@@ -187,6 +204,7 @@ log_in(USERS[0], "", "\"'\\??\u2028import evil",
        b"GET / HTTP/1.1\r\n{http_cookie}\r\n",
        b"")
 expect_exact_replays(missed=1, tries=0)
+expect_longer_ids()
 expect_replay_or_notice(missed=1)
 expect_same_events(events=1)
 end(0, "The fault does not show.")

@@ -22,6 +22,7 @@ func (t *T) ReportSilence(s *feed.Reader) {
 
 // ReportOn ends the case with a finding on a stream, which by the witness is wrong from event n on.
 func (t *T) ReportOn(s *feed.Reader, n int, b conformance.Break) {
+	t.RequireComparableIDs()
 	feed.Kept[memory](t.Context()).sighted.Store(casecontext.CaseOf(t.Context()).ID, true)
 	t.ShowAround(s, n)
 	if copies := copiesOn(s); copies != nil && b.Symptom.Kind == conformance.SymptomDuplicate {

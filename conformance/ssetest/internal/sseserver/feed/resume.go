@@ -19,7 +19,7 @@ func (f *Feed) IDsMislead() bool {
 // RequireComparableIDs ends the case if [Feed.IDsMislead] holds.
 func (f *Feed) RequireComparableIDs() {
 	if f.IDsMislead() {
-		f.CannotTest("the ids grew longer during the case, which session/longer-id has shown to break a replay")
+		f.CannotTest("the ids grew longer during the case, which the case longer-id has shown to break a replay")
 	}
 }
 
@@ -35,6 +35,7 @@ func (s *Reader) Cursor(n int) Cursor { return Cursor{n, s.ByNumber[n]} }
 // Resume asks for the stream after a cursor.
 func (f *Feed) Resume(at Cursor) *Reader {
 	f.Resumes, f.Behind = true, f.Last-at.N
+	f.idLengths[len(at.Event.LastID)] = true
 	s := f.Request("resumed", at.Event.LastID, "identity")
 	s.After, s.ByNumber[at.N], s.replaying = at.N, at.Event, true
 	return s

@@ -141,7 +141,7 @@ func (t *session) pass(age, round int, until time.Time) (stopped string) {
 	t.remembered().passedRound.Store(true)
 	t.Began, t.Example = time.Now(), fmt.Sprintf("near event %s", humanize.Comma(int64(round)))
 	defer t.Circumstance("as the number of its events passes a round figure")()
-	resumes := t.remembered().textualIDs.Load() == nil && !basic.HasFailed(t.T, basic.Replay) && basic.ResumesPlainly(t.T)
+	resumes := !t.Memory().IDsAreText.Load() && !basic.HasFailed(t.T, basic.Replay) && basic.ResumesPlainly(t.T)
 	kills := resumes && isPower(round) && t.CanRestart() && t.remembered().storesEvents.Load()
 	t.join("a")
 	t.burst(at - 3 - t.Last)

@@ -21,13 +21,6 @@ func IDLengthCase() conformance.Case {
 	return check.NewCase("session/longer-id", "a replay goes on where ids grow longer", judge.LawResume, inSteps(longerID), feed.HasPublish, feed.HasIDs, feed.HasReplay, feed.HasLossless)
 }
 
-// textualIDs is the finding that a server compares ids as text. Each further digit takes ten times as many events, so the case repeats its
-// experiment at once, and a later attempt of the same run reports what it found.
-type textualIDs struct {
-	finding conformance.Break
-	trace   check.Trace
-}
-
 // untilLonger returns after how many events an id that ends in a decimal counter grows longer.
 func untilLonger(id string) float64 {
 	digits := id[len(strings.TrimRight(id, "0123456789")):]
@@ -48,11 +41,7 @@ func isTime(id string) bool {
 }
 
 func longerID(t *session) {
-	known := &t.remembered().textualIDs
-	if found := known.Load(); found != nil {
-		t.Trace = new(found.trace)
-		t.Stopped(found.finding)
-	}
+	t.ReportKnownTextualIDs()
 	if t.remembered().longerIDsHeld.Load() {
 		// The next longer id is ten times as many events away, so a repeat only shows that the server still delivers.
 		t.Leave()
@@ -61,7 +50,8 @@ func longerID(t *session) {
 	short, long := t.lengthenIDs()
 	t.burst(1)
 	t.part("a", false)
-	var found textualIDs
+	var firstTry check.Trace
+	var seen string
 	for range 2 {
 		s, _ := t.reconnect("b", short)
 		if s.Complete() {
@@ -71,12 +61,8 @@ func longerID(t *session) {
 		if s.Busy() || s.Newest <= s.Published && !s.Ended() && s.Reaches(s.Published, t.EventWait()) {
 			t.Unsupported("the server was too busy to resume a stream just when its ids grew longer")
 		}
-		if found.finding.Law == "" {
-			found = textualIDs{trace: *t.Trace, finding: conformance.Break{
-				Law: judge.LawResume, Reason: "a resumed stream brings the missed events whose ids are longer than its own",
-				Expected: fmt.Sprintf("after the id %q, event %d with the id %q", short.Event.LastID, long.N, long.Event.LastID), Seen: s.String(),
-				Symptom: judge.InItsWords(t.CursorName(), judge.Loses(conformance.SymptomMissing, "longer ids", "Does not replay events whose ids are longer than Last-Event-ID, as if it compared them as text")),
-			}}
+		if seen == "" {
+			firstTry, seen = *t.Trace, s.String()
 		}
 		t.part("b", false)
 		// The control: as many events are replayed where the ids have one length. Between the two tries it also rules out one long pause.
@@ -87,10 +73,8 @@ func longerID(t *session) {
 		}
 		t.part("b", false)
 	}
-	known.Store(&found)
-	t.Memory().IDsAreText.Store(true)
-	t.Trace = new(found.trace)
-	t.Stopped(found.finding)
+	t.Trace = &firstTry
+	t.ReportTextualIDs(fmt.Sprintf("after the id %q, event %d with the id %q", short.Event.LastID, long.N, long.Event.LastID), seen)
 }
 
 // lengthenIDs publishes until an id is longer than the one before, and returns both.

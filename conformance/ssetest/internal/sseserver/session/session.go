@@ -46,7 +46,6 @@ type memory struct {
 	storesEvents atomic.Bool // across a restart
 
 	longerIDsHeld atomic.Bool
-	textualIDs    atomic.Pointer[textualIDs]
 
 	grown       atomic.Pointer[string] // how far
 	passedRound atomic.Bool

@@ -46,6 +46,7 @@ func Cases() []conformance.Case {
 	}
 	return []conformance.Case{
 		resumed("missed-events", "resuming with a recent id gives the missed events", judge.LawResume, missedEvents),
+		resumed("longer-id", "a replay goes on where ids grow longer", judge.LawResume, longerID), // while the counter is small
 		resumed("newest-id", "resuming at the newest event repeats nothing", judge.LawResume, newestID),
 		live("same-events", "three readers get the events that the witness gets", judge.LawDelivery, sameEvents, feed.HasFanOut),
 		live("others-leave", "readers that leave cost the others no event", judge.LawDelivery, othersLeave, feed.HasFanOut),

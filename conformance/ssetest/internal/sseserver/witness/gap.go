@@ -245,6 +245,7 @@ func (w *witness) judgeGap(s *feed.Reader, reason string, symptom conformance.Sy
 	case !t.PromisesNotice() && (old == 1 || old > 0 && trait != nil && trait.getsHistory) && reason == judge.AfterEviction:
 		r.Answer, r.Unsure = "the latest events, which may be a snapshot", true
 	default:
+		t.RequireComparableIDs()
 		note(r.Answer)
 		w.t.ShowAround(s, s.After+1)
 		t.StopAtGap(conformance.Break{

@@ -128,7 +128,6 @@ func (w *witness) judgeReplay(s *feed.Reader) (lost []int) {
 		w.hasHoles = w.hasHoles || len(got) > 0 && lost[len(lost)-1] > got[0]
 		return lost
 	}
-	t.RequireComparableIDs()
 	w.t.ReportOn(s, feed.FirstDifference(want, got), conformance.Break{
 		Law: judge.LawResume, Reason: judge.Exactly, Expected: t.Spans(want), Seen: t.Spans(got), Symptom: w.afterEarlierFault(s, judge.Difference(s.Record(), want, got)),
 	})
