@@ -23,6 +23,8 @@ type StreamOptions struct {
 // FuzzStream is [Fuzz] for a parser that reads a stream, in pieces that the fuzzer chooses, and that must enforce limits. parse returns
 // the events up to the end of r or the first error. It must hand r itself to the parser, since Assay watches how far that reads.
 //
+// r also does what io.Reader allows: it returns its last bytes together with io.EOF, returns nothing, and writes behind what it returns.
+//
 // An event at a limit must be returned. One beyond it must be refused before the rest of it has come, or dropped without being kept
 // in memory.
 func FuzzStream(f *testing.F, o StreamOptions, parse func(t *testing.T, r io.Reader) []Event) {

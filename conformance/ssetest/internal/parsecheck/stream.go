@@ -111,6 +111,9 @@ func (s *Stream) Check(input []byte, pieces parsefuzz.Pieces, read Read) (int, *
 	if d != nil {
 		return required, p.explain(d)
 	}
+	if d := p.checkManners(input); d != nil {
+		return required, d
+	}
 	if s.within == (Limits{}) || !utf8.Valid(input) {
 		return required, nil
 	}
