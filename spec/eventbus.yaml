@@ -2187,6 +2187,18 @@
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
   check: 'Close the client inside an event and start it again, twice: each new stream yields exactly its own events.'
   notes: 'The standard parses each stream with empty buffers. Its own EventSource cannot be started again, hence SHOULD.'
+- id: SSE-WHATWG-040
+  role: sse-client
+  level: SHOULD
+  basis: derived
+  versions: [seed, later, bounded]
+  since: seed
+  title: 'An event that the application keeps stays as it was'
+  statement: 'Unless a library says that an event is valid only during its callback, later events do not change the type,
+    the data or the id of one that it has handed out.'
+  source: 'HTML standard: 9.2.6 Interpreting an event stream'
+  check: 'Keep the event objects of a burst, and read them again after its end: each reads as it did in its callback.'
+  notes: 'The standard creates a new event for each dispatch. It does not bind other interfaces to that, hence SHOULD.'
 - id: SSE-STREAM-001
   role: stream-server
   level: MUST

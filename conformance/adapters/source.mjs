@@ -6,6 +6,7 @@ import { createRequire } from 'node:module';
 import { serve, Unsupported } from './serve.mjs';
 
 /** @typedef {{type?: string, data: string, id?: string}} Event */
+/** @typedef {Event | (() => Event)} Handed an event, or a function that reads it from the library's own object */
 /** @typedef {{url: string, lastEventId?: string, headers?: Record<string, string>, types?: string[]}} Order */
 
 const states = ['connecting', 'open', 'closed'];
@@ -14,9 +15,11 @@ let events = [];
 /** @type {string[]} */
 let errors = [];
 let wake = () => {};
-/** @type {{on: string, action(): unknown} | undefined} */
+/** @type {{on: string, times: number, action(handed?: Handed): unknown} | undefined} */
 let reaction;
 let reacted = false;
+/** @type {(() => Event)[]} */
+let kept = [];
 
 // What a callback throws when it is ordered to.
 class ApplicationError extends Error {}
@@ -35,20 +38,35 @@ function throwFromCallback() {
   throw new ApplicationError('thrown by the application');
 }
 
+/** @param {Handed} [handed] */
+function keep(handed) {
+  if (typeof handed === 'function') kept.push(handed);
+}
+
 /**
  * Carries out the reaction that waits for this callback, if there is one.
  * @param {string} on
+ * @param {Handed} [handed]
  */
-function react(on) {
+export function react(on, handed) {
   if (reaction?.on !== on) return;
   const { action } = reaction;
-  reaction = undefined;
+  if (--reaction.times === 0) reaction = undefined;
   reacted = true;
-  action();
+  return action(handed);
 }
 
-/** @param {Event} e */
-export function event({ type = '', data, id = '' }) { events.push({ type, data, id }); wake(); react('event'); }
+/** @param {Handed | undefined} handed */
+function fieldsOf(handed) {
+  const { type = '', data, id = '' } = typeof handed === 'function' ? handed() : /** @type {Event} */ (handed);
+  return { type, data, id };
+}
+
+/**
+ * Takes an event. Pass a function if the application may keep the library's object: the function is then called again later.
+ * @param {Handed} handed
+ */
+export function event(handed) { events.push(fieldsOf(handed)); wake(); react('event', handed); }
 
 /** @param {string} text */
 export function fail(text) { errors.push(text); wake(); react('error'); }
@@ -74,19 +92,36 @@ function take() {
 /**
  * Serves a client that open opens and shut ends. state says which of the states it is in; options what it does without.
  * reopen starts the same object again after shut. shutsAtOnce says that the library promises no event after shut has been called.
+ * actions are further things that the application can be ordered to do, by their names.
  * @param {{software: string, options: Record<string, string>, open(order: Order): unknown, shut(): unknown, state(): string,
- *   reopen?: () => unknown, shutsAtOnce?: boolean}} client
+ *   reopen?: () => unknown, shutsAtOnce?: boolean, actions?: Record<string, () => unknown>}} client
  */
-export function serveClient({ software, options, open, shut, state, reopen, shutsAtOnce = false }) {
+export function serveClient({ software, options, open, shut, state, reopen, shutsAtOnce = false, actions }) {
+  /** @type {Order} */
+  let opened;
+  let resuming = Promise.resolve();
+
+  /** @param {Handed} [handed] */
+  function resume(handed) {
+    const order = { ...opened, lastEventId: fieldsOf(handed).id };
+    resuming = Promise.resolve(shut()).then(async () => { await open(order); }).catch((error) => fail(String(error)));
+  }
+
+  async function stop() {
+    reaction = undefined;
+    await resuming;
+    await shut();
+  }
+
   return serve({
     protocol: 'sse-client',
     hello: { software, roles: ['sse-client'], options },
     ops: {
       /** @param {Order} order */
       async open(order) {
-        reaction = undefined;
-        await shut();
+        await stop();
         take();
+        [opened, kept] = [order, []];
         await open(order);
       },
       /** @param {{count: number, ms: number}} request */
@@ -97,18 +132,16 @@ export function serveClient({ software, options, open, shut, state, reopen, shut
         }
         return { ...take(), state: Object.hasOwn(options, 'state') && state() !== 'closed' ? '' : state() };
       },
-      async shut() {
-        reaction = undefined;
-        await shut();
-      },
-      /** @param {{on: string, do: string, ms?: number}} request */
-      react({ on, do: name, ms = 0 }) {
+      shut: stop,
+      /** @param {{on: string, do: string, ms?: number, times?: number}} request */
+      react({ on, do: name, ms = 0, times }) {
         const block = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
-        const action = { throw: throwFromCallback, block, shut }[name];
+        const action = { throw: throwFromCallback, block, shut: () => shut(), keep, resume, ...actions }[name];
         if (!action) throw new Unsupported(`a callback cannot ${name}`);
-        reaction = { on, action };
-        return { shutsAtOnce };
+        reaction = { on, action, times: times ?? 1 };
+        return { shutsAtOnce, times };
       },
+      recall: () => ({ events: kept.splice(0).map(fieldsOf) }),
       async reopen() {
         if (!reopen) throw new Unsupported('the client cannot be started again');
         await reopen();
@@ -116,7 +149,7 @@ export function serveClient({ software, options, open, shut, state, reopen, shut
     },
     members: {
       open: ['url', 'lastEventId', 'headers', 'types', 'stopAt', 'maxQueued', 'as'], collect: ['count', 'ms'], shut: [],
-      react: ['on', 'do', 'ms'], reopen: [],
+      react: ['on', 'do', 'ms', 'times'], recall: [], reopen: [],
     },
   });
 }
@@ -132,7 +165,7 @@ export function serveEventSource({ software, options, make }) {
     software, options: { envelope: 'reads any stream of events', ...options }, shutsAtOnce: true,
     open(order) {
       client = make(order);
-      for (const type of new Set(['error', 'message', ...order.types ?? []])) client.addEventListener(type, keep);
+      for (const type of new Set(['error', 'message', ...order.types ?? []])) client.addEventListener(type, listen);
     },
     shut() { client?.close(); },
     state: () => states[client.readyState],
@@ -143,8 +176,8 @@ export function serveEventSource({ software, options, make }) {
  * What the library itself has to tell comes under the types open and error, too, but has no data.
  * @param {{type: string, data?: string, lastEventId?: string, code?: number, message?: string}} e
  */
-function keep(e) {
-  if (e.data !== undefined) event({ type: e.type, data: e.data, id: e.lastEventId });
+function listen(e) {
+  if (e.data !== undefined) event(() => ({ type: e.type, data: /** @type {string} */ (e.data), id: e.lastEventId }));
   else if (e.type === 'error') fail([e.code, e.message].filter(Boolean).join(' ') || 'error');
   else wake();
 }

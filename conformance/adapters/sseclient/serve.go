@@ -118,6 +118,8 @@ func (d *driver) handle(ctx context.Context, request *adapter.Request) (any, err
 		})
 	case "react":
 		return adapter.Op(request, d.react)
+	case "recall":
+		return d.recall()
 	case "reopen":
 		return nil, d.reopen(context.WithoutCancel(ctx))
 	case "shut":
@@ -136,17 +138,20 @@ type collectRequest struct {
 func (d *driver) open(ctx context.Context, order Order) {
 	source := NewSource("")
 	d.source = source
-	d.start(ctx, func(ctx context.Context) error { return d.lib.Run(ctx, order, source) })
+	d.start(ctx, func(ctx context.Context) error { return d.run(ctx, order, source) })
+}
+
+func (d *driver) firstState() string {
+	if _, absent := d.lib.Absent[StateReported]; absent {
+		return ""
+	}
+	return Connecting
 }
 
 // start runs the client of the current source.
 func (d *driver) start(ctx context.Context, run func(context.Context) error) {
-	state := Connecting
-	if _, absent := d.lib.Absent[StateReported]; absent {
-		state = ""
-	}
 	source := d.source
-	source.State(state)
+	source.State(d.firstState())
 	ctx, stop := context.WithCancel(ctx)
 	done := make(chan struct{})
 	d.stop, d.done = stop, done

@@ -4,6 +4,7 @@ import (
 	"context"
 	"sync"
 	"time"
+	"unicode/utf8"
 )
 
 // States of a source, as collect reports them. Empty: the library does not tell.
@@ -40,9 +41,14 @@ type Source struct {
 	watch  func() string
 	failed []string // errors not yet collected
 
-	reactions map[string]func() // by the callback that they wait for
-	reacted   bool              // since the last collection
-	rerun     func(context.Context) error
+	undecoded bool // since the last collection
+
+	reaction Reaction
+	reacted  bool // since the last collection
+	kept     []func() Event
+	stop     context.CancelFunc      // closes the client
+	leave    context.CancelCauseFunc // closes it too, and may have another opened
+	rerun    func(context.Context) error
 }
 
 // NewSource returns a source in the given state.
@@ -52,11 +58,18 @@ func NewSource(state string) *Source {
 
 // Event keeps an event. What goes beyond 50000 events or 48 MiB is counted as an error and dropped, so that a server cannot
 // fill the adapter's memory.
-func (s *Source) Event(e Event) {
+func (s *Source) Event(e Event) { s.take(e, nil) }
+
+// Lasting is [Source.Event] for a library whose events stay valid after the callback. read returns the fields of the library's own
+// object. It is called at once, and later again if the application keeps its events.
+func (s *Source) Lasting(read func() Event) { s.take(read(), read) }
+
+func (s *Source) take(e Event, read func() Event) {
 	if e.Type == "" {
 		e.Type = "message"
 	}
 	s.mu.Lock()
+	s.undecoded = s.undecoded || !utf8.ValidString(e.Data)
 	size := len(e.Type) + len(e.Data) + len(e.ID)
 	if len(s.events) >= maxEvents || s.octets+size > maxOctets {
 		s.fail("the adapter keeps no more events")
@@ -65,7 +78,7 @@ func (s *Source) Event(e Event) {
 		s.octets += size
 	}
 	s.mu.Unlock()
-	s.react(OnEvent)
+	s.react(OnEvent, e, read)
 }
 
 // State sets the state of the client.
@@ -89,7 +102,7 @@ func (s *Source) Fail(text string) {
 	s.mu.Lock()
 	s.fail(text)
 	s.mu.Unlock()
-	s.react(OnError)
+	s.react(OnError, Event{}, nil)
 }
 
 func (s *Source) fail(text string) {
@@ -112,6 +125,8 @@ type Collection struct {
 	Errors []string `json:"errors"`
 	// Reacted says that a callback has begun to carry out a [Reaction].
 	Reacted bool `json:"reacted,omitempty"`
+	// Undecoded says that the data of an event had bytes that are not UTF-8. JSON has U+FFFD in their place.
+	Undecoded bool `json:"undecoded,omitempty"`
 }
 
 // Collect returns what was kept since the last call, as soon as there are count events, the source is closed, or wait
@@ -129,6 +144,7 @@ func (s *Source) Collect(ctx context.Context, count int, wait time.Duration) Col
 		if late || len(s.events) >= count || s.state == Closed {
 			out := Collection{Events: append([]Event{}, s.events...), State: s.state, Errors: append([]string{}, s.failed...)}
 			out.Reacted, s.reacted = s.reacted, false
+			out.Undecoded, s.undecoded = s.undecoded, false
 			s.events, s.octets, s.failed = nil, 0, nil
 			s.mu.Unlock()
 			return out

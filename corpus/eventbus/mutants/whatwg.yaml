@@ -493,3 +493,9 @@
     			cancel()
     			return err
   breaks: [SSE-WHATWG-037]
+
+- name: whatwg-messages-share-the-buffer-of-the-parser
+  file: impl/eventbus/sse/client.go
+  find: 'm.Data = bytes.Clone(m.Data)'
+  replace: 'm.Data = bytes.TrimPrefix(m.Data, nil)'
+  breaks: [SSE-WHATWG-040]

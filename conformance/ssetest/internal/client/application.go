@@ -4,42 +4,60 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
-	"slices"
-	"strings"
 	"sync"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
 	"github.com/assay/assay/conformance/generate"
-	"github.com/assay/assay/conformance/internal/defect/triage"
 )
 
 const (
 	lawClosed = "SSE-WHATWG-037"
 	lawReused = "SSE-WHATWG-039"
+	lawKept   = "SSE-WHATWG-040"
 )
 
 // An application is something that a program does with its client while the server stays correct. Zero values are the simplest.
 type application struct {
-	Do      string `json:"do,omitempty"`      // an action of [sseclient.Reaction], or reopen
-	OnError bool   `json:"onError,omitempty"` // it acts in the callback that tells of a broken connection, not in that of an event
-	Behind  uint8  `json:"behind,omitempty"`  // events that follow the first at once
-	Packed  bool   `json:"packed,omitempty"`  // they are in the same chunk
+	Do       string `json:"do,omitempty"`       // an action of [sseclient.Reaction], or reopen
+	OnError  bool   `json:"onError,omitempty"`  // it acts in the callback that tells of a broken connection, not in that of an event
+	Every    bool   `json:"every,omitempty"`    // it blocks or throws at every event, not only at the first
+	Leftover string `json:"leftover,omitempty"` // the end of the stream that it leaves before a reopen; empty: a data line
+
+	burst
 }
 
 const reopen = "reopen"
 
 // conditions complete a headline, by what the application does.
 var conditions = map[string]string{
-	sseclient.Throw: "a callback throws",
-	sseclient.Block: "a callback blocks for a while",
-	sseclient.Shut:  "a callback closes the client",
-	reopen:          "the same client object is started again",
+	sseclient.Throw:     "a callback throws",
+	sseclient.Block:     "a callback blocks for a while",
+	sseclient.Shut:      "a callback closes the client",
+	sseclient.Keep:      "the application keeps its events",
+	sseclient.Resume:    "a callback closes the client and opens another",
+	sseclient.Overwrite: "the application reuses the buffer that it has fed",
+	reopen:              "the same client object is started again",
+}
+
+// applicationCases are the habits that most applications have. The generator crosses them with the rest.
+func applicationCases() []conformance.Case {
+	fixed := func(name, title string, a application) conformance.Case {
+		return clientCase("application/"+name, title, []string{a.law()}, a.play)
+	}
+	return []conformance.Case{
+		fixed("slow", "a slow callback costs no event, although the stream ends during a burst",
+			application{Do: sseclient.Block, Every: true, burst: burst{Behind: 129, Packed: true, Lost: true}}),
+		fixed("keeps-events", "an event that the application keeps stays as it was",
+			application{Do: sseclient.Keep, burst: burst{Behind: 17, Padding: 5000}}),
+		fixed("resumes", "a callback can close the client, and open another with the id of its event",
+			application{Do: sseclient.Resume, burst: burst{Behind: 17, Packed: true}}),
+	}
 }
 
 func applicationGenerator() conformance.Case {
-	const title = "a callback that throws, blocks or closes the client, and a reused client, cost no event"
-	laws := []string{lawEvents, lawClosed, lawReused}
+	const title = "whatever an application does in its callbacks, or with a reused client, costs no event"
+	laws := []string{lawEvents, lawClosed, lawReused, lawKept}
 	c := clientCase("fuzz/applications", title, laws, func(c *client) {
 		var tested sync.Map // laws
 		defer func() {
@@ -52,7 +70,10 @@ func applicationGenerator() conformance.Case {
 		generate.Inputs[application]{
 			Runs: 24, AtOnce: fewestAtOnce, Draw: drawApplication,
 			Features: func(a application) []string {
-				return []string{fmt.Sprint(a.Do, " ", a.OnError, a.Behind > 0, a.Packed)}
+				return []string{
+					fmt.Sprint(a.Do, " ", a.OnError, a.Every, a.Leftover), fmt.Sprint("burst ", a.Behind, a.Packed),
+					fmt.Sprint("size ", a.Padding), fmt.Sprint("lost ", a.Lost),
+				}
 			},
 			Check: func(a application) func(context.Context, *conformance.T) {
 				return runClient(func(c *client) {
@@ -67,185 +88,29 @@ func applicationGenerator() conformance.Case {
 }
 
 func drawApplication(r *rand.Rand) application {
-	a := application{
-		Do:     generate.OneOf(r, sseclient.Throw, sseclient.Block, sseclient.Shut, sseclient.Shut, reopen),
-		Behind: generate.OneOf[uint8](r, 0, 1, 2, 17, 129), Packed: r.IntN(3) > 0,
-	}
+	a := application{burst: drawBurst(r), Do: generate.OneOf(r,
+		sseclient.Throw, sseclient.Block, sseclient.Block, sseclient.Shut, sseclient.Shut, sseclient.Keep, sseclient.Resume, sseclient.Overwrite, reopen,
+	)}
 	// Several libraries define an exception from the error callback as the way to stop them.
 	a.OnError = (a.Do == sseclient.Block || a.Do == sseclient.Shut) && r.IntN(3) == 0
+	a.Every = (a.Do == sseclient.Block || a.Do == sseclient.Throw) && !a.OnError && r.IntN(3) > 0
+	// An exception may end the client, and the other actions end the connection themselves.
+	a.Lost = (a.Do == sseclient.Block || a.Do == sseclient.Keep || a.Do == sseclient.Overwrite) && !a.OnError && r.IntN(2) == 0
+	a.Cut = a.Cut || a.Do == sseclient.Overwrite // only an unfinished line tempts a parser to keep a chunk
+	if a.Do == reopen {
+		a.Leftover = generate.OneOf(r, "", "data: left", "da", ": a comm", "unknown: fie", "event: other\n")
+	}
 	return a
 }
 
 func (a application) law() string {
 	switch a.Do {
-	case sseclient.Shut:
+	case sseclient.Shut, sseclient.Resume:
 		return lawClosed
+	case sseclient.Keep:
+		return lawKept
 	case reopen:
 		return lawReused
 	}
 	return lawEvents
-}
-
-func (a application) play(c *client) {
-	if conditions[a.Do] == "" || a.OnError && !c.comesBack() {
-		c.Unsupported("this application does not fit the client")
-	}
-	if a.Do == sseclient.Shut && c.lacks(again) && c.lacks(sseclient.HTTP) {
-		c.Unsupported("the connection of a parser is its caller's")
-	}
-	s := c.open()
-	s.followed = nil // the monitor knows of no reason for a client to drop events, and here it may have one
-	s.first().stream()
-	// The same events come first without the reaction, so that a fault in reading them is not blamed on the callback.
-	want := a.feed(s)
-	got, complete := s.toBarrier()
-	if s.unreacted = triage.If(!complete || byData.compare(want, got, true).Kind != ""); s.unreacted == triage.Fails {
-		c.Unsupported("the client misreads these events even if its callbacks do nothing")
-	}
-	if a.Do == reopen {
-		a.playReopen(s)
-		return
-	}
-	reaction := sseclient.Reaction{On: sseclient.OnEvent, Do: a.Do}
-	if a.OnError {
-		reaction.On = sseclient.OnError
-	}
-	if a.Do == sseclient.Block {
-		reaction.MS = c.Timing().Quiet.Milliseconds() / 2
-	}
-	var reply struct {
-		ShutsAtOnce bool `json:"shutsAtOnce"`
-	}
-	c.call("react", reaction, &reply)
-	s.failure = ""
-	switch {
-	case a.OnError:
-		a.playError(s)
-	case a.Do == sseclient.Shut:
-		a.playShut(s, reply.ShutsAtOnce)
-	default:
-		a.requireEvents(s)
-	}
-}
-
-// feed sends events and returns them.
-func (a application) feed(s *source) (sent []sseclient.Event) {
-	var blocks []string
-	for i := range 1 + int(a.Behind) {
-		text := fmt.Sprint("event ", s.total+i+1)
-		blocks, sent = append(blocks, soon+"data: "+text+"\n\n"), append(sent, data(text))
-	}
-	if a.Packed {
-		blocks = []string{strings.Join(blocks, "")}
-	}
-	s.request.sendAll(blocks, func() {})
-	return sent
-}
-
-// requireEvents sends events, which all have to arrive unless an exception has ended the stream.
-func (a application) requireEvents(s *source) {
-	if a.Do == sseclient.Throw {
-		s.c.timedOut = true // an uncaught exception may leave the process unfit for another case
-	}
-	want := a.feed(s)
-	s.request.sendClosing("data: " + barrier + "\n\n")
-	excused := func() bool {
-		return a.Do == sseclient.Throw && (s.failure != "" || s.state == sseclient.Closed || !s.request.open())
-	}
-	s.until(func() bool { return excused() || slices.ContainsFunc(s.events, holdsBarrier) })
-	complete := slices.ContainsFunc(s.events, holdsBarrier)
-	got := slices.DeleteFunc(s.events, holdsBarrier)
-	s.events = nil
-	if a.Do != reopen {
-		s.requireReacted()
-	}
-	if symptom := byData.compare(want, got, complete); symptom.Kind != "" && !excused() {
-		a.fails(s, symptom, conformance.Break{
-			Law: a.law(), Expected: byData.list(want), Seen: byData.list(got) + "; the client is " + s.condition(), Timed: !complete,
-		})
-	}
-}
-
-func (s *source) requireReacted() {
-	if !s.reacted {
-		s.c.Unsupported("the library has not called that callback")
-	}
-}
-
-func (a application) playShut(s *source, atOnce bool) {
-	want := a.feed(s)[:1]
-	s.until(func() bool { return s.reacted })
-	s.requireReacted()
-	if !s.ends() {
-		a.fails(s, misbehaves(conformance.SymptomStaysOpen, "connection", "Keeps the connection open"), conformance.Break{
-			Law: lawClosed, Expected: "the end of the connection", Seen: "it stays open", Timed: true,
-		})
-	}
-	a.requireNoRequest(s)
-	// A client that is closed by cancelling a context or a signal may still hand out what it has read.
-	if atOnce && len(s.events) > 1 {
-		a.fails(s, misbehaves(conformance.SymptomUnexpected, "events", "Delivers further events"), conformance.Break{
-			Law: lawClosed, Expected: byData.list(want), Seen: byData.list(s.events),
-		})
-	}
-}
-
-// requireNoRequest watches a client that a callback has closed. It was told to reconnect within far less than the quiet window.
-func (a application) requireNoRequest(s *source) {
-	r := s.c.nextWithin(s.c.Timing().Quiet, s.path)
-	s.collect(0, 0)
-	s.requireReacted()
-	if r == nil {
-		return
-	}
-	// A request that had begun before the callback ran is no fault, if the client gives it up.
-	if !r.closesWithin(s.c.Timing().Reply) {
-		a.fails(s, misbehaves(conformance.SymptomUnexpected, "request", "Reconnects"), conformance.Break{
-			Law: lawClosed, Expected: "no further request", Seen: "a further request, which stays open", Timed: true,
-		})
-	}
-}
-
-// playError ends the stream, of which the library tells its error callback.
-func (a application) playError(s *source) {
-	s.over()
-	if a.Do == sseclient.Shut {
-		a.requireNoRequest(s)
-		return
-	}
-	if !s.came() {
-		s.collect(0, 0)
-		s.requireReacted()
-		a.fails(s, givesUp("reconnection"), conformance.Break{
-			Law: lawEnded, Expected: "a further request", Seen: "none; the client is " + s.condition(), Timed: true,
-		})
-	}
-	s.starts(s.request)
-	a.requireEvents(s)
-}
-
-// playReopen closes the client in the middle of an event, of which nothing may reach the next stream.
-func (a application) playReopen(s *source) {
-	for range 2 {
-		s.request.send("data: left over\n")
-		s.pause()
-		s.shut()
-		s.collect(0, 0)
-		s.events = nil
-		s.c.call(reopen, nil, nil)
-		if !s.came() {
-			a.fails(s, misbehaves(conformance.SymptomMissing, "request", "Sends no request"), conformance.Break{
-				Law: lawReused, Expected: "a request", Seen: "none", Timed: true,
-			})
-		}
-		s.starts(s.request)
-		a.requireEvents(s)
-	}
-}
-
-func (a application) fails(s *source, symptom conformance.Symptom, b conformance.Break) {
-	symptom.Subject = strings.TrimSpace(symptom.Subject + " after " + a.Do)
-	b.Symptom = triage.Under(symptom, triage.Beside(s.unreacted, "when "+conditions[a.Do]))
-	b.Reason = "a client keeps to the standard whatever its application does: " + b.Symptom.Headline
-	s.c.Stopped(b)
 }

@@ -104,6 +104,76 @@ func keepsItsBuffer(ctx context.Context, order sseclient.Order, source *sseclien
 	return readWith(ctx, order.URL, nil, func(text string) { source.Event(data(text)) })
 }
 
+// sharesItsBuffer hands out each event in the buffer of the one before.
+func sharesItsBuffer(ctx context.Context, order sseclient.Order, source *sseclient.Source) error {
+	var buffer string
+	return readWith(ctx, order.URL, nil, func(text string) {
+		buffer = text
+		source.Lasting(func() sseclient.Event { return data(buffer) })
+	})
+}
+
+// queued hands out events from a queue of 16, which a reader fills. overflow decides what happens with a further event.
+func queued(overflow func(*sseclient.Source)) runFunc {
+	return func(ctx context.Context, order sseclient.Order, source *sseclient.Source) error {
+		queue := make(chan string, 16)
+		var consumer sync.WaitGroup
+		defer consumer.Wait()
+		defer close(queue)
+		consumer.Go(func() {
+			for text := range queue {
+				source.Event(data(text))
+			}
+		})
+		return readWith(ctx, order.URL, nil, func(text string) {
+			select {
+			case queue <- text:
+			case <-time.After(time.Microsecond): // time is virtual, so it passes only while the callback blocks
+				overflow(source)
+			}
+		})
+	}
+}
+
+// keepsTheFirstID has a last event id that all its clients share, and that only the first sets.
+func keepsTheFirstID() runFunc {
+	var first sync.Map // by address
+	return func(ctx context.Context, order sseclient.Order, source *sseclient.Source) error {
+		id, _ := first.LoadOrStore(order.URL, order.LastEventID)
+		order.LastEventID = id.(string)
+		return RunReference(ctx, order, source)
+	}
+}
+
+func TestStandingHabits(t *testing.T) {
+	t.Parallel()
+	copies := func(ctx context.Context, order sseclient.Order, source *sseclient.Source) error {
+		return readWith(ctx, order.URL, nil, func(text string) { source.Event(data(text)) })
+	}
+	for _, c := range []struct {
+		name     string
+		run      runFunc
+		want     conformance.Verdict
+		headline string
+	}{
+		{"slow", RunReference, conformance.Pass, ""},
+		{"slow", queued(func(*sseclient.Source) {}), conformance.Fail, "when a callback blocks for a while"},
+		{"slow", queued(func(s *sseclient.Source) { s.Fail("the queue is full") }), conformance.Pass, ""},
+		{"keeps-events", RunReference, conformance.Pass, ""},
+		{"keeps-events", sharesItsBuffer, conformance.Lax, "Changes an event after handing it to the application"},
+		{"keeps-events", copies, conformance.Unsupported, ""},
+		{"resumes", RunReference, conformance.Pass, ""},
+		{"resumes", copies, conformance.Pass, ""},
+		{"resumes", keepsTheFirstID(), conformance.Fail, "when a callback closes the client and opens another"},
+	} {
+		suite := suiteWith(c.run)
+		got := runOne(t, suite, conformance.Config{Target: suitetest.Target(t, "ref")}, "sse/client/application/"+c.name)
+		if got.Verdict != c.want || c.want.Deviation() && !strings.HasSuffix(got.Findings[0].Headline, c.headline) {
+			t.Errorf("%s, want %s: %s", c.name, c.want, suitetest.Told(got))
+		}
+	}
+}
+
 func TestApplicationsFindTheFaultsThatTheyProvoke(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {

@@ -90,7 +90,14 @@ type source struct {
 	requests []*clientRequest
 	followed *monitor.Client // nil: it is judged by more than the HTML standard
 
-	unreacted triage.Outcome // of the events that came before the application was told to react
+	errors    int  // that it has shown in all
+	undecoded bool // it has handed out bytes that are not UTF-8
+
+	// For the cases about applications.
+	unreacted   triage.Outcome    // of the events that came before the application was told to react
+	usualErrors int               // how many errors came with those
+	numbers     int               // of the events that bursts have had
+	stale       []sseclient.Event // of a stream that the application has left
 }
 
 // open opens a client on a path of its own.
@@ -173,19 +180,26 @@ func (s *source) collect(count int, wait time.Duration) {
 	s.total += len(out.Events)
 	for _, e := range out.Events {
 		s.octets += len(e.Type) + len(e.Data) + len(e.ID)
-		e.Type, e.Data = cmp.Or(e.Type, "message"), s.coding.payload.text(e.Data)
+		e = s.decoded(e)
 		s.events = append(s.events, e)
 		if s.followed != nil {
 			s.followed.Dispatched(ssestream.StreamEvent{Type: e.Type, Data: e.Data, LastEventID: e.ID})
 		}
 	}
 	s.state, s.reacted = out.State, s.reacted || out.Reacted
+	s.errors, s.undecoded = s.errors+len(out.Errors), s.undecoded || out.Undecoded
 	if n := len(out.Errors); n > 0 {
 		s.failure = wire.Clip(out.Errors[n-1], 300)
 	}
 	if s.total > maxShown || s.octets > maxShownOctets {
 		s.c.Inconclusive("the client hands out over %d events, or %d octets, which is more than any case sends", maxShown, maxShownOctets)
 	}
+}
+
+// decoded returns an event of the adapter as a case has sent it.
+func (s *source) decoded(e sseclient.Event) sseclient.Event {
+	e.Type, e.Data = cmp.Or(e.Type, "message"), s.coding.payload.text(e.Data)
+	return e
 }
 
 // Bounds of what one client hands out in a case.

@@ -57,6 +57,9 @@ func clientParseCases() []conformance.Case {
 			s := c.start()
 			s.request.send("data: a\xffb\n\ndata: \xc3\n\n")
 			s.gave(byData, utf8, "octets that are not UTF-8 become U+FFFD", texts("a\ufffdb", "\ufffd")...)
+			if s.undecoded {
+				c.Chose(utf8, "a library that hands out bytes may leave their decoding to the application", "octets that are not UTF-8 are handed out as they came")
+			}
 		}),
 		clientCase("parse/utf-16-mark", "the mark of UTF-16 is not one of UTF-8", []string{utf8}, func(c *client) {
 			c.reads(utf8, "FF FE are two octets that are not UTF-8, and so the first name is another", "\xff\xfedata: 1\ndata: 2\n\n", "2")

@@ -69,7 +69,7 @@ func readReference(ctx context.Context, client *sse.Client, order sseclient.Orde
 		if err != nil {
 			return err
 		}
-		source.Event(sseclient.Event{Type: m.Type, Data: string(m.Data), ID: m.ID})
+		source.Lasting(func() sseclient.Event { return sseclient.Event{Type: m.Type, Data: string(m.Data), ID: m.ID} })
 	}
 	return nil
 }

@@ -22,6 +22,7 @@ func Suite() *conformance.Suite {
 		clientStatusCases(),
 		clientReconnectCases(),
 		clientBrokenCases(),
+		applicationCases(),
 		clientLineCases(),
 		clientLimitCases(),
 		clientDeviantCases(),
