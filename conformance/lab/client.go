@@ -110,7 +110,7 @@ func (c Client) Target(ctx context.Context) (conformance.Target, error) {
 		return conformance.ParseTarget("exec:" + inShell(f.program, c.home) + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp " + path + " " + c.class)
 	}
 	if c.script == "" {
-		return conformance.ParseTarget("exec:" + inHome("bin/"+c.binary))
+		return conformance.ParseTarget(strings.TrimSpace("exec:" + inHome("bin/"+c.binary) + " " + c.args))
 	}
 	if err := writeAll(c.scripts, filepath.Join(c.home, c.folder)); err != nil {
 		return conformance.Target{}, fmt.Errorf("script of %s: %w", c.Name, err)

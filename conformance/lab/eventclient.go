@@ -24,6 +24,13 @@ func eventClients() []Client {
 	binary := func(name, title, module string) Client {
 		return Client{Software: Software{Name: name, Title: title, find: compiled("adapter-"+name, module)}, binary: "adapter-" + name}
 	}
+	// largeEvents is the second configuration of a library whose default limit hides how it reads a large event.
+	largeEvents := func(c Client) Client {
+		c.Name, c.Title, c.args = c.Name+"-32mib", c.Title+" with a buffer of 32 MiB", "-large-events"
+		return c
+	}
+	goSSE := binary("go-sse", "tmaxmax/go-sse client (Go)", "github.com/tmaxmax/go-sse")
+	r3labs := binary("r3labs-sse", "r3labs/sse/v2 client (Go)", "github.com/r3labs/sse/v2")
 	// bus is the one inside the daemon's package in one release, without the daemon.
 	bus := func(release string) Client {
 		const name = "@qwen-code/qwen-code"
@@ -42,8 +49,7 @@ func eventClients() []Client {
 	httpx.env = "PYTHONPATH=" + inHome("httpx-sse")
 	clients := []Client{
 		bus("0.35.1"), bus("0.24.4"), bus("0.21.2"),
-		binary("go-sse", "tmaxmax/go-sse client (Go)", "github.com/tmaxmax/go-sse"),
-		binary("r3labs-sse", "r3labs/sse/v2 client (Go)", "github.com/r3labs/sse/v2"),
+		goSSE, largeEvents(goSSE), r3labs, largeEvents(r3labs),
 		binary("launchdarkly-eventsource", "launchdarkly/eventsource (Go)", "github.com/launchdarkly/eventsource"),
 		script(Software{Name: "eventsource", Title: "eventsource (JavaScript)", find: ownNode(inSSE, "eventsource")},
 			"sse-eventsource-npm/adapter.mjs", "", inHome(inSSE)),
@@ -53,6 +59,7 @@ func eventClients() []Client {
 			"sse-qwen-sdk/adapter.mjs", "", inHome(inSSE)),
 		httpx,
 		imports("eventsource-parser", "eventsource-parser (JavaScript)", inSSELibraries, "eventsource-parser", "sse-eventsource-parser/adapter.mjs"),
+		imports("eventsource-parser-4.1.0", "eventsource-parser (JavaScript)", "eventsource-parser-4.1.0", "eventsource-parser", "sse-eventsource-parser/adapter.mjs"),
 		imports("fetch-event-source", "@microsoft/fetch-event-source (JavaScript)", inSSELibraries, "@microsoft/fetch-event-source", "sse-fetch-event-source/adapter.mjs"),
 		imports("mcp-client", "MCP client of @modelcontextprotocol/sdk (JavaScript)", "mcp-sdk", "@modelcontextprotocol/sdk", "sse-mcp/adapter.mjs"),
 		{

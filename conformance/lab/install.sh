@@ -18,6 +18,7 @@ clients="assay-client go-stomp-client stomp.py stomp.py-binary stompjs stompit s
 clients="$clients spring-client stompjs-ws stomp.py-ws-8.1.0 stomp.py-ws-8.2.0"
 buses="qwen-bus-0.35.1 qwen-bus-0.24.4 qwen-bus-0.21.2"
 sse_clients="go-sse r3labs-sse launchdarkly-eventsource eventsource node-eventsource qwen-sdk httpx-sse eventsource-parser fetch-event-source mcp-client chromium-eventsource"
+sse_clients="$sse_clients go-sse-32mib r3labs-sse-32mib eventsource-parser-4.1.0"
 sse_servers="sse-starlette starlette-0.45.3 starlette-0.46.0 mcp-sdk mcp-sdk-1.18.0 fastify-sse-4.1.0 fastify-sse-4.2.2 go-sse-server spring-sse"
 sse_servers="$sse_servers pocketbase centrifugo"
 sse_proxies="nginx nginx-http11 nginx-unbuffered haproxy caddy aimock-1.14.3 aimock-1.14.5 litellm-openai litellm-anthropic"
@@ -311,7 +312,11 @@ install_qwen-bus-0.21.2() { install_qwen-serve-0.21.2; }
 
 install_go-sse() { third_party_program adapter-go-sse ./adapters/sse-go-sse; }
 
+install_go-sse-32mib() { install_go-sse; }
+
 install_r3labs-sse() { third_party_program adapter-r3labs-sse ./adapters/sse-r3labs; }
+
+install_r3labs-sse-32mib() { install_r3labs-sse; }
 
 install_launchdarkly-eventsource() { third_party_program adapter-launchdarkly-eventsource ./adapters/sse-launchdarkly; }
 
@@ -327,7 +332,10 @@ install_node-eventsource() { sse_npm; }
 
 install_qwen-sdk() { sse_npm; }
 
-install_eventsource-parser() { npm_folder sse-libraries "$(pinned_node)" eventsource-parser@3.1.1 @microsoft/fetch-event-source@2.0.1; }
+install_eventsource-parser() { npm_folder sse-libraries "$(pinned_node)" eventsource-parser@4.1.5 @microsoft/fetch-event-source@2.0.1; }
+
+# The last release that misreads a byte order mark in two reads (rexxars/eventsource-parser#41).
+install_eventsource-parser-4.1.0() { npm_folder eventsource-parser-4.1.0 "$(pinned_node)" eventsource-parser@4.1.0; }
 
 install_fetch-event-source() { install_eventsource-parser; }
 

@@ -12,6 +12,7 @@ const { EventSource } = await import(pathToFileURL(`${folder}/dist/index.js`).hr
 await serveEventSource({
   software: `eventsource ${about.version} (npm, Node.js ${process.version})`,
   make({ url, lastEventId, headers }) {
+    if (!headers && !lastEventId) return new EventSource(url);
     const own = { ...headers, ...(lastEventId && { 'Last-Event-ID': lastEventId }) };
     return new EventSource(url, { fetch: (input, init) => fetch(input, { ...init, headers: { ...own, ...init.headers } }) });
   },

@@ -10,7 +10,7 @@ Object.assign(globalThis, { window: globalThis, document: new EventTarget() });
 let over = new AbortController(), running = Promise.resolve(), state = 'closed';
 
 await serveClient({
-  software: installed('@microsoft/fetch-event-source'),
+  software: `${installed('@microsoft/fetch-event-source')}, with an onclose that reconnects`,
   options: {
     envelope: 'reads any stream of events', state: 'has callbacks, and no state',
     http: 'its user checks the response in onopen, and decides in onerror whether to try again',
@@ -21,7 +21,7 @@ await serveClient({
     running = fetchEventSource(url, {
       signal: over.signal,
       headers: { ...headers, ...(lastEventId && { 'last-event-id': lastEventId }) },
-      onmessage: (e) => event({ type: e.event, data: e.data, id: e.id }),
+      onmessage: (e) => event(() => ({ type: e.event, data: e.data, id: e.id })),
       // The library leaves it to onclose whether the end of a response is final. Throwing is the documented way to reconnect.
       onclose() { throw new Error('the response has ended'); },
       onerror: (error) => fail(String(error)),

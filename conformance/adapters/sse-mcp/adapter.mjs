@@ -8,21 +8,24 @@ import { StreamableHTTPClientTransport } from '@modelcontextprotocol/sdk/client/
 
 /** @type {StreamableHTTPClientTransport | undefined} */
 let transport;
+let state = 'closed';
 
 await serveClient({
   software: installed('@modelcontextprotocol/sdk'),
   options: { state: 'tells of errors, not of its state', http: 'MCP has its own rules for statuses and redirects' },
   async open({ url, lastEventId, headers }) {
+    if (transport) transport.onmessage = transport.onerror = undefined; // what it still hands out belongs to the previous case
+    state = 'open';
     transport = new StreamableHTTPClientTransport(new URL(url), { requestInit: { headers } });
-    transport.onmessage = (message) => event({ data: JSON.stringify(message) });
+    transport.onmessage = (message) => event(() => ({ data: JSON.stringify(message) }));
     transport.onerror = (error) => fail(String(error));
     await transport.start();
     transport.resumeStream(lastEventId ?? '').catch(() => {}); // onerror has been told
   },
   async shut() {
-    if (transport) transport.onmessage = transport.onerror = undefined;
+    if (state === 'closed') return;
+    state = 'closed';
     await transport?.close();
-    transport = undefined;
   },
-  state: () => (transport ? 'open' : 'closed'),
+  state: () => state,
 });

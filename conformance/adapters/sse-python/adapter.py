@@ -1,4 +1,4 @@
-"""Adapter of the package httpx-sse for the suite sse-client. For another parser, change the imports and parse.
+"""Adapter of the package httpx-sse for the suite sse-client. For another parser, change the imports, parse and fields.
 
 Usage: pip install httpx httpx-sse; then assay test sse-client -- python3 adapter.py
 """
@@ -11,10 +11,15 @@ import httpx_sse
 from parser_adapter import Event, serve_parser
 
 
-def parse(body: Iterator[bytes]) -> Iterator[Event]:
+def parse(body: Iterator[bytes]) -> Iterator[httpx_sse.ServerSentEvent]:
     response = httpx.Response(200, headers={"Content-Type": "text/event-stream"}, content=body)
-    for event in httpx_sse.EventSource(response).iter_sse():
-        yield event.event, event.data, event.id
+    transport = httpx.MockTransport(lambda _: response)
+    with httpx.Client(transport=transport) as client, httpx_sse.connect_sse(client, "GET", "http://127.0.0.1/") as source:
+        yield from source.iter_sse()
 
 
-serve_parser(f"httpx-sse {httpx_sse.__version__} (httpx {httpx.__version__})", parse)
+def fields(event: httpx_sse.ServerSentEvent) -> Event:
+    return event.event, event.data, event.id
+
+
+serve_parser(f"httpx-sse {httpx_sse.__version__} (httpx {httpx.__version__})", parse, fields=fields)
