@@ -30,7 +30,7 @@ func main() {
 			sseclient.StartingID: "the constructor of EventSource takes none",
 			sseclient.Headers:    "the constructor of EventSource takes none",
 		},
-		Run: b.run,
+		Run: b.run, Relayed: true,
 	})
 	b.stop()
 	os.Exit(status)

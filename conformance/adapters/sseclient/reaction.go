@@ -92,6 +92,9 @@ func (d *driver) react(r Reaction) (any, error) {
 	if d.stop == nil {
 		return nil, errNothingOpen
 	}
+	if d.lib.Relayed {
+		return nil, &adapter.UnsupportedError{Op: "react", Reason: "the library's callbacks run in another process"}
+	}
 	// Throw is left out, since a panic ends a Go program.
 	actions := map[string][]string{OnEvent: {Block, Shut, Keep, Resume}, OnError: {Block, Shut}}
 	if !slices.Contains(actions[r.On], r.Do) {

@@ -66,6 +66,8 @@ type Library struct {
 	// Run opens a client and hands what it shows to the source until ctx ends; then it closes the client and returns
 	// when all that it started has ended. It returns earlier when the client has ended by itself, with the reason.
 	Run func(ctx context.Context, order Order, source *Source) error
+	// Relayed says that the library's callbacks run in another process, where a [Reaction] cannot act.
+	Relayed bool
 }
 
 // errNothingOpen answers a collect without an open.
