@@ -2199,6 +2199,18 @@
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
   check: 'Keep the event objects of a burst, and read them again after its end: each reads as it did in its callback.'
   notes: 'The standard creates a new event for each dispatch. It does not bind other interfaces to that, hence SHOULD.'
+- id: SSE-WHATWG-041
+  role: sse-client
+  level: SHOULD
+  basis: assay
+  versions: [seed, later, bounded]
+  since: seed
+  title: 'A client has no data race'
+  statement: 'A library synchronises its own threads with each other, and with the calls that an application makes while
+    events arrive.'
+  source: 'decision; background: The Go Memory Model'
+  check: 'An adapter in Go is built with the race detector. No report has both of its accesses in the library.'
+  notes: 'The standard says nothing of threads, hence SHOULD. A race with the adapter''s own code is recorded as info.'
 - id: SSE-STREAM-001
   role: stream-server
   level: MUST

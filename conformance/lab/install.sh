@@ -310,15 +310,15 @@ install_qwen-bus-0.24.4() { install_qwen-serve-0.24.4; }
 
 install_qwen-bus-0.21.2() { install_qwen-serve-0.21.2; }
 
-install_go-sse() { third_party_program adapter-go-sse ./adapters/sse-go-sse; }
+install_go-sse() { watched_program adapter-go-sse ./adapters/sse-go-sse thirdparty; }
 
 install_go-sse-32mib() { install_go-sse; }
 
-install_r3labs-sse() { third_party_program adapter-r3labs-sse ./adapters/sse-r3labs; }
+install_r3labs-sse() { watched_program adapter-r3labs-sse ./adapters/sse-r3labs thirdparty; }
 
 install_r3labs-sse-32mib() { install_r3labs-sse; }
 
-install_launchdarkly-eventsource() { third_party_program adapter-launchdarkly-eventsource ./adapters/sse-launchdarkly; }
+install_launchdarkly-eventsource() { watched_program adapter-launchdarkly-eventsource ./adapters/sse-launchdarkly thirdparty; }
 
 sse_npm() {
 	local node

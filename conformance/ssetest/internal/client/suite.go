@@ -12,6 +12,8 @@ import (
 	"github.com/assay/assay/conformance/internal/suite/suitedef"
 )
 
+const lawRace = "SSE-WHATWG-041"
+
 // Suite returns the suite that judges clients of event streams: it plays the HTTP server, fair and deviant, octet by octet, and
 // pulls what the client made of it through an adapter (spec/adapter.md). Laws of the role sse-client: those of the HTML standard,
 // for clients that hand out any event, and those of the qwen-code daemon's envelope, for clients that read that.
@@ -51,6 +53,7 @@ func Suite() *conformance.Suite {
 		SelfTest:   []string{"sse/client/field/*"},
 		Probe:      clientProbe,
 		Alive:      clientAlive,
+		Race:       lawRace,
 		Invariants: append(featureLaws(), lawEnded, lawBroken),
 	}
 }
