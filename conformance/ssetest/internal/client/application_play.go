@@ -239,7 +239,9 @@ func (a application) playResume(s *source, sendsID bool) {
 			Law: clientLaw("027"), Expected: monitor.ShowID(left[0].ID), Seen: monitor.ShowID(got),
 		})
 	}
-	s.stale = left // the closed client may still hand out what it has read
+	// What the closed client still hands out is no fault of the new one.
+	s.pause()
+	s.events, s.stale = nil, left
 	a.requireEvents(s)
 }
 
