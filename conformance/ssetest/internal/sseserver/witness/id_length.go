@@ -94,9 +94,7 @@ func (w *witness) recentEdge() (e edge, found bool) {
 		return mark{Cursor: feed.Cursor{Event: &wire.Event{LastID: prefix + strconv.Itoa(n)}}, next: &wire.Event{LastID: prefix + strconv.Itoa(n+1)}}
 	}
 	e = edge{at(long - 2), at(long - 1), at(long)}
-	// The edge has to stay in the buffer during the experiments, unless the buffer begins with the feed.
-	margin := min(long-2, 1+w.t.EventsWithin(w.t.Timing().Reply))
-	s, served := w.serves(at(long - 1 - margin))
+	s, served := w.serves(e.before)
 	s.Close()
 	return e, served
 }
