@@ -77,10 +77,12 @@ export function wakeUp() { wake(); }
 /**
  * Returns the name and the version of the package that the adapter imports under this name.
  * @param {string} name
+ * @param {string} [configuration] a few words on how the adapter departs from the library's defaults
  */
-export function installed(name) {
+export function installed(name, configuration) {
   const file = createRequire(process.argv[1]).resolve.paths(name)?.map((folder) => `${folder}/${name}/package.json`).find(existsSync);
-  return `${name} ${file ? JSON.parse(readFileSync(file, 'utf8')).version : 'of unknown version'} (npm, Node.js ${process.version})`;
+  const version = file ? JSON.parse(readFileSync(file, 'utf8')).version : 'of unknown version';
+  return `${name} ${version}${configuration ? `, ${configuration}` : ''} (npm, Node.js ${process.version})`;
 }
 
 function take() {

@@ -9,7 +9,7 @@ import { createParser } from 'eventsource-parser';
 const stripBOM = process.argv.includes('--strip-bom');
 
 await serveParser({
-  software: installed('eventsource-parser') + (stripBOM ? ', behind a decoder that strips the byte order mark' : ''),
+  software: installed('eventsource-parser', stripBOM ? 'the decoder strips a BOM' : ''),
   parse(body, emit, reusable) {
     let lastEventId = '';
     const parser = createParser({

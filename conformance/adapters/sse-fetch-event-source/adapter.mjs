@@ -10,7 +10,7 @@ Object.assign(globalThis, { window: globalThis, document: new EventTarget() });
 let over = new AbortController(), running = Promise.resolve(), state = 'closed';
 
 await serveClient({
-  software: `${installed('@microsoft/fetch-event-source')}, with an onclose that reconnects`,
+  software: installed('@microsoft/fetch-event-source', 'onclose reconnects'),
   options: {
     envelope: 'reads any stream of events', state: 'has callbacks, and no state',
     http: 'its user checks the response in onopen, and decides in onerror whether to try again',
