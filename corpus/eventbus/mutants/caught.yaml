@@ -1786,6 +1786,10 @@
   hash: d796dc4a0a72
   law: SSE-WHATWG-003
   by: vector line-cr
+- mutant: whatwg-messages-share-the-buffer-of-the-parser
+  hash: d8966d160cae
+  law: SSE-WHATWG-040
+  by: case sse/client/application/keeps-events
 - mutant: whatwg-names-are-read-in-any-case
   hash: d21f2a075584
   law: SSE-WHATWG-008
