@@ -192,3 +192,21 @@ func TestAFaultThatSpoilsReplaysInSeveralWaysIsOneDefect(t *testing.T) {
 		}
 	}
 }
+
+func TestLongerIDsPassOnlyIfAReplayHasCrossedThem(t *testing.T) {
+	t.Parallel()
+	for traits, want := range map[string]conformance.Verdict{
+		"earlier events 300":                   conformance.Pass,
+		"earlier events 1020, a ring of 400":   conformance.Pass,
+		"hexadecimal ids, earlier events 3900": conformance.Pass,
+		"earlier events 2000":                  conformance.Unsupported,
+		"no replay":                            conformance.Unsupported,
+	} {
+		t.Run(traits, func(t *testing.T) {
+			res := judgeApp(t, Suite(), ticks+traits, conformance.Config{Selection: only("witness/longer-id")})
+			if got := caseOf(res, "witness/longer-id"); got.Verdict != want {
+				t.Errorf("%s (%s), want %s", got.Verdict, got.Reason, want)
+			}
+		})
+	}
+}
