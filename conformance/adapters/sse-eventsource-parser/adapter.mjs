@@ -1,12 +1,12 @@
 // Adapter of the npm package eventsource-parser for the suite sse-client. For another parser, change the import and parse.
-// Usage: npm install eventsource-parser, in this folder or above; then assay test sse-client -- node adapter.mjs [--strip-bom]
-// The parser gets every character of the stream. With --strip-bom the decoder takes a byte order mark away, as TextDecoderStream does.
+// Usage: npm install eventsource-parser, in this folder or above; then assay test sse-client -- node adapter.mjs [--strip-mark]
+// The parser gets every character of the stream. With --strip-mark the decoder takes a byte order mark away, as TextDecoderStream does.
 /* global process, TextDecoder */
 import { installed } from '../source.mjs';
 import { serveParser } from '../parser.mjs';
 import { createParser } from 'eventsource-parser';
 
-const stripBOM = process.argv.includes('--strip-bom');
+const stripBOM = process.argv.includes('--strip-mark');
 
 await serveParser({
   software: installed('eventsource-parser', stripBOM ? 'the decoder strips a BOM' : ''),
