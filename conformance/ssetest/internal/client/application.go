@@ -105,7 +105,7 @@ func drawApplication(r *rand.Rand) application {
 
 func (a application) law() string {
 	switch a.Do {
-	case sseclient.Shut, sseclient.Resume:
+	case sseclient.Shut:
 		return lawClosed
 	case sseclient.Keep:
 		return lawKept

@@ -129,9 +129,9 @@ func (a application) requireEvents(s *source) []sseclient.Event {
 			Law: lawEnded, Expected: "a further request", Seen: "none; the client is " + s.condition(), Timed: true,
 		})
 	case symptom.Kind != "":
-		law := lawEvents
-		if a.Do == reopen {
-			law = lawReused
+		law := a.law()
+		if a.Do == sseclient.Keep {
+			law = lawEvents
 		}
 		a.fails(s, symptom, conformance.Break{
 			Law: law, Expected: by.list(d.want), Seen: by.list(d.got) + "; the client is " + s.condition(), Timed: !d.complete,
@@ -150,20 +150,16 @@ func (a application) playShut(s *source, atOnce bool) {
 	want := a.send(s)[:1]
 	s.until(func() bool { return s.reacted })
 	s.requireReacted()
-	a.requireEnd(s)
+	if !s.ends() {
+		a.fails(s, misbehaves(conformance.SymptomStaysOpen, "connection", "Keeps the connection open"), conformance.Break{
+			Law: lawClosed, Expected: "the end of the connection", Seen: "it stays open", Timed: true,
+		})
+	}
 	a.requireNoRequest(s)
 	// A client that is closed by cancelling a context or a signal may still hand out what it has read.
 	if atOnce && len(s.events) > 1 {
 		a.fails(s, misbehaves(conformance.SymptomUnexpected, "events", "Delivers further events"), conformance.Break{
 			Law: lawClosed, Expected: byData.list(want), Seen: byData.list(s.events),
-		})
-	}
-}
-
-func (a application) requireEnd(s *source) {
-	if !s.ends() {
-		a.fails(s, misbehaves(conformance.SymptomStaysOpen, "connection", "Keeps the connection open"), conformance.Break{
-			Law: lawClosed, Expected: "the end of the connection", Seen: "it stays open", Timed: true,
 		})
 	}
 }
@@ -220,19 +216,18 @@ func (a application) playReopen(s *source) {
 func (a application) requireRequest(s *source) {
 	if !s.came() {
 		a.fails(s, misbehaves(conformance.SymptomMissing, "request", "Sends no request"), conformance.Break{
-			Law: a.law(), Expected: "a request", Seen: "none", Timed: true,
+			Law: lawReused, Expected: "a request", Seen: "none", Timed: true,
 		})
 	}
 	s.starts(s.request)
 }
 
 // playResume has the first event's id go back into the library. sendsID says that the library has been seen to report ids, and to start
-// from one.
+// from one. Whether the first client really closes is for the cases about closing.
 func (a application) playResume(s *source, sendsID bool) {
 	left := a.send(s)
 	s.until(func() bool { return s.reacted })
 	s.requireReacted()
-	a.requireEnd(s)
 	a.requireRequest(s)
 	if got, _ := s.request.get(monitor.LastEventIDHeader); sendsID && got != left[0].ID {
 		a.fails(s, monitor.WrongID(left[0].ID, got), conformance.Break{

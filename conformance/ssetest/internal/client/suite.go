@@ -54,7 +54,7 @@ func Suite() *conformance.Suite {
 		Probe:      clientProbe,
 		Alive:      clientAlive,
 		Race:       lawRace,
-		Invariants: append(featureLaws(), lawEnded, lawBroken),
+		Invariants: append(featureLaws(), lawEnded, lawBroken, lawReused),
 	}
 }
 
