@@ -24,8 +24,11 @@ func TestCatalogues(t *testing.T) {
 		"client": {client.Suite(), suitetest.Catalogue{
 			Paths: []string{"sse/client"}, Least: 180, Roles: []string{"sse-client"}, Whole: true,
 			Options: client.Options,
-			Hidden:  map[string]string{"SSE-WHATWG-039": "only a generator decides it"},
-			Groups:  []string{"parse", "field", "id", "retry", "reconnect", "status", "limit", "deviant"},
+			Hidden: map[string]string{
+				"SSE-WHATWG-039": "only a generator decides it",
+				"SSE-WHATWG-041": "the runner decides it, from the reports of the race detector",
+			},
+			Groups: []string{"parse", "field", "id", "retry", "reconnect", "status", "limit", "deviant"},
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
