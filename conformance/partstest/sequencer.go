@@ -25,6 +25,9 @@ type SequencerContract struct {
 	// WrapAfter is the number that is followed by 0, such as math.MaxUint16; 0: there is none. To test the wrap-around, First must be
 	// within 100,000 of it.
 	WrapAfter uint64
+	// HoldBack is how many later messages a message may wait for, as in a media buffer that needs the next packet to learn a duration.
+	// With 1, after 10 to 12 have come, 10 and 11 must be out and 12 may be. The window may begin at the oldest message that waits.
+	HoldBack int
 
 	// IdenticalDuplicates says that a duplicate always has the data of its original, so that the sequencer may keep either.
 	IdenticalDuplicates bool
@@ -37,7 +40,7 @@ type SequencerContract struct {
 	Volume int
 }
 
-// TestSequencer checks that each message is released once, in order and as soon as possible, and that duplicates and numbers beyond the
+// TestSequencer checks that each message is released once, in order and as soon as promised, and that duplicates and numbers beyond the
 // window change nothing.
 func TestSequencer(t *testing.T, newSequencer func(testing.TB) Sequencer, c SequencerContract) {
 	t.Helper()
@@ -53,7 +56,7 @@ func FuzzSequencer(f *testing.F, newSequencer func(testing.TB) Sequencer, c Sequ
 func (c SequencerContract) tester(newSequencer func(testing.TB) Sequencer) *tester {
 	return newTester(newSequencer, callSequencer, parts.Contract{
 		Role: parts.Sequencer, Concurrent: c.Concurrent, Retryable: c.Retryable, StatedVolume: c.Volume, IdenticalDuplicates: c.IdenticalDuplicates,
-		Sequencer: sequencemodel.Contract{Window: c.Window, First: c.First, WrapAfter: c.WrapAfter},
+		Sequencer: sequencemodel.Contract{Window: c.Window, First: c.First, WrapAfter: c.WrapAfter, HoldBack: c.HoldBack},
 	})
 }
 

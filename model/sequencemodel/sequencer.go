@@ -18,6 +18,8 @@ type Contract struct {
 	Window    int
 	First     uint64
 	WrapAfter uint64 // the number that is followed by 0; 0: there is none
+	// HoldBack is how many of the newest messages whose turn has come may stay unreleased.
+	HoldBack int
 }
 
 // Number returns the number of the message at a position, counted from 0.
@@ -40,6 +42,10 @@ func (c Contract) Accepted() uint64 {
 	return math.MaxUint64
 }
 
+// SurelyAccepted returns how many numbers are accepted from the first missing one on, even if the window begins at the oldest message
+// that is held back. A number from there up to [Contract.Accepted] may be accepted or ignored, so the model cannot follow its push.
+func (c Contract) SurelyAccepted() uint64 { return c.Accepted() - uint64(c.HoldBack) }
+
 // A Class says what a number is to a sequencer at present.
 type Class int
 
@@ -59,13 +65,20 @@ var (
 	KeepsBeyond    = partlaw.Fault{ID: "beyond", Law: partlaw.SequenceWindow, Headline: "Releases a message that came beyond its window"}
 )
 
+// These take the place of Withheld under a hold-back.
+var (
+	HeldTooLong = partlaw.Fault{ID: "withheld", Law: partlaw.SequenceOrder, Headline: "Holds a message back for longer than it promises"}
+	HeldAtWrap  = partlaw.Fault{ID: "withheld", Law: partlaw.SequenceOrder, Headline: HeldTooLong.Headline + ", where its numbers wrap around"}
+)
+
 // A Sequencer is the history of one sequencer.
 type Sequencer struct {
 	Reached partlaw.Reached
 
 	contract Contract
-	released uint64
+	turns    uint64
 	held     map[uint64]string
+	heldBack []string                 // have had their turn and are not yet released, oldest first
 	ignored  map[string]partlaw.Fault // by data: what it would be to release that message
 }
 
@@ -77,17 +90,17 @@ func New(c Contract) *Sequencer {
 // Clone returns a copy that shares only Reached with s.
 func (s *Sequencer) Clone() *Sequencer {
 	c := *s
-	c.held, c.ignored = maps.Clone(s.held), maps.Clone(s.ignored)
+	c.held, c.heldBack, c.ignored = maps.Clone(s.held), slices.Clone(s.heldBack), maps.Clone(s.ignored)
 	return &c
 }
 
-// Released returns how many messages have had their turn.
-func (s *Sequencer) Released() uint64 { return s.released }
+// Released returns how many messages have had their turn, those that are held back included.
+func (s *Sequencer) Released() uint64 { return s.turns }
 
 // Classify returns the class of a number.
 func (s *Sequencer) Classify(number uint64) Class {
 	c := s.contract
-	expected := c.Number(s.released)
+	expected := c.Number(s.turns)
 	if _, held := s.held[number]; held || number < expected && c.WrapAfter == 0 {
 		return Duplicate
 	}
@@ -104,13 +117,16 @@ func (s *Sequencer) Classify(number uint64) Class {
 	return Beyond
 }
 
-// Push judges what was released when a message arrived. It also returns what was due.
+// Push judges what was released when a message arrived. It also returns the legal answer that is nearest to that.
 func (s *Sequencer) Push(number uint64, data string, got []string) (due []string, _ *partlaw.Violation) {
-	due = s.accept(number, data)
+	ready := append(s.heldBack, s.accept(number, data)...)
+	least := max(0, len(ready)-s.contract.HoldBack)
+	count := min(max(least, len(got)), len(ready))
+	due, s.heldBack = ready[:count:count], ready[count:]
 	if slices.Equal(got, due) {
 		return due, nil
 	}
-	fault := Withheld
+	fault := s.withheld(s.turns - uint64(len(ready)) + uint64(len(got)))
 	for i, message := range got {
 		if i < len(due) && message == due[i] {
 			continue
@@ -124,7 +140,35 @@ func (s *Sequencer) Push(number uint64, data string, got []string) (due []string
 		}
 		break
 	}
-	return due, fault.With(partlaw.List(due...), partlaw.List(got...))
+	expected := partlaw.List(due...)
+	if len(got) < least && s.contract.HoldBack > 0 {
+		expected = "at least " + expected
+	}
+	return due, fault.With(expected, partlaw.List(got...))
+}
+
+// withheld returns what it is to keep the message at a position for too long.
+func (s *Sequencer) withheld(position uint64) partlaw.Fault {
+	c := s.contract
+	switch number := c.Number(position); {
+	case c.HoldBack == 0:
+		return Withheld
+	case c.WrapAfter > 0 && (c.WrapAfter-number <= uint64(c.HoldBack) || number == 0 && position > 0):
+		return HeldAtWrap
+	}
+	return HeldTooLong
+}
+
+// waiting returns the data of the message with a number, if that has come and is not yet released.
+func (s *Sequencer) waiting(number uint64) (data string, found bool) {
+	oldest := s.turns - uint64(len(s.heldBack))
+	for i, data := range s.heldBack {
+		if s.contract.Number(oldest+uint64(i)) == number {
+			return data, true
+		}
+	}
+	data, found = s.held[number]
+	return data, found
 }
 
 func (s *Sequencer) accept(number uint64, data string) (due []string) {
@@ -132,7 +176,7 @@ func (s *Sequencer) accept(number uint64, data string) (due []string) {
 	case Duplicate:
 		s.Reached[partlaw.SequenceDuplicate] = true
 		s.ignored[data] = KeepsDuplicate
-		if first, held := s.held[number]; held && first != data {
+		if first, held := s.waiting(number); held && first != data {
 			s.ignored[data] = Replaces
 		}
 		return nil
@@ -143,16 +187,16 @@ func (s *Sequencer) accept(number uint64, data string) (due []string) {
 	}
 	s.held[number] = data
 	for {
-		expected := s.contract.Number(s.released)
+		expected := s.contract.Number(s.turns)
 		message, held := s.held[expected]
 		if !held {
 			break
 		}
 		delete(s.held, expected)
 		due = append(due, message)
-		s.released++
+		s.turns++
 	}
-	if len(due) > 1 || s.contract.Accepted() == 1 {
+	if len(due) > 1 || s.contract.SurelyAccepted() == 1 {
 		s.Reached[partlaw.SequenceOrder] = true
 	}
 	return due

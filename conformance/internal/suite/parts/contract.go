@@ -1,6 +1,7 @@
 // Package parts is the engine that tests a replay buffer, subscriber queues, a sequencer or a dedupe table against its model.
 //
-// A [Check] yields sequences of steps. A role's player turns each [Step] into calls on a [Target], and hands the results to the model.
+// A [Check] yields sequences of steps: from scripts, by chance, or from the quantities that the contract states. A role's
+// player turns each [Step] into calls on a [Target], and hands the results to the model.
 // Any subset of a sequence is a sequence too, which is what lets [Shrink] work. Package partstest plays on Go values, and partsuite
 // through an adapter.
 //
@@ -60,6 +61,9 @@ type Contract struct {
 // MaxCount is the most events or keys of one step.
 const MaxCount = 100_000
 
+// longestHoldBack keeps short what a sequence has to push before it sees its last message.
+const longestHoldBack = 10_000
+
 // maxTime keeps the time that a sequence adds up within a time.Duration.
 const maxTime = 366 * 24 * time.Hour
 
@@ -106,6 +110,8 @@ func (c Contract) Validate() error {
 		}
 	case Sequencer:
 		size("Window", s.Window)
+		demand(s.HoldBack >= 0 && s.HoldBack <= longestHoldBack, "HoldBack", "is %d, and must be from 0 to %d", s.HoldBack, longestHoldBack)
+		demand(s.HoldBack <= 0 || uint64(s.HoldBack) < s.Accepted(), "HoldBack", "leaves no room for another message within the window")
 		if s.WrapAfter > 0 {
 			demand(s.First <= s.WrapAfter, "First", "is above %s", c.Spell("WrapAfter"))
 			demand(s.Accepted()-1 <= s.WrapAfter/2, "Window", "is over half of all numbers, so a duplicate cannot be told from a new message")
@@ -154,6 +160,8 @@ func (c Contract) Hint(f *Failure) string {
 		condition, field = "events may overtake each other", "Unordered"
 	case f.Fault == replaymodel.Lost && c.Replay.Bytes > 0:
 		condition, field = "an event counts for more bytes than its data", "Overhead"
+	case f.Fault == sequencemodel.Withheld && len(f.Calls) == 1 && f.Calls[0].Text.Value != "":
+		condition, field = "a message waits for later ones by design", "HoldBack"
 	case f.Fault == sequencemodel.Replaces:
 		condition, field = "a duplicate always has the data of its original", "IdenticalDuplicates"
 	case f.Fault == dedupemodel.Collides && len(f.Calls) == 2 && f.Calls[0].Text == f.Calls[1].Text:

@@ -38,14 +38,12 @@ func (p *sequencePlayer) play(step Step) {
 		if at > 0 || step.Op == stepDescend {
 			n = int(min(uint64(n), max(p.horizon(), at)-at))
 		}
-		if n > 0 && at <= uint64(2*window(p.Contract)+2) {
+		if n > 0 && at <= uint64(2*(window(p.Contract)+p.Sequencer.HoldBack)+2) {
 			p.highest = max(p.highest, next+at+uint64(n))
 		}
-		p.repeat(p.dataJudge(step, p.judge), n, func(i int) Call {
-			if step.Op == stepDescend {
-				i = n - 1 - i
-			}
-			call := p.pushCall(next + at + uint64(i))
+		distances := p.distances(step, n)
+		p.repeat(p.dataJudge(step, p.judge), len(distances), func(i int) Call {
+			call := p.pushCall(next + distances[i])
 			if data, named := step.data(); named {
 				call.Text = data
 			}
@@ -57,7 +55,7 @@ func (p *sequencePlayer) play(step Step) {
 		p.pushBehind(at + 1)
 	case stepFlush:
 		var missing []uint64
-		for position := next; position < max(p.highest, next)+uint64(step.N); position++ {
+		for position := next; position < max(p.highest, next)+uint64(step.N+p.Sequencer.HoldBack); position++ {
 			if position-next >= p.Sequencer.Accepted() || p.model.Classify(p.Sequencer.Number(position)) == sequencemodel.Fresh {
 				missing = append(missing, position)
 			}
@@ -66,6 +64,21 @@ func (p *sequencePlayer) play(step Step) {
 	case stepTogether:
 		p.race(step.N, step.At%2 == 1)
 	}
+}
+
+// distances returns how far ahead the n pushes of a step are, without those that a sequencer may either accept or ignore.
+func (p *sequencePlayer) distances(step Step, n int) []uint64 {
+	distances := make([]uint64, max(0, n))
+	for i := range distances {
+		distances[i] = uint64(step.At) + uint64(i)
+	}
+	if step.Op == stepAscend && step.At == 0 {
+		return distances // each has its turn when it comes
+	}
+	if step.Op == stepDescend {
+		slices.Reverse(distances)
+	}
+	return slices.DeleteFunc(distances, func(d uint64) bool { return d >= p.Sequencer.SurelyAccepted() && d < p.Sequencer.Accepted() })
 }
 
 // The kinds of a sequencer's traffic.
@@ -81,12 +94,12 @@ func (p *sequencePlayer) traffic(beyond bool) traffic {
 	}
 	return traffic{unit: "messages", next: func() []Call {
 		position++
-		switch window := p.Sequencer.Accepted(); {
+		switch window, disorders := p.Sequencer.Accepted(), p.Sequencer.SurelyAccepted() > 1; {
 		case beyond:
 			return []Call{push(window + position%(p.horizon()-window))}
-		case position%2 == 1 && window > 1:
+		case position%2 == 1 && disorders:
 			return []Call{push(position)}
-		case window > 1:
+		case disorders:
 			return []Call{push(position - 2), push(position - 1)}
 		}
 		return []Call{push(position - 1)}
@@ -129,6 +142,10 @@ func (p *sequencePlayer) judge(call Call, r Result) *partlaw.Violation {
 	due, v := p.model.Push(call.Number, call.Text.Value, r.Released)
 	switch {
 	case v == nil:
+	case len(r.Released) < len(due) && p.Sequencer.HoldBack > 0:
+		p.wrong = fmt.Sprintf("len(released) < %d", len(due))
+	case len(r.Released) > len(due) && p.Sequencer.HoldBack > 0:
+		p.wrong = fmt.Sprintf("len(released) > %d", len(due))
 	case len(due) != len(r.Released):
 		p.wrong = fmt.Sprintf("len(released) != %d", len(due))
 	default:

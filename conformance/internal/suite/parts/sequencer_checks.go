@@ -12,24 +12,27 @@ var Sequencer = &Role{
 	newPlayer: newSequencePlayer, draw: drawSequencer, closing: []Step{flush(2)}, bound: sequencerBound,
 	traffic: func(_ Contract, n int) []Step { return []Step{ascend(n, 0)} },
 	checks: []Check{
-		{Name: "order", Title: "numbers within the window, out of order", Laws: []string{partlaw.SequenceOrder}, scripts: orderScripts},
-		{Name: "duplicates", Title: "numbers that are held or released", Laws: []string{partlaw.SequenceDuplicate}, scripts: duplicateScripts},
+		{Name: "order", Title: "numbers within the window, out of order", Laws: []string{partlaw.SequenceOrder}, scripts: flushed(orderScripts)},
+		{Name: "duplicates", Title: "numbers that are held or released", Laws: []string{partlaw.SequenceDuplicate}, scripts: flushed(duplicateScripts)},
 		{
-			Name: "window", Title: "numbers beyond the window", scripts: windowScripts,
+			Name: "window", Title: "numbers beyond the window", scripts: flushed(windowScripts),
 			Laws: []string{partlaw.SequenceWindow}, Unreached: "no number lies beyond the window", provokes: onAnyPart,
 			Needs: func(c Contract) string { return unless(c.Sequencer.Window > 0, "Window") },
 		},
 		{
-			Name: "wrap-around", Title: "disorder and duplicates where numbers start again", scripts: wrapScripts,
+			Name: "wrap-around", Title: "disorder and duplicates where numbers start again", scripts: flushed(wrapScripts),
 			Laws:      []string{partlaw.SequenceOrder, partlaw.SequenceDuplicate},
 			Unreached: "the wrap-around is over 100,000 numbers away: start the sequencer nearer to it",
 			Needs:     func(c Contract) string { return unless(c.Sequencer.WrapAfter > 0, "WrapAfter") },
 		},
 		{
-			Name: "payloads", Title: "messages with equal and with empty data", scripts: sequencePayloadScripts,
+			Name: "payloads", Title: "messages with equal and with empty data", scripts: flushed(sequencePayloadScripts),
 			Laws: []string{partlaw.SequenceOrder}, mark: markPayloads,
 		},
-		{Name: "volume", Title: "100,000 messages, or the stated volume", Laws: []string{partlaw.SequenceOrder, partlaw.SequenceDuplicate}, scripts: sequenceVolumeScripts},
+		{
+			Name: "volume", Title: "100,000 messages, or the stated volume", scripts: flushed(sequenceVolumeScripts),
+			Laws: []string{partlaw.SequenceOrder, partlaw.SequenceDuplicate},
+		},
 	},
 }
 
@@ -41,12 +44,22 @@ func behind(distance int) Step { return Step{Op: stepBehind, At: int64(distance)
 
 func flush(n int) Step { return Step{Op: stepFlush, N: n} }
 
-// window returns the size of the window, or how much to use of a larger one.
+// flushed ends each script with so many messages that none of its own can still be held back, unseen.
+func flushed(scripts func(Contract) [][]Step) func(Contract) [][]Step {
+	return func(c Contract) [][]Step {
+		if c.Sequencer.HoldBack == 0 {
+			return scripts(c)
+		}
+		return mapped(scripts(c), func(script []Step) []Step { return append(script, flush(0)) })
+	}
+}
+
+// window returns how many numbers are sure to be accepted, or how many of them to use.
 func window(c Contract) int {
 	if c.Sequencer.Window == 0 {
-		return int(min(c.Sequencer.Accepted(), 1100))
+		return int(min(c.Sequencer.SurelyAccepted(), 1100))
 	}
-	return min(c.Sequencer.Window, MaxCount)
+	return int(min(c.Sequencer.SurelyAccepted(), MaxCount))
 }
 
 // farDistances look small to a sequencer that keeps too few bits of a number.
@@ -67,7 +80,7 @@ func duplicateScripts(c Contract) [][]Step {
 
 func windowScripts(c Contract) [][]Step {
 	w := c.Sequencer.Window
-	held := ascend(min(w-1, 2), 1)
+	held := ascend(min(window(c)-1, 2), 1)
 	far := []Step{held}
 	for _, distance := range farDistances {
 		far = append(far, Step{Op: stepAscend, N: 4, At: distance})
@@ -118,7 +131,7 @@ func sequencerBound(c Contract) bound {
 	if s.Window > 0 && (s.WrapAfter == 0 || s.Accepted() < s.WrapAfter/2) {
 		return bound{entries: s.Window, kinds: []int64{inPairs, beyondWindow}}
 	}
-	return bound{entries: s.Window, kinds: []int64{inPairs}}
+	return bound{entries: max(s.Window, s.HoldBack), kinds: []int64{inPairs}}
 }
 
 func drawSequencer(c Contract, src *source) []Step {

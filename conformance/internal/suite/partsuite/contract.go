@@ -25,7 +25,10 @@ func fields(c *parts.Contract) map[string]any {
 			"Cap": &q.Cap, "Policy": &q.Policy, "InFlight": &q.InFlight, "MaxSubscribers": &q.MaxSubscribers,
 			"Unordered": &q.Unordered, "BlockingReader": &c.BlockingReader, "Topics": &c.Topics, "SharedBudget": &c.SharedBudget,
 		},
-		parts.Sequencer: {"Window": &s.Window, "First": &s.First, "WrapAfter": &s.WrapAfter, "IdenticalDuplicates": &c.IdenticalDuplicates},
+		parts.Sequencer: {
+			"Window": &s.Window, "First": &s.First, "WrapAfter": &s.WrapAfter, "HoldBack": &s.HoldBack,
+			"IdenticalDuplicates": &c.IdenticalDuplicates,
+		},
 		parts.DedupeTable: {
 			"Retention": &d.Retention, "ForgetsAfter": &d.ForgetsAfter, "Sliding": &d.Sliding, "Capacity": &d.Capacity, "EvictsAny": &d.EvictsAny,
 			"Durable": &c.Durable, "Unscoped": &c.Unscoped, "SurvivesKill": &c.SurvivesKill, "Releases": &c.Releases,
