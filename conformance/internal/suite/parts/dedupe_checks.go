@@ -12,7 +12,7 @@ import (
 var DedupeTable = &Role{
 	Name: "dedupe-table", Title: "Dedupe table",
 	Laws:      []string{partlaw.DedupeRepeat, partlaw.DedupeDistinct, partlaw.DedupeExpiry, partlaw.DedupeReopen},
-	newPlayer: newDedupePlayer, draw: drawDedupe, closing: []Step{againLast(3)}, bound: dedupeBound,
+	newPlayer: newDedupePlayer, draw: drawDedupe, closing: []Step{againLast(3)}, bound: dedupeBound, quantities: dedupeQuantities,
 	traffic: func(_ Contract, n int) []Step { return []Step{fill(n)} },
 	checks: []Check{
 		{Name: "repeats", Title: "repeated keys, up to the capacity or the volume", Laws: []string{partlaw.DedupeRepeat}, scripts: repeatScripts},

@@ -12,7 +12,8 @@ var Queues = &Role{
 	Name: "queues", Title: "Subscriber queues",
 	Laws:      []string{partlaw.QueueDelivery, partlaw.QueuePolicy, partlaw.QueueIsolation, partlaw.QueueLeaving},
 	newPlayer: newQueuePlayer, draw: drawQueues, opening: []Step{subscribe(1)}, closing: []Step{drain, pollLeft}, bound: queuesBound,
-	traffic: func(_ Contract, n int) []Step { return []Step{subscribe(1), {Op: stepStream, N: n / 2}} },
+	quantities: queueQuantities,
+	traffic:    func(_ Contract, n int) []Step { return []Step{subscribe(1), {Op: stepStream, N: n / 2}} },
 	checks: []Check{
 		{Name: "below-cap", Title: "filling a queue to its cap", Laws: []string{partlaw.QueueDelivery}, scripts: belowCapScripts},
 		{

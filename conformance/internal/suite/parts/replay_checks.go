@@ -11,7 +11,7 @@ import (
 // ReplayBuffer is the role that replaymodel judges.
 var ReplayBuffer = &Role{
 	Name: "replay-buffer", Title: "Replay buffer", Laws: []string{partlaw.ReplayExact, partlaw.ReplayGap, partlaw.ReplayIDs},
-	newPlayer: newReplayPlayer, draw: drawReplay, closing: []Step{{Op: stepEdge}}, bound: replayBound,
+	newPlayer: newReplayPlayer, draw: drawReplay, closing: []Step{{Op: stepEdge}}, bound: replayBound, quantities: replayQuantities,
 	traffic: func(_ Contract, n int) []Step { return []Step{appendEvents(n)} },
 	checks: []Check{
 		{

@@ -25,6 +25,8 @@ type Role struct {
 	// traffic returns a sequence of about n plain calls, by which the speed of a part is measured.
 	traffic func(c Contract, n int) []Step
 	bound   func(Contract) bound
+	// quantities lists what a contract measures. One of size 0 is not stated.
+	quantities func(Contract) []quantity
 }
 
 // Roles returns the four roles.
@@ -102,7 +104,7 @@ type Check struct {
 	// provokes reports whether its scripts do all that could reach the first law, so that a part which does not get there lacks it.
 	provokes func(Contract) bool
 	scripts  func(Contract) [][]Step
-	drawn    func(Contract, *rand.Rand) []Step // instead of scripts
+	drawn    func(Contract, *rand.Rand) []Step // after the scripts, if there are any
 	// anyVolume says that its scripts show what its title promises however small the volume is.
 	anyVolume bool
 }
@@ -114,7 +116,7 @@ func (r *Role) Checks() []Check {
 		Needs:     func(c Contract) string { return unless(c.Concurrent, "Concurrent") },
 		Unreached: "no two calls overlapped, which takes a second processor or calls that wait", drawn: concurrentSteps,
 	}
-	return append(slices.Clone(r.checks), r.Generated(), r.bounded(), concurrent)
+	return append(slices.Clone(r.checks), r.edges(), r.Generated(), r.bounded(), concurrent)
 }
 
 // Generated returns the check that plays random sequences.
@@ -204,16 +206,24 @@ const (
 // Concurrent reports whether the check makes concurrent calls.
 func (k Check) Concurrent() bool { return k.Laws[0] == partlaw.CallLinearizable }
 
-// Drawn reports whether the check's sequences are random, so that there is no end to them.
+// Drawn reports whether the check has random sequences, so that there is no end to them.
 func (k Check) Drawn() bool { return k.drawn != nil }
 
-// Sequences yields the check's scripts, or at most n random sequences.
+// WithoutScripts returns the check with only its random sequences.
+func (k Check) WithoutScripts() Check {
+	k.scripts = nil
+	return k
+}
+
+// Sequences yields the check's scripts, and then at most n random sequences.
 func (k Check) Sequences(c Contract, random *rand.Rand, n int) iter.Seq[[]Step] {
-	if !k.Drawn() {
-		return slices.Values(k.allScripts(c))
-	}
 	return func(yield func([]Step) bool) {
-		for range n {
+		for _, script := range k.allScripts(c) {
+			if !yield(script) {
+				return
+			}
+		}
+		for i := 0; i < n && k.Drawn(); i++ {
 			if !yield(k.drawn(c, random)) {
 				return
 			}
@@ -225,6 +235,12 @@ func (k Check) Sequences(c Contract, random *rand.Rand, n int) iter.Seq[[]Step] 
 // law and made the volume of calls.
 func (k Check) Search(c Contract, sequences iter.Seq[[]Step], play func([]Step) Outcome) Outcome {
 	total := Outcome{Reached: partlaw.Reached{}}
+	// mayEnd reports whether only random sequences are left. A pass needs all scripts, and at least one sequence.
+	mayEnd := func() bool { return false }
+	if k.Drawn() {
+		needed := max(1, len(k.allScripts(c)))
+		mayEnd = func() bool { return total.Sequences >= needed }
+	}
 	for steps := range sequences {
 		out := play(steps)
 		for law, reached := range out.Reached {
@@ -232,7 +248,7 @@ func (k Check) Search(c Contract, sequences iter.Seq[[]Step], play func([]Step) 
 		}
 		total.Calls += out.Calls
 		total.unreached = cmp.Or(out.unreached, total.unreached)
-		if k.Drawn() && total.Sequences > 0 && errors.Is(out.Undecided, ErrTooSlow) {
+		if mayEnd() && errors.Is(out.Undecided, ErrTooSlow) {
 			break
 		}
 		total.Sequences++
@@ -250,7 +266,7 @@ func (k Check) Search(c Contract, sequences iter.Seq[[]Step], play func([]Step) 
 			total.Failure, total.Undecided = out.Failure, out.Undecided
 			return total
 		}
-		if k.Drawn() && total.Calls > c.Volume() && total.Reached[k.Laws[0]] {
+		if mayEnd() && total.Calls > c.Volume() && total.Reached[k.Laws[0]] {
 			break
 		}
 	}

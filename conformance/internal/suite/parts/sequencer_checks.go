@@ -9,7 +9,7 @@ import (
 // Sequencer is the role that sequencemodel judges.
 var Sequencer = &Role{
 	Name: "sequencer", Title: "Sequencer", Laws: []string{partlaw.SequenceOrder, partlaw.SequenceDuplicate, partlaw.SequenceWindow},
-	newPlayer: newSequencePlayer, draw: drawSequencer, closing: []Step{flush(2)}, bound: sequencerBound,
+	newPlayer: newSequencePlayer, draw: drawSequencer, closing: []Step{flush(2)}, bound: sequencerBound, quantities: sequencerQuantities,
 	traffic: func(_ Contract, n int) []Step { return []Step{ascend(n, 0)} },
 	checks: []Check{
 		{Name: "order", Title: "numbers within the window, out of order", Laws: []string{partlaw.SequenceOrder}, scripts: flushed(orderScripts)},

@@ -19,6 +19,9 @@ func (c Contract) scaled(n int) int { return max(min(n, 20), int(int64(n)*int64(
 // allScripts returns the scripts of the check at the full volume. A slow part may not get through those, so it first gets smaller ones,
 // which can show a failure and cannot earn a pass.
 func (k Check) allScripts(c Contract) [][]Step {
+	if k.scripts == nil {
+		return nil
+	}
 	if k.anyVolume {
 		return k.scripts(c)
 	}

@@ -36,12 +36,11 @@ type checkRun struct {
 
 func (c *checkRun) run() {
 	t := c.t
-	if why := c.check.RuledOut(c.part.Contract); why != "" {
-		t.Unsupported("%s", why)
-	}
+	c.endIfRuledOut()
 	casecontext.PaceOf(t.Context()).BarBaseline()
 	defer c.giveUpIfHopeless()
 	c.calibrate()
+	c.endIfRuledOut() // the clock of the part may leave nothing to test
 	if why := c.check.Inapplicable(c.part.Contract); why != "" {
 		c.untested(why, c.check.WaitsForExpiry(c.part.Contract))
 	}
@@ -63,6 +62,12 @@ func (c *checkRun) run() {
 		return
 	}
 	c.conclude(out)
+}
+
+func (c *checkRun) endIfRuledOut() {
+	if why := c.check.RuledOut(c.part.Contract); why != "" {
+		c.t.Unsupported("%s", why)
+	}
 }
 
 func (c *checkRun) giveUpIfHopeless() {

@@ -33,7 +33,7 @@ func Suite() *conformance.Suite {
 		for _, check := range role.Checks() {
 			s.Cases = append(s.Cases, newCase(role, check, false))
 			if check.Drawn() {
-				s.Generators = append(s.Generators, newCase(role, check, true))
+				s.Generators = append(s.Generators, newCase(role, check.WithoutScripts(), true))
 			}
 		}
 	}
