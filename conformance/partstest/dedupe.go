@@ -49,6 +49,9 @@ type DedupeContract struct {
 	Retention time.Duration
 	// ForgetsAfter promises that an older key is new again; 0: no such promise. Add the interval of any sweep to Retention.
 	ForgetsAfter time.Duration
+	// FreesAfter promises that an older key takes no room, nor does anything that is kept beside it; 0: a sweep may come at any time.
+	// A leak in a table that does not follow the test's clock is a failure only with this.
+	FreesAfter time.Duration
 	// Sliding says that a key's age counts from its latest claim, and not from its first.
 	Sliding bool
 
@@ -103,7 +106,7 @@ func (c DedupeContract) tester(newTable func(testing.TB) DedupeTable) *tester {
 	return newTester(newTable, callTable, parts.Contract{
 		Role: parts.DedupeTable, Concurrent: c.Concurrent, Retryable: c.Retryable, StatedVolume: c.Volume, Durable: c.Durable, Unscoped: c.Unscoped,
 		SurvivesKill: c.SurvivesKill, Releases: c.Releases, Keys: parts.KeyForm(c.Keys), WrapAfter: c.WrapAfter,
-		RealTime: c.RealTime, VirtualTime: c.VirtualTime,
+		FreesAfter: c.FreesAfter, RealTime: c.RealTime, VirtualTime: c.VirtualTime,
 		Dedupe: dedupemodel.Contract{
 			Retention: c.Retention, ForgetsAfter: c.ForgetsAfter, Sliding: c.Sliding, Capacity: c.Capacity, EvictsAny: c.EvictsAny,
 			Window: c.Window,

@@ -174,7 +174,7 @@ func (z *fuzzer) playSeedOrInput(t *testing.T, input []byte) parts.Outcome {
 	case !whole:
 	case check.Inapplicable(z.Contract) != "":
 		t.Skip("not tested:", check.Inapplicable(z.Contract))
-	case check.Timed && z.Clock == parts.RealClock:
+	case check.Sleeps(z.Contract) > 0:
 		t.Skip("not tested: only a Test function waits in real time")
 	case check.Concurrent() && z.list.HasReported():
 		t.Skip("not tested: the part fails without concurrency")

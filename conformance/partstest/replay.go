@@ -37,6 +37,10 @@ type ReplayContract struct {
 	Overhead int           // the most bytes that an event counts for besides its data
 	Age      time.Duration // events younger than this
 
+	// FreesAfter promises that an older event takes no room, nor does anything that is kept beside it; 0: a sweep may come at any time.
+	// A leak in a buffer that does not follow the test's clock is a failure only with this.
+	FreesAfter time.Duration
+
 	// SignalsGaps says that After reports a gap for an id after which events are missing, and for one that it does not know.
 	SignalsGaps bool
 	// ResumesAtEdge says that After serves an id whose own event is evicted if all later events are kept, as numbered ids allow.
@@ -78,7 +82,7 @@ func FuzzReplayBuffer(f *testing.F, newBuffer func(testing.TB) ReplayBuffer, c R
 func (c ReplayContract) tester(newBuffer func(testing.TB) ReplayBuffer) *tester {
 	return newTester(newBuffer, callBuffer, parts.Contract{
 		Role: parts.ReplayBuffer, Concurrent: c.Concurrent, Retryable: c.Retryable, StatedVolume: c.Volume, NoticesRestarts: c.NoticesRestarts,
-		Topics: c.Topics, SharedBudget: c.SharedBudget, RealTime: c.RealTime, VirtualTime: c.VirtualTime,
+		Topics: c.Topics, SharedBudget: c.SharedBudget, FreesAfter: c.FreesAfter, RealTime: c.RealTime, VirtualTime: c.VirtualTime,
 		Replay: replaymodel.Contract{
 			Count: c.Count, Bytes: c.Bytes, Overhead: c.Overhead, Age: c.Age, SignalsGaps: c.SignalsGaps, ResumesAtEdge: c.ResumesAtEdge,
 			EvictedOnly: c.EvictedOnly,

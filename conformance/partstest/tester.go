@@ -146,6 +146,9 @@ func (x *tester) search(t *testing.T, check parts.Check, sequences iter.Seq[[]pa
 	if x.Clock == parts.RealClock && check.Timed {
 		limits = within(2*x.budget.search, x.budget.suspect)
 	}
+	if !check.Timed {
+		limits.Deadline = limits.Deadline.Add(check.Sleeps(x.Contract))
+	}
 	play := func(steps []parts.Step) parts.Outcome {
 		out := x.playPatiently(t, check, steps, limits)
 		x.cutShort = x.cutShort || out.Undecided != nil

@@ -49,6 +49,12 @@ func (r *Role) bounded() Check {
 			b := r.bound(c)
 			for _, kind := range b.kinds {
 				step := Step{Op: stepFlood, N: max(b.entries, min(1100, c.Volume()/60), 25), At: kind}
+				if c.freeingPause() > 0 {
+					scripts = append(scripts, []Step{step.with(afterExpiry)})
+				}
+				if c.freeingPause() > 0 && b.byTime && c.Clock == RealClock {
+					continue // the plain flood would wait as long again, and could decide less
+				}
 				scripts = append(scripts, []Step{step})
 				if !b.byTime && c.advances() && c.period() > time.Millisecond {
 					scripts = append(scripts, []Step{step.with(beforeExpiry)})
@@ -76,6 +82,7 @@ type flood struct {
 	perRound, rounds int
 	accepted         int  // calls without an error
 	unexpired        bool // no time passes between the rounds
+	inBursts         bool // time passes only between the bursts
 	// realPause is waited for before each reading, if only real time bounds the part.
 	realPause time.Duration
 
@@ -95,21 +102,16 @@ func (s *session) flood(step Step, t traffic) {
 	if f.unexpired {
 		f.gauges = []*gauge{f.size} // the others are too coarse to show a sweep
 	}
+	if f.inBursts = step.ID == afterExpiry && s.freeingPause() > 0; f.inBursts {
+		f.playBursts()
+		return
+	}
 	if s.Clock == RealClock && s.Role.bound(s.Contract).byTime && (t.keeps != nil || s.inspect(Call{Method: Size}).Error == "") {
 		f.realPause = s.realExpiry()
 	}
 	f.play(1)
 	f.play(firstRounds)
-	switch {
-	case !f.ok():
-		return
-	case f.accepted == 0:
-		f.unreached = "the part refuses all of the traffic"
-		return
-	case f.unexpired: // the other flood says whether anything can be measured
-	// The heap of this process says nothing about a store.
-	case f.keeps == nil && !slices.Contains(f.gauges, f.size) && (len(f.gauges) == 0 || f.first.networked):
-		f.unreached = "nothing tells what the part retains: give it a method that returns its size"
+	if !f.isMeasurable() {
 		return
 	}
 	keeps := f.keeps != nil && f.keeps(f.units())
@@ -122,6 +124,23 @@ func (s *session) flood(step Step, t traffic) {
 		f.play(min(last, f.rounds+firstRounds))
 	}
 	f.conclude(keeps)
+}
+
+// isMeasurable ends the sequence unless the rounds so far have shown a way to tell what the part retains.
+func (f *flood) isMeasurable() bool {
+	switch {
+	case !f.ok():
+	case f.accepted == 0:
+		f.unreached = "the part refuses all of the traffic"
+	case f.unexpired: // the other flood says whether anything can be measured
+	// The heap of this process says nothing about a store.
+	case f.keeps == nil && !slices.Contains(f.gauges, f.size) && (len(f.gauges) == 0 || f.first.networked):
+		f.unreached = "nothing tells what the part retains: give it a method that returns its size"
+		if f.first != nil && !f.first.networked && f.Clock == RealClock && f.FreesAfter == 0 {
+			f.unreached += ", or state " + f.Spell("FreesAfter") + ", so that the heap can be read when all has expired"
+		}
+	}
+	return f.ok()
 }
 
 func (f *flood) units() int { return f.rounds * f.perRound }
@@ -140,10 +159,14 @@ func (f *flood) play(upTo int) {
 		f.pause()
 	}
 	if f.realPause > 0 {
-		f.inspect(Call{Method: Advance, Number: uint64(f.realPause.Milliseconds())})
-		f.add(1) // a call may be what starts a sweep that is due
+		f.awaitSweep(f.realPause)
 	}
 	f.read()
+}
+
+func (f *flood) awaitSweep(pause time.Duration) {
+	f.inspect(Call{Method: Advance, Number: uint64(pause.Milliseconds())})
+	f.add(1) // a call may be what starts a sweep that is due
 }
 
 func (f *flood) callsOf(units int) (calls []Call) {
@@ -170,10 +193,10 @@ func (f *flood) note(r Result) {
 
 // pause lets everything expire, since a part may apply its other limits only when it sweeps.
 func (f *flood) pause() {
-	if !f.advances() || f.unexpired {
+	if !f.advances() || f.unexpired || f.inBursts {
 		return
 	}
-	pause := max(f.period(), f.Dedupe.ForgetsAfter) + time.Millisecond
+	pause := max(f.period(), f.Dedupe.ForgetsAfter, f.FreesAfter) + time.Millisecond
 	if f.rounds == 0 {
 		f.advance(advance(pause))
 		return
@@ -197,7 +220,7 @@ func (f *flood) read() {
 		case g == f.size && size.Error == "":
 			g.readings = append(g.readings, size.Size)
 		// Timers that are not yet due are no leak.
-		case !g.ofProcess || u == nil || u.cleanups > f.first.cleanups+firstRounds || f.Timed() && !f.advances():
+		case !g.ofProcess || u == nil || u.cleanups > f.first.cleanups+firstRounds || f.Timed() && !f.advances() && (!f.inBursts || u.networked):
 			return true
 		case g == f.heap:
 			g.readings = append(g.readings, u.heap)
@@ -208,13 +231,13 @@ func (f *flood) read() {
 	})
 }
 
-func (f *flood) dropSteady(units int) {
-	f.gauges = slices.DeleteFunc(f.gauges, func(g *gauge) bool { return !g.grows(units) })
+func (f *flood) keepGauges(keep func(*gauge) bool) {
+	f.gauges = slices.DeleteFunc(f.gauges, func(g *gauge) bool { return !keep(g) })
 }
 
-func (f *flood) dropSettled() {
-	f.gauges = slices.DeleteFunc(f.gauges, func(g *gauge) bool { return !g.goesOn() })
-}
+func (f *flood) dropSteady(units int) { f.keepGauges(func(g *gauge) bool { return g.grows(units) }) }
+
+func (f *flood) dropSettled() { f.keepGauges((*gauge).goesOn) }
 
 func (f *flood) mayHaveDoubledOnce() bool {
 	return len(f.gauges) > 0 && !slices.ContainsFunc(f.gauges, func(g *gauge) bool { return !g.mayHaveDoubledOnce() })

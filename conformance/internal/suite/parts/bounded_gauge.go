@@ -16,8 +16,16 @@ type gauge struct {
 func (g *gauge) grows(units int) bool {
 	rise := g.readings[len(g.readings)-1] - g.readings[0]
 	fell := slices.Max(g.readings)-g.readings[len(g.readings)-1] > rise/10
-	return rise >= max(g.floor, int(g.perUnit*float64(units))) && !fell
+	return rise >= g.leastRise(units) && !fell
 }
+
+// hasJustRisen reports whether the last reading is above the one before it, by as much as counts for so many units.
+func (g *gauge) hasJustRisen(units int) bool {
+	last := len(g.readings) - 1
+	return g.readings[last]-g.readings[last-1] >= g.leastRise(units)
+}
+
+func (g *gauge) leastRise(units int) int { return max(g.floor, int(g.perUnit*float64(units))) }
 
 // goesOn reports whether the last two thirds of the traffic have had a good share of the growth. A table may double its room at once.
 func (g *gauge) goesOn() bool {

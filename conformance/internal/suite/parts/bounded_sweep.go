@@ -15,7 +15,8 @@ const slowestSweep = time.Hour
 
 // concludeInRealTime judges a part that only real time bounds. Its growth is no failure, since a test cannot wait for a slow sweep.
 func (f *flood) concludeInRealTime(keeps bool) {
-	const advice = ", although they have expired. That is a leak or a late sweep: to tell which, let the part follow the test's clock"
+	advice := fmt.Sprintf(", although they have expired. That is a leak or a late sweep: to tell which, state a %s of at most 5 s, "+
+		"or let the part follow the test's clock", f.Spell("FreesAfter"))
 	switch f.dropSteady(f.units()); {
 	case !f.ok():
 	case keeps:

@@ -64,8 +64,12 @@ func (c Contract) forgetsTooLate() string {
 // Sleeps returns the real time that a sequence waits for.
 func (c Contract) Sleeps(steps []Step) (total time.Duration) {
 	for _, step := range steps {
-		if step.Op == stepAdvance && c.Clock == RealClock {
+		switch {
+		case c.Clock != RealClock:
+		case step.Op == stepAdvance:
 			total += time.Duration(step.At) * time.Millisecond
+		case step.Op == stepFlood && step.ID == afterExpiry:
+			total += time.Duration(len(burstEnds)) * c.freeingPause()
 		}
 	}
 	return total

@@ -35,6 +35,8 @@ type Contract struct {
 
 	RealTime, VirtualTime bool
 	Topics, SharedBudget  bool
+	// FreesAfter is the age from which an entry takes no room; 0: the part may sweep as late as it likes.
+	FreesAfter time.Duration
 
 	Replay          replaymodel.Contract
 	NoticesRestarts bool
@@ -88,8 +90,10 @@ func (c Contract) Validate() error {
 	demand(c.Topics || !c.SharedBudget, "SharedBudget", "needs %s", c.Spell("Topics"))
 	demand(!c.RealTime || !c.VirtualTime, "RealTime", "excludes %s", c.Spell("VirtualTime"))
 	r, q, s, d := c.Replay, c.Queues, c.Sequencer, c.Dedupe
+	period("FreesAfter", c.FreesAfter)
 	switch c.Role {
 	case ReplayBuffer:
+		demand(c.FreesAfter == 0 || r.Age > 0 && r.Age <= c.FreesAfter, "FreesAfter", "needs an %s that is no longer", c.Spell("Age"))
 		size("Count", r.Count)
 		size("Bytes", r.Bytes)
 		size("Overhead", r.Overhead)
@@ -123,6 +127,7 @@ func (c Contract) Validate() error {
 		period("Retention", d.Retention)
 		period("ForgetsAfter", d.ForgetsAfter)
 		demand(d.ForgetsAfter == 0 || d.Retention > 0 && d.Retention <= d.ForgetsAfter, "ForgetsAfter", "needs a %s that is no longer", c.Spell("Retention"))
+		demand(c.FreesAfter == 0 || d.ForgetsAfter > 0 && d.ForgetsAfter <= c.FreesAfter, "FreesAfter", "needs a %s that is no longer", c.Spell("ForgetsAfter"))
 		demand(c.Keys == AnyKeys || c.Keys == UUIDs || c.Keys == Numbers, "Keys", "is %q, and must be %q or %q", c.Keys, UUIDs, Numbers)
 		size("Window", d.Window)
 		if d.Window > 0 {
@@ -144,7 +149,7 @@ func (c Contract) Hint(f *Failure) string {
 	switch {
 	case f.contended && !c.Retryable:
 		condition, field = "such a call has had no effect and its caller has to repeat it", "Retryable"
-	case f.Fault == Grows && f.doubtful:
+	case f.Fault == Grows && f.doubtful, f.Fault == KeepsExpired:
 		return "What the wrapper keeps counts too."
 	case c.Unfollowed && f.Fault == dedupemodel.NeverExpires:
 		condition, field = "the table reads a clock that the test does not move", "RealTime"

@@ -63,7 +63,7 @@ func (l *Local) Play(t *testing.T, steps []Step, limits Limits) Outcome {
 		began := time.Now()
 		_, out := l.run(t, steps, limits, purpose{control: control})
 		f, took := out.Failure, time.Since(began)
-		if f == nil || f.Fault != Grows || !f.doubtful {
+		if f == nil || f.ID != Grows.ID || !f.doubtful {
 			return out
 		}
 		if growsAtRest(took) {

@@ -54,7 +54,7 @@ func (l *Local) Code(f *Failure, factory string) string {
 	calls, last := f.Calls, []string(nil)
 	if f.Threads != nil {
 		last = goThreads(f.Threads)
-	} else if n := len(calls) - 1; n >= 0 && goResults[calls[n].Method] != "" && f.Fault != Grows {
+	} else if n := len(calls) - 1; n >= 0 && goResults[calls[n].Method] != "" && f.ID != Grows.ID {
 		calls, last = calls[:n], goAssertion(f, calls[n])
 	}
 	if slices.ContainsFunc(calls, func(c Call) bool { return c.Method == Append }) {

@@ -167,6 +167,14 @@ func (k Check) WaitsForExpiry(c Contract) bool {
 	return k.Timed || k.Laws[0] == partlaw.Bounded && c.Role.bound(c).byTime
 }
 
+// Sleeps returns the real time that the check's scripts wait for.
+func (k Check) Sleeps(c Contract) time.Duration {
+	if c.Clock != RealClock {
+		return 0
+	}
+	return c.Sleeps(slices.Concat(k.allScripts(c)...))
+}
+
 // ShowsAbsence reports whether a check has missed its law because the part has refused, or has been seen to lack, what that takes.
 func (k Check) ShowsAbsence(c Contract, out Outcome) bool {
 	return !(k.Timed && c.Unfollowed) && (out.unreached != "" || k.provokes != nil && k.provokes(c))

@@ -17,6 +17,7 @@ var (
 	Hangs           = partlaw.Fault{ID: "hang", Law: partlaw.CallReturns, Headline: "Does not return from a call"}
 	Errs            = partlaw.Fault{ID: "error", Law: partlaw.CallReturns, Headline: "Answers a valid call with an error"}
 	Grows           = partlaw.Fault{ID: "grows", Law: partlaw.Bounded, Headline: "Grows without end although its contract implies a bound"}
+	KeepsExpired    = partlaw.Fault{ID: Grows.ID, Law: partlaw.Bounded, Headline: "Does not free all that it keeps for entries that have expired"}
 	NotLinearizable = partlaw.Fault{ID: "race", Law: partlaw.CallLinearizable, Headline: "Gives concurrent calls results that no order of them explains"}
 )
 

@@ -29,7 +29,7 @@ func Shrink(f *Failure, play func([]Step) Outcome, more func() bool) *Failure {
 }
 
 // Shrinks reports whether shrinking is worth its time. Sequences in real time and floods are short, and each try would take seconds.
-func (f *Failure) Shrinks() bool { return !f.doubtful && f.Fault != Grows && !f.Untraced }
+func (f *Failure) Shrinks() bool { return !f.doubtful && f.ID != Grows.ID && !f.Untraced }
 
 type shrinker struct {
 	best     *Failure

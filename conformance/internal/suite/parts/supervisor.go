@@ -140,7 +140,7 @@ func (s *Supervisor) needsOutside(t *testing.T, r request, a *answer) bool {
 		return false
 	}
 	// A race or a leak may well stay away in one control.
-	if f := a.Outcome.Failure; f != nil && (f.Threads != nil || f.Violation.Fault == Grows) {
+	if f := a.Outcome.Failure; f != nil && (f.Threads != nil || f.Violation.ID == Grows.ID) {
 		return false
 	}
 	r.State.Bubble, r.State.OnMutexes, r.State.Contract.RealTime = false, true, true

@@ -19,7 +19,7 @@ func fields(c *parts.Contract) map[string]any {
 		parts.ReplayBuffer: {
 			"Count": &r.Count, "Bytes": &r.Bytes, "Overhead": &r.Overhead, "Age": &r.Age, "SignalsGaps": &r.SignalsGaps, "ResumesAtEdge": &r.ResumesAtEdge,
 			"EvictedOnly": &r.EvictedOnly, "NoticesRestarts": &c.NoticesRestarts, "Topics": &c.Topics, "SharedBudget": &c.SharedBudget,
-			"RealTime": &c.RealTime, "VirtualTime": &c.VirtualTime,
+			"FreesAfter": &c.FreesAfter, "RealTime": &c.RealTime, "VirtualTime": &c.VirtualTime,
 		},
 		parts.Queues: {
 			"Cap": &q.Cap, "Policy": &q.Policy, "InFlight": &q.InFlight, "MaxSubscribers": &q.MaxSubscribers,
@@ -32,7 +32,8 @@ func fields(c *parts.Contract) map[string]any {
 		parts.DedupeTable: {
 			"Retention": &d.Retention, "ForgetsAfter": &d.ForgetsAfter, "Sliding": &d.Sliding, "Capacity": &d.Capacity, "EvictsAny": &d.EvictsAny,
 			"Durable": &c.Durable, "Unscoped": &c.Unscoped, "SurvivesKill": &c.SurvivesKill, "Releases": &c.Releases,
-			"Keys": &c.Keys, "Window": &d.Window, "WrapAfter": &c.WrapAfter, "RealTime": &c.RealTime, "VirtualTime": &c.VirtualTime,
+			"Keys": &c.Keys, "Window": &d.Window, "WrapAfter": &c.WrapAfter,
+			"FreesAfter": &c.FreesAfter, "RealTime": &c.RealTime, "VirtualTime": &c.VirtualTime,
 		},
 	}[c.Role]
 	all["Concurrent"], all["Retryable"], all["Volume"] = &c.Concurrent, &c.Retryable, &c.StatedVolume

@@ -231,7 +231,9 @@ func (c *checkRun) inProcess(deadline time.Time, use func(*remote)) error {
 }
 
 func (c *checkRun) searchDeadline() time.Time {
-	deadline := time.Now().Add(c.t.Timing().Case*3/4 + extraTime(c.check))
+	// A failure in real time is played twice.
+	waits := min(freeingTime(c.check), 2*c.check.Sleeps(c.part.Contract))
+	deadline := time.Now().Add(c.t.Timing().Case*3/4 + extraTime(c.check) + waits)
 	if end, limited := c.t.Context().Deadline(); limited && !c.explores && end.Add(-time.Second).Before(deadline) {
 		return end.Add(-time.Second) // the calibration has taken long
 	}

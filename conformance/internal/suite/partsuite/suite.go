@@ -51,13 +51,21 @@ func extraTime(check parts.Check) time.Duration {
 	return 0
 }
 
+// freeingTime is the most that the check of bounds gets besides, to wait until a part with a clock of its own has freed its entries.
+func freeingTime(check parts.Check) time.Duration {
+	if check.Name == "bounded" {
+		return time.Minute
+	}
+	return 0
+}
+
 func newCase(role *parts.Role, check parts.Check, explores bool) conformance.Case {
 	id := protocol + "/" + role.Name + "/" + check.Name
 	if explores {
 		id = protocol + "/" + role.Name + "/fuzz-" + check.Name
 	}
 	return conformance.Case{
-		ID: id, Title: role.Title + ": " + check.Title, Laws: check.Laws, Explores: explores, Waits: extraTime(check) + silenceTime,
+		ID: id, Title: role.Title + ": " + check.Title, Laws: check.Laws, Explores: explores, Waits: extraTime(check) + freeingTime(check) + silenceTime,
 		Needs: conformance.Needs{Options: []string{role.Name}},
 		Run: func(_ context.Context, t *conformance.T) {
 			found := t.Capabilities().State.(*described)
