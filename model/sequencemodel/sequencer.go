@@ -126,7 +126,7 @@ func (s *Sequencer) Push(number uint64, data string, got []string) (due []string
 	if slices.Equal(got, due) {
 		return due, nil
 	}
-	fault := s.withheld(s.turns - uint64(len(ready)) + uint64(len(got)))
+	fault := s.withheld(s.turns - uint64(len(ready)-min(len(got), count)))
 	for i, message := range got {
 		if i < len(due) && message == due[i] {
 			continue
@@ -149,14 +149,27 @@ func (s *Sequencer) Push(number uint64, data string, got []string) (due []string
 
 // withheld returns what it is to keep the message at a position for too long.
 func (s *Sequencer) withheld(position uint64) partlaw.Fault {
-	c := s.contract
-	switch number := c.Number(position); {
-	case c.HoldBack == 0:
+	switch {
+	case s.contract.HoldBack == 0:
 		return Withheld
-	case c.WrapAfter > 0 && (c.WrapAfter-number <= uint64(c.HoldBack) || number == 0 && position > 0):
+	case s.spansWrap(position):
 		return HeldAtWrap
 	}
 	return HeldTooLong
+}
+
+// spansWrap reports whether the messages that have come, from a position on, reach the last number or begin just after it.
+func (s *Sequencer) spansWrap(position uint64) bool {
+	last, number := s.contract.WrapAfter, s.contract.Number(position)
+	if last == 0 {
+		return false
+	}
+	for held := range s.held {
+		if held == last || held < number {
+			return true
+		}
+	}
+	return last-number < s.turns-position || number == 0 && position > 0
 }
 
 // waiting returns the data of the message with a number, if that has come and is not yet released.

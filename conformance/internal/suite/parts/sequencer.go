@@ -129,6 +129,8 @@ func (p *sequencePlayer) pushBehind(distance uint64) {
 	case distance >= p.horizon():
 	case distance <= next:
 		p.do(p.judge, p.pushCall(next-distance))
+	case p.IdenticalDuplicates && distance <= uint64(p.Sequencer.HoldBack):
+		// A message by which the factory has fixed the start may still be held back, and its data is not known.
 	case distance-next <= p.Sequencer.First:
 		number := p.Sequencer.First - (distance - next)
 		p.do(p.judge, Call{Method: Push, Number: number, Text: numbered("old", number)})
