@@ -1,8 +1,10 @@
 package partstest
 
 import (
+	"maps"
 	"math"
 	"strings"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -100,4 +102,55 @@ func TestALeakIsConfirmedAlthoughItsFloodTookMostOfTheTime(t *testing.T) {
 			t.Errorf("got %q", got)
 		}
 	})
+}
+
+// A lockingTable expires its keys in real time, and keeps a lock beside each.
+type lockingTable struct {
+	ends       map[string]time.Time
+	locks      map[string]*sync.Mutex
+	leaks      bool
+	sweepEvery time.Duration
+	swept      time.Time
+}
+
+const lockingLife = 200 * time.Millisecond
+
+func (l *lockingTable) Claim(_, id string) (bool, error) {
+	now := time.Now()
+	if now.Sub(l.swept) >= l.sweepEvery {
+		l.swept = now
+		maps.DeleteFunc(l.ends, func(_ string, end time.Time) bool { return !now.Before(end) })
+		maps.DeleteFunc(l.locks, func(id string, _ *sync.Mutex) bool { return !l.leaks && l.ends[id].IsZero() })
+	}
+	first := !now.Before(l.ends[id])
+	if first {
+		l.ends[id], l.locks[id] = now.Add(lockingLife), new(sync.Mutex)
+	}
+	return first, nil
+}
+
+func TestTheHeapAfterExpiryInRealTime(t *testing.T) {
+	testtier.Long(t)
+	for name, row := range map[string]struct {
+		table      lockingTable
+		freesAfter time.Duration
+		want       string
+	}{
+		"frees all":               {lockingTable{sweepEvery: lockingLife}, 2 * lockingLife, "pass"},
+		"keeps its locks":         {lockingTable{sweepEvery: lockingLife, leaks: true}, 2 * lockingLife, parts.KeepsExpired.ID},
+		"sweeps late, and may":    {lockingTable{sweepEvery: time.Hour}, 0, "state FreesAfter"},
+		"sweeps too late to wait": {lockingTable{sweepEvery: time.Minute}, 2 * time.Minute, "nothing tells"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := DedupeContract{Retention: lockingLife, ForgetsAfter: lockingLife, FreesAfter: row.freesAfter, Unscoped: true, RealTime: true}
+			x := patient(t, c.tester(func(testing.TB) DedupeTable {
+				table := row.table
+				table.ends, table.locks = map[string]time.Time{}, map[string]*sync.Mutex{}
+				return &table
+			}))
+			if got := outcome(t, x, "bounded"); !strings.Contains(got, row.want) {
+				t.Errorf("got %q, want %q", got, row.want)
+			}
+		})
+	}
 }

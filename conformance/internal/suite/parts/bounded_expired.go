@@ -2,6 +2,7 @@ package parts
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/assay/assay/model/partlaw"
@@ -13,7 +14,7 @@ const afterExpiry = "after-expiry"
 
 // burstEnds are the rounds after which the bursts end. A table keeps the room that it has once needed, so the first burst is by far the
 // largest, and the others fit into its room.
-var burstEnds = []int{7, firstRounds, 13}
+var burstEnds = []int{7, firstRounds, 13, 16}
 
 // freeingPause returns the time after which the part holds nothing of its entries; 0 if it states none that can be waited for.
 func (c Contract) freeingPause() time.Duration {
@@ -28,36 +29,61 @@ func (c Contract) freeingPause() time.Duration {
 	return tolerant(c.FreesAfter)
 }
 
-// playBursts judges what is left of bursts that have expired. A part fails only if more is left after each of them.
+// playBursts judges what is left of bursts that have expired.
 func (f *flood) playBursts() {
-	f.play(1) // its reading is that of a part with live entries, and only says which gauges can be read
+	f.play(1) // shows which gauges can be read
 	if !f.isMeasurable() {
 		return
 	}
-	for i, end := range burstEnds {
-		added := (end - f.rounds) * f.perRound
-		f.add(added)
-		f.rounds = end
-		f.awaitSweep(f.freeingPause())
-		f.read()
-		if i == 0 {
-			continue
-		}
-		f.keepGauges(func(g *gauge) bool { return g.hasJustRisen(added) })
-		if len(f.gauges) == 0 && (f.keeps == nil || !f.keeps(f.units())) {
-			f.reached[partlaw.Bounded] = f.ok()
+	for _, g := range f.gauges {
+		g.readings = nil // they are of live entries
+	}
+	f.playBurst(burstEnds[0])
+	units := (burstEnds[1] - burstEnds[0]) * f.perRound
+	for _, end := range burstEnds[1:] {
+		if f.playBurst(end); !f.ok() {
 			return
 		}
+		// A gauge that has fallen is read again: room that the part has given back may have hidden a leak.
+		f.keepGauges(func(g *gauge) bool { return !g.isSteady(units) })
+		if i := slices.IndexFunc(f.gauges, func(g *gauge) bool { return g.keepsRising(units) }); i >= 0 {
+			f.failToFree(f.whatIsLeft(f.gauges[i]), f.gauges[i].ofProcess)
+			return
+		}
+		if len(f.gauges) == 0 {
+			break
+		}
 	}
+	rising := slices.IndexFunc(f.gauges, func(g *gauge) bool { return g.change(0) > 0 })
+	switch {
+	case f.keeps != nil && f.keeps(f.units()):
+		f.failToFree(fmt.Sprintf("it still answers for nearly all of %d %s", f.units(), f.unit), false)
+	case rising >= 0:
+		f.endInDoubt(f.whatIsLeft(f.gauges[rising]) + ", which a part that makes room now and then may do too")
+	default:
+		f.reached[partlaw.Bounded] = f.ok()
+	}
+}
+
+func (f *flood) playBurst(end int) {
+	f.add((end - f.rounds) * f.perRound)
+	f.rounds = end
+	f.awaitSweep(f.freeingPause())
+	f.read()
+}
+
+func (f *flood) whatIsLeft(g *gauge) string {
+	text := fmt.Sprintf("%s is %d when %d %s have expired", g.name, g.readings[0], burstEnds[0]*f.perRound, f.unit)
+	for i := 1; i < len(g.readings); i++ {
+		text += fmt.Sprintf(", %d after %d", g.readings[i], burstEnds[i]*f.perRound)
+	}
+	return text
+}
+
+func (f *flood) failToFree(seen string, ofProcess bool) {
 	if !f.ok() {
 		return
 	}
-	seen := fmt.Sprintf("it still answers for nearly all of %d %s", f.units(), f.unit)
-	if len(f.gauges) > 0 {
-		left := f.gauges[0].readings[1:]
-		seen = fmt.Sprintf("%s is %d when %d %s have expired, %d after %d, and %d after %d", f.gauges[0].name,
-			left[0], burstEnds[0]*f.perRound, f.unit, left[1], burstEnds[1]*f.perRound, left[2], burstEnds[2]*f.perRound)
-	}
 	f.fail(KeepsExpired.With(fmt.Sprintf("nothing is left of calls like these %v later", f.FreesAfter), seen))
-	f.failure.doubtful = f.Clock == RealClock || len(f.gauges) > 0 && f.gauges[0].ofProcess
+	f.failure.doubtful = ofProcess || f.Clock == RealClock
 }

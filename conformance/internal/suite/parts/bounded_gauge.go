@@ -19,10 +19,19 @@ func (g *gauge) grows(units int) bool {
 	return rise >= g.leastRise(units) && !fell
 }
 
-// hasJustRisen reports whether the last reading is above the one before it, by as much as counts for so many units.
-func (g *gauge) hasJustRisen(units int) bool {
+// change returns by how much a reading differs from the one before it. back counts from the last reading.
+func (g *gauge) change(back int) int {
+	i := len(g.readings) - 1 - back
+	return g.readings[i] - g.readings[i-1]
+}
+
+// isSteady reports whether the last change is too small to count after so many units.
+func (g *gauge) isSteady(units int) bool { return max(g.change(0), -g.change(0)) < g.leastRise(units) }
+
+// keepsRising reports whether the last two changes were rises that count after so many units each, and have led above the first reading.
+func (g *gauge) keepsRising(units int) bool {
 	last := len(g.readings) - 1
-	return g.readings[last]-g.readings[last-1] >= g.leastRise(units)
+	return last >= 2 && min(g.change(0), g.change(1), g.readings[last]-g.readings[0]) >= g.leastRise(units)
 }
 
 func (g *gauge) leastRise(units int) int { return max(g.floor, int(g.perUnit*float64(units))) }
