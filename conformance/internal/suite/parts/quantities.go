@@ -99,26 +99,36 @@ func sequencerQuantities(c Contract) []quantity {
 	return all
 }
 
+func claimAgain(e entry) []Step { return []Step{{Op: stepAgain, N: 1, At: int64(e.later)}} }
+
 func dedupeQuantities(c Contract) []quantity {
 	d := c.Dedupe
-	again := func(e entry) []Step { return []Step{{Op: stepAgain, N: 1, At: int64(e.later)}} }
+	if d.Window > 0 {
+		return windowQuantities(c)
+	}
+	all := []quantity{counted(d.Capacity, fill, claimAgain), c.timed(d.Retention, fill(1), claimAgain)}
+	if d.ForgetsAfter > d.Retention {
+		all = append(all, c.timed(d.ForgetsAfter, fill(1), claimAgain))
+	}
+	return all
+}
+
+// windowQuantities have no time: a table that has forgotten its highest number may begin its window anywhere.
+func windowQuantities(c Contract) []quantity {
+	window := int64(c.Dedupe.Window)
 	// Numbers jump, so that the neighbours of an entry are still new.
 	numbers := func(size, longestJump int64) quantity {
 		return quantity{
 			size: size, enter: []Step{fill(1)}, perEntry: 1,
 			raise: inPieces(longestJump, func(distance int64) Step { return Step{Op: stepJump, At: distance} }),
 			look: func(e entry) []Step {
-				return append(again(e), Step{Op: stepLate, At: max(0, e.distance-1)}, Step{Op: stepLate, At: 1})
+				return append(claimAgain(e), Step{Op: stepLate, At: max(0, e.distance-1)}, Step{Op: stepLate, At: 1})
 			},
 		}
 	}
-	all := []quantity{counted(d.Capacity, fill, again), c.timed(d.Retention, fill(1), again)}
-	if d.ForgetsAfter > d.Retention {
-		all = append(all, c.timed(d.ForgetsAfter, fill(1), again))
-	}
 	if c.WrapAfter == 0 {
-		return append(all, numbers(int64(d.Window), int64(d.Window)))
+		return []quantity{numbers(window, window)}
 	}
 	quarter := int64(c.WrapAfter / 4)
-	return append(all, numbers(int64(d.Window), quarter), numbers(int64(c.WrapAfter)+1, quarter))
+	return []quantity{numbers(window, quarter), numbers(int64(c.WrapAfter)+1, quarter)}
 }
