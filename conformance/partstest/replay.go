@@ -54,6 +54,8 @@ type ReplayContract struct {
 	EvictedOnly bool
 	// NoticesRestarts says that After reports a gap for an id that an earlier part from the factory has given out.
 	NoticesRestarts bool
+	// OwnedResults says that the caller may keep, change and append to the slice that After returns.
+	OwnedResults bool
 	// Topics says that the buffer is a [ReplayTopics]. The limits are those of each topic.
 	Topics bool
 	// SharedBudget says that the limits count the events of all topics together, of which the oldest go first.
@@ -80,9 +82,10 @@ func FuzzReplayBuffer(f *testing.F, newBuffer func(testing.TB) ReplayBuffer, c R
 }
 
 func (c ReplayContract) tester(newBuffer func(testing.TB) ReplayBuffer) *tester {
-	return newTester(newBuffer, callBuffer, parts.Contract{
+	return newTester(newBuffer, c.call, parts.Contract{
 		Role: parts.ReplayBuffer, Concurrent: c.Concurrent, Retryable: c.Retryable, StatedVolume: c.Volume, NoticesRestarts: c.NoticesRestarts,
-		Topics: c.Topics, SharedBudget: c.SharedBudget, FreesAfter: c.FreesAfter, RealTime: c.RealTime, VirtualTime: c.VirtualTime,
+		Topics: c.Topics, SharedBudget: c.SharedBudget, OwnedResults: c.OwnedResults,
+		FreesAfter: c.FreesAfter, RealTime: c.RealTime, VirtualTime: c.VirtualTime,
 		Replay: replaymodel.Contract{
 			Count: c.Count, Bytes: c.Bytes, Overhead: c.Overhead, Age: c.Age, SignalsGaps: c.SignalsGaps, ResumesAtEdge: c.ResumesAtEdge,
 			EvictedOnly: c.EvictedOnly,
@@ -90,18 +93,22 @@ func (c ReplayContract) tester(newBuffer func(testing.TB) ReplayBuffer) *tester 
 	})
 }
 
-func callBuffer(root ReplayBuffer) parts.Instance {
+func (c ReplayContract) call(root ReplayBuffer) parts.Instance {
 	b := root
+	owner := callerOf(c.OwnedResults, func(e *Event) { e.Data = parts.Overwritten })
 	return func(call parts.Call) parts.Result {
 		switch call.Method {
 		case parts.Topic:
 			b = root.(ReplayTopics).Topic(call.Text.Value)
 			return parts.Result{}
+		case parts.Overwrite, parts.Reread:
+			return owner.reuse(call.Method)
 		case parts.Append:
 			id, err := b.Append(call.Text.Value)
 			return parts.Result{ID: id, Error: parts.ErrorText(err)}
 		}
 		events, gap, err := b.After(call.Text.Value)
+		owner.got(events)
 		result := parts.Result{Events: make([]replaymodel.Event, len(events)), Gap: gap, Error: parts.ErrorText(err)}
 		for i, e := range events {
 			result.Events[i] = replaymodel.Event(e)

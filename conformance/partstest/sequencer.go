@@ -31,6 +31,8 @@ type SequencerContract struct {
 
 	// IdenticalDuplicates says that a duplicate always has the data of its original, so that the sequencer may keep either.
 	IdenticalDuplicates bool
+	// OwnedResults says that the caller may keep, change and append to the slice that Push returns.
+	OwnedResults bool
 	// Concurrent says that the sequencer is safe for concurrent use.
 	Concurrent bool
 	// Retryable says that a concurrent call may return an error and have no effect, as under a busy database. It is then repeated alone.
@@ -54,15 +56,21 @@ func FuzzSequencer(f *testing.F, newSequencer func(testing.TB) Sequencer, c Sequ
 }
 
 func (c SequencerContract) tester(newSequencer func(testing.TB) Sequencer) *tester {
-	return newTester(newSequencer, callSequencer, parts.Contract{
+	return newTester(newSequencer, c.call, parts.Contract{
 		Role: parts.Sequencer, Concurrent: c.Concurrent, Retryable: c.Retryable, StatedVolume: c.Volume, IdenticalDuplicates: c.IdenticalDuplicates,
-		Sequencer: sequencemodel.Contract{Window: c.Window, First: c.First, WrapAfter: c.WrapAfter, HoldBack: c.HoldBack},
+		OwnedResults: c.OwnedResults,
+		Sequencer:    sequencemodel.Contract{Window: c.Window, First: c.First, WrapAfter: c.WrapAfter, HoldBack: c.HoldBack},
 	})
 }
 
-func callSequencer(s Sequencer) parts.Instance {
+func (c SequencerContract) call(s Sequencer) parts.Instance {
+	owner := callerOf(c.OwnedResults, func(data *string) { *data = parts.Overwritten })
 	return func(call parts.Call) parts.Result {
+		if call.Method != parts.Push {
+			return owner.reuse(call.Method)
+		}
 		released, err := s.Push(call.Number, call.Text.Value)
+		owner.got(released)
 		return parts.Result{Released: slices.Clone(released), Error: parts.ErrorText(err)}
 	}
 }

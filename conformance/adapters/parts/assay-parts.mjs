@@ -41,6 +41,43 @@ async function idle() {
   await setImmediate();
 }
 
+const overwritten = 'overwritten by the caller';
+
+// Keeps and changes the lists that a part returns.
+class Caller {
+  /** @type {any[]} */
+  last = [];
+  /** @type {any[]} */
+  kept = [];
+  left = '';
+
+  overwrite() {
+    this.kept = this.last;
+    const size = this.kept.filter((_, i) => this.overwriteItem(i)).length;
+    this.left = this.show();
+    return { size };
+  }
+
+  /**
+   * Returns false if all that it could change is frozen.
+   * @param {number} i
+   */
+  overwriteItem(i) {
+    const item = this.kept[i];
+    if (!(item instanceof Object)) return Reflect.set(this.kept, i, overwritten);
+    return Reflect.set(item, 'data', overwritten) || Reflect.set(this.kept, i, { id: item.id, data: overwritten });
+  }
+
+  reread() {
+    return { changed: this.show() !== this.left };
+  }
+
+  // An event may have other members, which are the part's business.
+  show() {
+    return JSON.stringify(this.kept.map((item) => (item instanceof Object ? [String(item.id), item.data] : item)));
+  }
+}
+
 class Instance {
   /** @type {Map<number, any>} */
   subscribers = new Map();
@@ -49,6 +86,7 @@ class Instance {
   /** @type {Map<number, Pending>} by subscriber */
   reading = new Map();
   topic = '';
+  caller = new Caller();
 
   /** @param {any} part */
   constructor(part) {
@@ -66,6 +104,7 @@ class Instance {
    * @returns {Promise<Result>}
    */
   async call([method, ...args]) {
+    if (method === 'overwrite' || method === 'reread') return this.caller[method]();
     const number = ['subscribe', 'poll', 'next', 'close'].includes(method) ? args.shift() : 0;
     const ofSubscriber = ['poll', 'next', 'close'].includes(method);
     if (ofSubscriber && !this.subscribers.has(number)) return { error: 'not subscribed' };
@@ -82,6 +121,7 @@ class Instance {
     if (method === 'topic') [this.topic, this.part] = [args[0], value];
     const result = results[method]?.(value) ?? {};
     if (!result) throw new TypeError(`${method} returned ${inspect(value).slice(0, 80)}; example.mjs shows what it has to return`);
+    if (method === 'after' || method === 'push') this.caller.last = method === 'after' ? value.events : value;
     return result;
   }
 

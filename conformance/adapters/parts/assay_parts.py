@@ -4,12 +4,13 @@ Any method of a part may be a coroutine function. Import this module first: it k
 """
 
 import asyncio
+import copy
 import inspect
 import itertools
 import json
 import sys
 import threading
-from collections.abc import Callable
+from collections.abc import Callable, MutableSequence
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
@@ -22,6 +23,7 @@ sys.stdout = sys.stderr
 
 _MEMBERS = {"hello": {"protocol"}, "describe": {"role"}, "new": {"role"}, "calls": {"calls"}, "together": {"threads"}}
 _METHODS = {"virtualTime": "advance", "durable": "reopen", "releases": "release", "topics": "topic"}
+_OVERWRITTEN = "overwritten by the caller"
 
 
 class _Unsupported(Exception):
@@ -79,10 +81,33 @@ def _result(method: str, value: Any) -> Json:
     return {}
 
 
+class _Caller:
+    """Keeps and changes the lists that a part returns."""
+
+    def __init__(self) -> None:
+        self.last: Any = ()
+        self.kept: Any = ()
+        self.left: Any = ()
+
+    def overwrite(self) -> Json:
+        self.kept = self.last if isinstance(self.last, MutableSequence) else []
+        for i, item in enumerate(list(self.kept)):
+            if isinstance(item, list):
+                item[1] = _OVERWRITTEN
+            else:
+                self.kept[i] = _OVERWRITTEN if isinstance(item, str) else (next(iter(item)), _OVERWRITTEN)
+        self.left = copy.deepcopy(self.kept)
+        return {"size": len(self.kept)}
+
+    def reread(self) -> Json:
+        return {"changed": self.kept != self.left}
+
+
 class _Instance:
     def __init__(self, part: Any) -> None:
         self.root = self.part = part
         self.topic = ""
+        self.caller = _Caller()
         self.subscribers: dict[int, Any] = {}
         self.publishing: dict[str, asyncio.Task[Json]] = {}  # by topic
         self.reading: dict[int, asyncio.Task[Json]] = {}  # by subscriber
@@ -110,7 +135,10 @@ class _Instance:
             self.subscribers[number] = value
         if method == "topic":
             self.topic, self.part = args[0], value
-        return _result(method, value)
+        result = _result(method, value)
+        if method in ("after", "push"):
+            self.caller.last = value[0] if method == "after" else value
+        return result
 
     async def call_until_idle(self, call: Call) -> Json:
         result: Json = {}
@@ -125,6 +153,10 @@ class _Instance:
         elif call[0] == "woken":
             task = self.reading[call[1]]
             result = task.result() if task.done() else {"waiting": True}
+        elif call[0] == "overwrite":
+            result = self.caller.overwrite()
+        elif call[0] == "reread":
+            result = self.caller.reread()
         else:
             result = await self.call(*call)
         await _idle()

@@ -21,7 +21,7 @@ class ReplayBuffer {
   after(id) {
     const kept = this.events.filter((event) => this.now - event.at < 60_000);
     const index = kept.findIndex((event) => event.id === id);
-    return { events: kept.slice(index + 1), gap: index < 0 };
+    return { events: structuredClone(kept.slice(index + 1)), gap: index < 0 };
   }
 
   /** @param {number} ms */
@@ -94,8 +94,8 @@ class DedupeTable {
 }
 
 await serveParts('example parts in JavaScript', {
-  'replay-buffer': [() => new ReplayBuffer(), { count: 16, ageMs: 60_000, signalsGaps: true }],
+  'replay-buffer': [() => new ReplayBuffer(), { count: 16, ageMs: 60_000, signalsGaps: true, ownedResults: true }],
   queues: [() => new Queues(), { cap: 4, policy: 'evict' }],
-  sequencer: [() => new Sequencer(), { window: 8, first: 65_530, wrapAfter: 65_535 }],
+  sequencer: [() => new Sequencer(), { window: 8, first: 65_530, wrapAfter: 65_535, ownedResults: true }],
   'dedupe-table': [() => new DedupeTable(), { capacity: 100, concurrent: true }],
 });

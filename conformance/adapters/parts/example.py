@@ -115,9 +115,9 @@ class DedupeTable:
 serve(
     "example parts in Python",
     {
-        "replay-buffer": (ReplayBuffer, {"count": 16, "signalsGaps": True}),
+        "replay-buffer": (ReplayBuffer, {"count": 16, "signalsGaps": True, "ownedResults": True}),
         "queues": (Queues, {"cap": 4, "policy": "block", "blockingReader": True}),
-        "sequencer": (Sequencer, {"window": 8, "first": 1}),
+        "sequencer": (Sequencer, {"window": 8, "first": 1, "ownedResults": True}),
         "dedupe-table": (DedupeTable, {"retentionMs": 60_000, "forgetsAfterMs": 60_000, "virtualTime": True, "concurrent": True}),
     },
 )

@@ -30,6 +30,10 @@ const (
 	Release   Method = "release"
 	Size      Method = "size"
 
+	// These are what the caller does with a list that the part has returned.
+	Overwrite Method = "overwrite"
+	Reread    Method = "reread"
+
 	// These are no calls of an adapter's part, but things that a target does to the part.
 	Kill    Method = "kill"    // ends the part without a close, and opens its storage again
 	Replace Method = "replace" // makes a new, empty part
@@ -55,7 +59,7 @@ func (c *Call) Arguments() []any {
 		return []any{&c.Number, &c.Text.Value}
 	case Claim, Release:
 		return []any{&c.Scope.Value, &c.Text.Value}
-	case Reopen, Size:
+	case Reopen, Size, Overwrite, Reread:
 		return nil
 	}
 	return []any{&c.Number}
@@ -96,6 +100,7 @@ type Result struct {
 	Ended    bool                `json:"ended,omitempty"`
 	First    bool                `json:"first,omitempty"`
 	Size     int                 `json:"size,omitempty"`
+	Changed  bool                `json:"changed,omitempty"`
 	// Blocked says that the topic's last publish is still waiting, now that the part is idle. Waiting says the same of a read.
 	Blocked bool `json:"blocked,omitempty"`
 	Waiting bool `json:"waiting,omitempty"`

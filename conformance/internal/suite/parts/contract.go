@@ -1,9 +1,8 @@
 // Package parts is the engine that tests a replay buffer, subscriber queues, a sequencer or a dedupe table against its model.
 //
-// A [Check] yields sequences of steps: from scripts, by chance, or from the quantities that the contract states. A role's
-// player turns each [Step] into calls on a [Target], and hands the results to the model.
-// Any subset of a sequence is a sequence too, which is what lets [Shrink] work. Package partstest plays on Go values, and partsuite
-// through an adapter.
+// A [Check] yields sequences of steps: from scripts, by chance, or from the quantities that the contract states. A role's player turns
+// each [Step] into calls on a [Target], and hands the results to the model. Any subset of a sequence is a sequence too, which is what lets
+// [Shrink] work. Package partstest plays on Go values, and partsuite through an adapter.
 //
 // To check a bound, the engine adds many times as many entries as the bound allows. A part fails if it then still knows nine tenths of
 // them, or if its Size keeps rising, or in Go its heap or its goroutines. If a contract has both a size and a time, and time is virtual,
@@ -35,6 +34,8 @@ type Contract struct {
 
 	RealTime, VirtualTime bool
 	Topics, SharedBudget  bool
+	// OwnedResults says that the caller may keep and change the lists that it gets.
+	OwnedResults bool
 	// FreesAfter is the age from which an entry takes no room; 0: the part may sweep as late as it likes.
 	FreesAfter time.Duration
 
@@ -149,7 +150,9 @@ func (c Contract) Hint(f *Failure) string {
 	switch {
 	case f.contended && !c.Retryable:
 		condition, field = "such a call has had no effect and its caller has to repeat it", "Retryable"
-	case f.Fault == Grows && f.doubtful, f.Fault == KeepsExpired:
+	case f.Fault == KeepsExpired:
+		return fmt.Sprintf("What the wrapper keeps counts too. If a sweep comes later, state a longer %s.", c.Spell("FreesAfter"))
+	case f.Fault == Grows && f.doubtful:
 		return "What the wrapper keeps counts too."
 	case c.Unfollowed && f.Fault == dedupemodel.NeverExpires:
 		condition, field = "the table reads a clock that the test does not move", "RealTime"

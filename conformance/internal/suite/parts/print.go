@@ -66,6 +66,8 @@ func (l *Language) under(c Contract) *Language {
 		adapted.calls[Publish] = strings.TrimPrefix(l.calls[Publish], "await ") // it may stay pending
 	}
 	adapted.calls[Kill] = l.comment + "the process is killed, and the part is made again in its namespace"
+	adapted.calls[Overwrite] = l.comment + "the caller keeps that list, and overwrites the data in it"
+	adapted.calls[Reread] = l.comment + "the caller reads the list that it has kept"
 	return &adapted
 }
 

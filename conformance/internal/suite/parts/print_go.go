@@ -64,6 +64,9 @@ func (l *Local) Code(f *Failure, factory string) string {
 		lines = append(lines, "subs := map[uint64]partstest.Subscriber{}")
 	}
 	syntax, waits := l.syntax()
+	if f.uses(Overwrite) {
+		lines = append(lines, l.keepResults(syntax))
+	}
 	syntax.calls[Replace] = "time.Sleep(time.Second)\npart = " + factory + "(t)"
 	if f.uses(Topic) {
 		syntax.calls[Replace] = "time.Sleep(time.Second)\nroot = " + factory + "(t)"
@@ -107,6 +110,19 @@ func (l *Local) syntax() (syntax *Language, waits bool) {
 		syntax.calls[m] += wait
 	}
 	return syntax, !l.onMutexes
+}
+
+// keepResults makes the calls keep and overwrite their lists, and returns the declaration that they need.
+func (l *Local) keepResults(syntax *Language) (declaration string) {
+	item, data := "string", "kept[i]"
+	if l.Role == ReplayBuffer {
+		item, data = "partstest.Event", "kept[i].Data"
+	}
+	syntax.calls[After] = "got, _, _ = " + syntax.calls[After]
+	syntax.calls[Push] = "got, _ = " + syntax.calls[Push]
+	syntax.calls[Overwrite] = fmt.Sprintf("kept = got[:cap(got)]\nfor i := range kept {\n\t%s = %q\n}", data, Overwritten)
+	syntax.calls[Reread] = "t.Log(kept) // expected: all of it is still overwritten"
+	return "var got, kept []" + item
 }
 
 func goAssertion(f *Failure, call Call) []string {

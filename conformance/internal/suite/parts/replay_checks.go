@@ -39,6 +39,7 @@ var ReplayBuffer = &Role{
 				return [][]Step{{appendEvents(3), {Op: stepStale}}, {appendEvents(3), {Op: stepStale, N: 5}}}
 			},
 		},
+		resultsCheck(partlaw.ReplayExact, replayRounds),
 		topicsCheck(partlaw.ReplayExact, replayTopicScript),
 		{
 			Name: "volume", Title: "100,000 events, or the stated volume", Laws: []string{partlaw.ReplayExact, partlaw.ReplayIDs}, Unreached: nothingReplayed, provokes: promisesNoReplay,

@@ -208,6 +208,7 @@ const (
 	markWoken    = "woken reader"
 	markWrapped  = "wrap-around"
 	markAged     = "half of the stated time"
+	markReused   = "reused result"
 	markExpired  = "expiry"
 )
 

@@ -29,6 +29,7 @@ var Sequencer = &Role{
 			Name: "payloads", Title: "messages with equal and with empty data", scripts: flushed(sequencePayloadScripts),
 			Laws: []string{partlaw.SequenceOrder}, mark: markPayloads,
 		},
+		resultsCheck(partlaw.SequenceOrder, sequencerRounds),
 		{
 			Name: "volume", Title: "100,000 messages, or the stated volume", scripts: flushed(sequenceVolumeScripts),
 			Laws: []string{partlaw.SequenceOrder, partlaw.SequenceDuplicate},

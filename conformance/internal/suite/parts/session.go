@@ -85,6 +85,7 @@ type session struct {
 	topic              *topic
 	events, subscribed uint64 // numbered across topics, so that one which strays is noticed
 	unlisted           int    // calls that are not among the printed ones
+	overwritten        int    // items of the list that the caller keeps
 
 	unreached string // if not empty, the sequence has ended early, as at a legal refusal
 	failure   *Failure
@@ -125,9 +126,12 @@ func (s *session) play() Outcome {
 		s.mu.Lock()
 		s.played++
 		s.mu.Unlock()
-		if step.Op == stepTopic {
+		switch step.Op {
+		case stepTopic:
 			s.switchTopic(step.ID)
-		} else {
+		case stepOverwrite, stepReread:
+			s.reuse(step)
+		default:
 			s.topic.play(step)
 		}
 	}
@@ -166,6 +170,7 @@ func (s *session) do(judge judge, calls ...Call) {
 		case s.topic.refuses(calls[i], result):
 			s.unreached = "the part refuses the name of a topic"
 		default:
+			s.fail(s.judgeOwnership(result))
 			s.fail(judge(calls[i], result))
 		}
 	}

@@ -19,7 +19,7 @@ func fields(c *parts.Contract) map[string]any {
 		parts.ReplayBuffer: {
 			"Count": &r.Count, "Bytes": &r.Bytes, "Overhead": &r.Overhead, "Age": &r.Age, "SignalsGaps": &r.SignalsGaps, "ResumesAtEdge": &r.ResumesAtEdge,
 			"EvictedOnly": &r.EvictedOnly, "NoticesRestarts": &c.NoticesRestarts, "Topics": &c.Topics, "SharedBudget": &c.SharedBudget,
-			"FreesAfter": &c.FreesAfter, "RealTime": &c.RealTime, "VirtualTime": &c.VirtualTime,
+			"OwnedResults": &c.OwnedResults, "FreesAfter": &c.FreesAfter, "RealTime": &c.RealTime, "VirtualTime": &c.VirtualTime,
 		},
 		parts.Queues: {
 			"Cap": &q.Cap, "Policy": &q.Policy, "InFlight": &q.InFlight, "MaxSubscribers": &q.MaxSubscribers,
@@ -27,7 +27,7 @@ func fields(c *parts.Contract) map[string]any {
 		},
 		parts.Sequencer: {
 			"Window": &s.Window, "First": &s.First, "WrapAfter": &s.WrapAfter, "HoldBack": &s.HoldBack,
-			"IdenticalDuplicates": &c.IdenticalDuplicates,
+			"IdenticalDuplicates": &c.IdenticalDuplicates, "OwnedResults": &c.OwnedResults,
 		},
 		parts.DedupeTable: {
 			"Retention": &d.Retention, "ForgetsAfter": &d.ForgetsAfter, "Sliding": &d.Sliding, "Capacity": &d.Capacity, "EvictsAny": &d.EvictsAny,

@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -117,6 +118,9 @@ func TestBugsBehindAnAdapter(t *testing.T) {
 		{"grows", "dedupe-table/bounded", "python3", "if end > self.now}", "}", "for i in range("},
 		{"grows", "dedupe-table/bounded", "node", "this.keys.size > 100", "false", "await part.claim("},
 		{"error", "sequencer/order", "python3", "self.held.pop(self.expected)", "self.held.pop(0)", `part.push(1, "m1")`},
+		{"shared-result", "replay-buffer/results", "node", "structuredClone(kept.slice(index + 1))", "kept.slice(index + 1)", "the caller keeps"},
+		{"shared-result", "sequencer/results", "python3", "released = []", `(released := vars(self).setdefault("out", [])).clear()`, "the caller reads"},
+		{"withheld", "sequencer/edges", "python3", "self.expected + 8", "self.expected + 7", `part.push(8, "m8")`},
 		{"race", "dedupe-table/concurrent", "node", "this.keys.add(key)", "await null; this.keys.add(key)", "concurrently, in thread 4"},
 		{"race", "dedupe-table/concurrent", "python3", "with self.lock:", raisesIfLocked, "state retryable"},
 		{"exit", "queues/overflow", "node", "else this.queues.delete(queue)", "else process.exit(1)", "i < 5"},
@@ -215,6 +219,57 @@ class Table:
 serve("own", {"dedupe-table": (Table, {"retentionMs": 10, "forgetsAfterMs": 10, "virtualTime": True, %s})})
 `
 
+const tableWithLocks = `
+import time
+from assay_parts import serve
+class Table:
+    def __init__(self):
+        self.ends, self.locks = {}, set()
+    def claim(self, *key):
+        first = self.ends.get(key, 0) <= time.monotonic()
+        if first:
+            self.ends[key] = time.monotonic() + 0.3
+        self.locks.add(key)
+        return first
+    def size(self):
+        self.ends = {key: end for key, end in self.ends.items() if end > time.monotonic()}
+        %s
+        return len(self.locks)
+serve("own", {"dedupe-table": (Table, {"retentionMs": 300, "forgetsAfterMs": 300, %s})})
+`
+
+const lookAheadInPython = `
+from assay_parts import serve
+class Sequencer:
+    def __init__(self):
+        self.next, self.held = 250, {}
+    def push(self, number, data):
+        if (number - self.next) %% 256 < 8:
+            self.held.setdefault(number, data)
+        released = []
+        while self.next in self.held and (self.next + 1) %% %d in self.held:
+            released.append(self.held.pop(self.next))
+            self.next = (self.next + 1) %% 256
+        return tuple(released)
+serve("own", {"sequencer": (Sequencer, {"first": 250, "window": 8, "wrapAfter": 255, "holdBack": 1, "ownedResults": True})})
+`
+
+const lookAheadInNode = `
+import { serveParts } from './assay-parts.mjs';
+function sequencer() {
+  const held = new Map(), ready = [];
+  let next = 0;
+  return {
+    push(number, data) {
+      if (number >= next && !held.has(number)) held.set(number, data);
+      for (; held.has(next); held.delete(next++)) ready.push(held.get(next));
+      return ready.splice(0, Math.max(0, ready.length - %d));
+    },
+  };
+}
+await serveParts('own', { sequencer: [sequencer, { holdBack: 3 }] });
+`
+
 const topicsInNode = `
 import { serveParts } from './assay-parts.mjs';
 function topic() {
@@ -256,6 +311,15 @@ func TestVerdictsOnProgramsOfTheirOwn(t *testing.T) {
 		"tells its size":           {"python3", fmt.Sprintf(tableWithASize, "return len(self.ends)", ""), "bounded", conformance.Pass},
 		"cannot tell its size":     {"python3", fmt.Sprintf(tableWithASize, "raise OSError('the store is down')", ""), "bounded", conformance.Inconclusive},
 		"expires before a sweep":   {"python3", fmt.Sprintf(tableWithASize, "return len(self.ends)", `"capacity": 8`), "bounded", conformance.Inconclusive},
+		"frees its locks":          {"python3", fmt.Sprintf(tableWithLocks, "self.locks &= set(self.ends)", `"freesAfterMs": 300`), "bounded", conformance.Pass},
+		"keeps its locks":          {"python3", fmt.Sprintf(tableWithLocks, "", `"freesAfterMs": 300`), "bounded", conformance.Fail},
+		"may free its locks later": {"python3", fmt.Sprintf(tableWithLocks, "", ""), "bounded", conformance.Inconclusive},
+		"has no exact clock":       {"python3", fmt.Sprintf(tableWithLocks, "", ""), "edges", conformance.Unsupported},
+		"looks ahead":              {"python3", fmt.Sprintf(lookAheadInPython, 256), "wrap-around", conformance.Pass},
+		"stalls at the wrap":       {"python3", fmt.Sprintf(lookAheadInPython, 257), "wrap-around", conformance.Fail},
+		"returns tuples":           {"python3", fmt.Sprintf(lookAheadInPython, 256), "results", conformance.Unsupported},
+		"holds three back":         {"node", fmt.Sprintf(lookAheadInNode, 3), "edges", conformance.Pass},
+		"holds four back":          {"node", fmt.Sprintf(lookAheadInNode, 4), "edges", conformance.Fail},
 		"wakes its readers":        {"node", fmt.Sprintf(topicsInNode, "s.wake();", "name"), "wake-up", conformance.Pass},
 		"wakes nobody":             {"node", fmt.Sprintf(topicsInNode, "", "name"), "wake-up", conformance.Fail},
 		"keeps topics apart":       {"node", fmt.Sprintf(topicsInNode, "", "name"), "topics", conformance.Pass},
@@ -266,7 +330,7 @@ func TestVerdictsOnProgramsOfTheirOwn(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			role := map[string]string{"python3": "dedupe-table", "node": "queues"}[row.program]
+			role := regexp.MustCompile(`dedupe-table|queues|sequencer`).FindString(row.source)
 			if got := suitetest.One(t, Suite(), conformance.Config{Target: target}, "parts/"+role+"/"+row.check); got.Verdict != row.want {
 				t.Error(suitetest.Told(got))
 			}
