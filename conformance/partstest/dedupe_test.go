@@ -48,6 +48,7 @@ func tableVariants() (all []variant) {
 	add("evicts every 50000 keys", bounded, legal, 0)
 	releases := DedupeContract{Capacity: 8, Retention: time.Hour, Releases: true, Durable: true, SurvivesKill: true}
 	add("releases", releases, legal, 0)
+	add("sweeps", DedupeContract{Retention: time.Hour, ForgetsAfter: 90 * time.Minute, FreesAfter: 90 * time.Minute}, legal, 0)
 
 	for _, trait := range []string{"ignores the scope", "joins", "joins with NUL", "joins id first", "folds case", "trims", "cuts at 255", "CRC-32"} {
 		add(trait, timed, dedupemodel.Collides, 2)
@@ -63,6 +64,8 @@ func tableVariants() (all []variant) {
 	add("clears when full", bounded, dedupemodel.Forgets, 12)
 	add("expired key keeps its place", bounded, dedupemodel.Forgets, 24)
 	add("never expires", exact, dedupemodel.NeverExpires, 3)
+	add("waits for its neighbour", exact, dedupemodel.NeverExpires, 7)
+	add("never deletes", DedupeContract{Retention: time.Hour, ForgetsAfter: time.Hour, FreesAfter: time.Hour}, parts.KeepsExpired, 1200)
 	add("repeat renews", exact, dedupemodel.NeverExpires, 5)
 	add("reopen loses the last", durable, dedupemodel.ForgetsOnReopen, 3)
 	add("reopen splits lines", durable, dedupemodel.ForgetsOnReopen, 3)
@@ -219,6 +222,9 @@ func (d *table) Claim(scope, id string) (bool, error) {
 	case d.trait == "clears when full" && full, d.trait == "clears at 10000" && len(d.times) == 10_000:
 		clear(d.times)
 		d.order = nil
+	}
+	if since := now.Sub(d.times[d.last]); d.trait == "waits for its neighbour" && since > time.Millisecond && since < 10*time.Millisecond {
+		d.times[d.last] = now
 	}
 	d.times[key], d.last = now, key
 	switch {

@@ -45,7 +45,16 @@ func bufferVariants() (all []variant) {
 	add("id is the data", count, legal, 0)
 	restarts := ReplayContract{Count: 8, Age: time.Minute, SignalsGaps: true, NoticesRestarts: true}
 	add("ids with the time of its start", restarts, legal, 0)
+	owned := ReplayContract{Count: 8, OwnedResults: true}
+	add("gives its results away", owned, legal, 0)
+	add("lends its events", count, legal, 0)
+	frees := ReplayContract{Age: time.Minute, FreesAfter: time.Minute}
+	add("frees in time", frees, legal, 0)
 
+	add("lends its events", owned, sharedResult(partlaw.ReplayExact, "Hands out its own storage, so that a caller changes later results"), 5)
+	add("keeps a note on each event", frees, parts.KeepsExpired, 1200)
+	add("keeps one byte less", ReplayContract{Bytes: 203, Overhead: 3}, replaymodel.Lost, 40)
+	add("expires with its neighbour", age, replaymodel.Lost, 6)
 	add("never evicts", count, parts.Grows, 1200)
 	add("never evicts", bytes, parts.Grows, 1200)
 	for _, c := range []ReplayContract{{Count: 8, Age: time.Minute}, {Bytes: 200, Age: time.Hour}, {Count: 20, Bytes: 500, Age: time.Second}} {
@@ -113,6 +122,8 @@ func (b *buffer) Append(data string) (string, error) {
 		return id, nil
 	case b.trait == "keeps an index of all ids":
 		b.index = append(b.index, id)
+	case b.trait == "keeps a note on each event":
+		b.index = append(b.index, strings.Repeat(id, 50))
 	case b.trait == "refuses what cannot fit" && len(data) > b.c.Bytes:
 		return "", errors.New("too large")
 	case b.trait == "skips what cannot fit" && len(data) > b.c.Bytes:
@@ -162,6 +173,10 @@ func (b *buffer) trim() {
 		c.Count--
 	case b.trait == "halves when full" && len(b.events) > c.Count:
 		c.Count /= 2
+	case b.trait == "keeps one byte less":
+		c.Bytes--
+	case b.trait == "expires with its neighbour" && len(b.times) > 1 && b.times[1].After(b.times[0]) && b.times[1].Sub(b.times[0]) < 10*time.Millisecond:
+		b.times[1] = b.times[0]
 	case b.trait == "expires early":
 		c.Age -= time.Second
 	}
@@ -192,6 +207,8 @@ func (b *buffer) After(id string) (events []Event, gap bool, err error) {
 	}
 	events = slices.Clone(b.events[at+1:])
 	switch b.trait {
+	case "lends its events":
+		events = b.events[at+1:]
 	case "includes the cursor":
 		events = b.events[at:]
 	case "newest first":

@@ -15,7 +15,7 @@ import (
 
 func sequencerVariants() (all []variant) {
 	add := func(trait string, c SequencerContract, fault partlaw.Fault, calls int) {
-		c.Concurrent = true
+		c.Concurrent = trait != "reuses its result"
 		factory := func(testing.TB) Sequencer {
 			return &reorderer{trait: trait, c: c, next: c.First, held: map[uint64]string{}}
 		}
@@ -32,7 +32,22 @@ func sequencerVariants() (all []variant) {
 	add("16 bits without a window", SequencerContract{First: 65_530, WrapAfter: math.MaxUint16}, legal, 0)
 	add("64 bits", SequencerContract{Window: 8, First: math.MaxUint64 - 5, WrapAfter: math.MaxUint64}, legal, 0)
 	add("last duplicate wins", SequencerContract{Window: 8, IdenticalDuplicates: true}, legal, 0)
+	holds, holdsAcross := SequencerContract{Window: 8, First: 1, HoldBack: 2}, SequencerContract{Window: 8, First: 200, WrapAfter: 255, HoldBack: 1}
+	for _, trait := range []string{"holds back", "holds nothing back", "holds back now and then", "window begins at the gap"} {
+		add(trait, holds, legal, 0)
+		add(trait, holdsAcross, legal, 0)
+	}
+	add("holds back all but one of its window", SequencerContract{Window: 4, WrapAfter: 7, HoldBack: 3}, legal, 0)
+	add("holds back without a window", SequencerContract{First: 65_500, WrapAfter: math.MaxUint16, HoldBack: 50}, legal, 0)
+	owned := SequencerContract{Window: 8, OwnedResults: true}
+	add("gives its results away", owned, legal, 0)
+	add("reuses its result", plain, legal, 0)
 
+	add("holds back one more", holds, sequencemodel.HeldTooLong, 3)
+	add("seeks a successor without wrapping", holdsAcross, sequencemodel.HeldAtWrap, 57)
+	add("a duplicate replaces what it holds back", holds, sequencemodel.Replaces, 4)
+	add("passes on the last again", SequencerContract{Window: 64, HoldBack: 40}, sequencemodel.KeepsDuplicate, 42)
+	add("reuses its result", owned, sharedResult(partlaw.SequenceOrder, "Writes into a list that it has handed to the caller"), 4)
 	add("last duplicate wins", plain, sequencemodel.Replaces, 3)
 	add("window is one less", plain, sequencemodel.Withheld, 8)
 	add("window is one more", plain, sequencemodel.KeepsBeyond, 9)
@@ -60,6 +75,7 @@ type reorderer struct {
 	next            uint64
 	held            map[uint64]string
 	pushes, repeats int
+	result          []string
 }
 
 func (r *reorderer) wrap(n uint64) uint64 {
@@ -84,6 +100,8 @@ func (r *reorderer) accepts(n uint64) bool {
 		return false
 	case r.trait == "keeps old duplicates" && r.wrap(r.next-n) < window:
 		return true
+	case r.trait == "window begins at the gap":
+		window += uint64(r.inOrder())
 	}
 	return r.wrap(n-r.next) < window
 }
@@ -106,13 +124,18 @@ func (r *reorderer) Push(n uint64, data string) (released []string, err error) {
 	if held {
 		r.repeats++
 	}
-	if !r.accepts(n) || held && r.trait != "last duplicate wins" {
+	replaces := r.trait == "last duplicate wins" || r.trait == "a duplicate replaces what it holds back" && r.wrap(n-r.next) < uint64(r.inOrder())
+	if !r.accepts(n) || held && !replaces {
 		if r.trait == "refuses with errors" {
 			err = errors.New("refused")
 		}
 		return nil, err
 	}
 	r.held[n] = data
+	if r.trait == "reuses its result" {
+		released = r.result[:0]
+		defer func() { r.result = released }()
+	}
 	for r.due() && (len(released) < 4 || r.trait != "releases four at most") {
 		released = append(released, r.held[r.next])
 		delete(r.held, r.next)
@@ -126,5 +149,34 @@ func (r *reorderer) Push(n uint64, data string) (released []string, err error) {
 
 func (r *reorderer) due() bool {
 	data, held := r.held[r.next]
-	return held && (data != "" || r.trait != "takes empty data for none")
+	return held && (data != "" || r.trait != "takes empty data for none") && r.hasSuccessors()
+}
+
+func (r *reorderer) hasSuccessors() bool {
+	needed := r.c.HoldBack
+	switch {
+	case r.trait == "holds back one more":
+		needed++
+	case r.trait == "seeks a successor without wrapping":
+		_, held := r.held[r.next+1]
+		return held
+	case needed == 0, r.trait == "holds nothing back", r.trait == "holds back now and then" && r.pushes%3 == 0:
+		return true
+	}
+	for i := range uint64(needed) {
+		if _, held := r.held[r.wrap(r.next+1+i)]; !held {
+			return false
+		}
+	}
+	return true
+}
+
+// inOrder returns how many messages are held without a gap before them.
+func (r *reorderer) inOrder() (n int) {
+	for {
+		if _, held := r.held[r.wrap(r.next+uint64(n))]; !held {
+			return n
+		}
+		n++
+	}
 }

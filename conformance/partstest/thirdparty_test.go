@@ -44,6 +44,7 @@ func TestReleasesWithABugAndTheirFixes(t *testing.T) {
 	t.Run("bugs", func(t *testing.T) {
 		runModule(t, "../lab/parts/releases", "go.mod", map[string][]string{
 			"TestPionReplayDetector": {partlaw.DedupeRepeat}, "TestWatermillWithoutACap": {partlaw.QueueIsolation},
+			"TestExpirableLRU": {partlaw.DedupeExpiry}, "TestFiberIdempotency": {partlaw.Bounded}, "TestPionSampleBuilder": {partlaw.SequenceOrder},
 		})
 	})
 	t.Run("fixes", func(t *testing.T) { runModule(t, "../lab/parts/releases", "fixed.mod", nil) })

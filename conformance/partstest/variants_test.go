@@ -26,6 +26,10 @@ func (v variant) slow() bool {
 
 var legal partlaw.Fault
 
+func sharedResult(law, headline string) partlaw.Fault {
+	return partlaw.Fault{ID: "shared-result", Law: law, Headline: headline}
+}
+
 func variants() []variant {
 	return slices.Concat(bufferVariants(), queueVariants(), sequencerVariants(), tableVariants(), windowVariants(), topicVariants(), readerVariants())
 }
