@@ -8,7 +8,7 @@
   statement: >-
     For the id of an event that the buffer promises to keep, a replay has every later event once, in order, with its id and data, and
     signals no gap. Any other replay has only events that were appended to its topic, in order. Events of another topic end no promise,
-    unless the contract shares its limits.
+    unless the contract shares its limits. If the contract gives a replay to its caller, the buffer neither reads nor changes that list again.
   kind: safety
   source: EVENTBUS-REPLAY-001, EVENTBUS-REPLAY-009, EVENTBUS-RING-001
   check: Resume from the newest, recent and oldest promised ids while the buffer fills, wraps and ages.
@@ -93,7 +93,9 @@
   basis: derived
   title: Messages are released once, in order, as soon as possible
   statement: >-
-    A message within the window is released by the call that brings the last of it and its predecessors, and by no other.
+    A message within the window is released by the call that brings the last of it and its predecessors, and by no other. Under a
+    stated hold-back of n it may be released later, but no later than by the call that also completes its next n successors. If the contract
+    gives the released list to its caller, the sequencer neither reads nor changes that list again.
   kind: safety
   source: SUBSTRATE-SEQ-002, SUBSTRATE-SEQ-003
   check: Push whole windows out of order, also across a wrap-around.
@@ -153,7 +155,7 @@
     so. A key that was released comes first again at once.
   kind: safety
   source: SUBSTRATE-DEDUPE-003
-  check: Claim a key, repeat it halfway, and claim it just after that time.
+  check: Claim a key, repeat it halfway, and claim it just after that time, also when another came a moment after it.
 
 - id: PARTS-DEDUPE-004
   role: dedupe-table
@@ -197,7 +199,7 @@
   title: A bounded part does not grow without end
   statement: >-
     Where a count, a size, a window, a cap or an expiry bounds what a part has to keep, what it retains stops growing with the traffic. It
-    may keep many times what it promises, and clean up lazily.
+    may keep many times what it promises, and clean up lazily, but no later than a time that it states for that.
   kind: safety
   source: EVENTBUS-RING-001, EVENTBUS-QUEUE-001, SUBSTRATE-SEQ-004, SUBSTRATE-DEDUPE-003
-  check: Play ten times the traffic that fills the part, and 120 times if it has grown. Compare its answers, its size, the heap and goroutines.
+  check: Play ten times the traffic that fills the part, and 120 times if it has grown. Compare its answers, its size, the heap and goroutines, also after bursts have expired.
