@@ -21,7 +21,7 @@ class ReplayBuffer {
   after(id) {
     const kept = this.events.filter((event) => this.now - event.at < 60_000);
     const index = kept.findIndex((event) => event.id === id);
-    return { events: structuredClone(kept.slice(index + 1)), gap: index < 0 };
+    return { events: kept.slice(index + 1).map((event) => ({ ...event })), gap: index < 0 };
   }
 
   /** @param {number} ms */

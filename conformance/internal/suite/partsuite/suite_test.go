@@ -118,7 +118,7 @@ func TestBugsBehindAnAdapter(t *testing.T) {
 		{"grows", "dedupe-table/bounded", "python3", "if end > self.now}", "}", "for i in range("},
 		{"grows", "dedupe-table/bounded", "node", "this.keys.size > 100", "false", "await part.claim("},
 		{"error", "sequencer/order", "python3", "self.held.pop(self.expected)", "self.held.pop(0)", `part.push(1, "m1")`},
-		{"shared-result", "replay-buffer/results", "node", "structuredClone(kept.slice(index + 1))", "kept.slice(index + 1)", "the caller keeps"},
+		{"shared-result", "replay-buffer/results", "node", ".map((event) => ({ ...event }))", "", "the caller keeps"},
 		{"shared-result", "sequencer/results", "python3", "released = []", `(released := vars(self).setdefault("out", [])).clear()`, "the caller reads"},
 		{"withheld", "sequencer/edges", "python3", "self.expected + 8", "self.expected + 7", `part.push(8, "m8")`},
 		{"race", "dedupe-table/concurrent", "node", "this.keys.add(key)", "await null; this.keys.add(key)", "concurrently, in thread 4"},
