@@ -115,20 +115,30 @@ func dedupeQuantities(c Contract) []quantity {
 
 // windowQuantities have no time: a table that has forgotten its highest number may begin its window anywhere.
 func windowQuantities(c Contract) []quantity {
-	window := int64(c.Dedupe.Window)
 	// Numbers jump, so that the neighbours of an entry are still new.
-	numbers := func(size, longestJump int64) quantity {
-		return quantity{
-			size: size, enter: []Step{fill(1)}, perEntry: 1,
-			raise: inPieces(longestJump, func(distance int64) Step { return Step{Op: stepJump, At: distance} }),
-			look: func(e entry) []Step {
-				return append(claimAgain(e), Step{Op: stepLate, At: max(0, e.distance-1)}, Step{Op: stepLate, At: 1})
-			},
-		}
+	window := quantity{
+		size: int64(c.Dedupe.Window), enter: []Step{fill(1)}, perEntry: 1,
+		raise: func(from, to int64) []Step { return []Step{jump(int(to - from))} },
+		look: func(e entry) []Step {
+			return append(claimAgain(e), Step{Op: stepLate, At: max(0, e.distance-1)}, Step{Op: stepLate, At: 1})
+		},
 	}
 	if c.WrapAfter == 0 {
-		return []quantity{numbers(window, window)}
+		return []quantity{window}
 	}
-	quarter := int64(c.WrapAfter / 4)
-	return []quantity{numbers(window, quarter), numbers(int64(c.WrapAfter)+1, quarter)}
+	last := int64(c.WrapAfter)
+	window.raise = inPieces(last/4, func(distance int64) Step { return jump(int(distance)) })
+	// Only stepNearWrap covers the long way, since a baseline knows a defect of the wrap-around by that step.
+	wrap := window
+	wrap.size = last + 1
+	wrap.raise = func(from, to int64) (steps []Step) {
+		if from < last {
+			steps = append(steps, Step{Op: stepNearWrap, At: max(0, last-to)})
+		}
+		if beyond := to - max(from, last); beyond > 0 {
+			steps = append(steps, window.raise(0, min(beyond, window.size))...)
+		}
+		return steps
+	}
+	return []quantity{window, wrap}
 }
