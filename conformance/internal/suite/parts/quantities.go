@@ -3,6 +3,8 @@ package parts
 import (
 	"math"
 	"time"
+
+	"github.com/assay/assay/model/queuemodel"
 )
 
 // counted returns a quantity that each call of add raises by one.
@@ -68,7 +70,7 @@ func queueQuantities(c Contract) []quantity {
 	// Each event of any other edge goes to all of these subscribers.
 	slots.calls *= int64(max(10, q.Cap))
 	all := []quantity{backlog(q.Cap), slots}
-	if q.InFlight > 0 {
+	if q.InFlight > 0 && q.Policy != queuemodel.Grow {
 		all = append(all, backlog(q.Cap+q.InFlight))
 	}
 	return all
