@@ -124,3 +124,15 @@ func TestEqualHeadersAreShrunkByTheirPlace(t *testing.T) {
 		t.Error(session.Text(least))
 	}
 }
+
+func TestANameIsNotShortenedToOneThatSTOMPDefines(t *testing.T) {
+	send := session.Send(0, session.Queue)
+	session.SetUserHeaders(&send, []scenario.Header{session.Header("receipt-hint", "v")})
+	hasPrefix := func(steps []Step) bool {
+		_, has := session.FindHeader(steps, func(h scenario.Header) bool { return strings.HasPrefix(h.Name.String(), "receipt") })
+		return has
+	}
+	if least, _ := reduced([]Step{send}, hasPrefix); !hasPrefix(least) {
+		t.Error(session.Text(least))
+	}
+}

@@ -184,9 +184,13 @@ func dropMediaType(st *Step) {
 	}
 }
 
-// setText tries another text. One that the version cannot carry would take its step along, and an id that is in use would give way.
+// setText tries another text. One that the version cannot carry would take its step along, an id that is in use would give way, and a
+// name that STOMP defines would be no user's header any more.
 func (r run) setText(steps []Step, p place, text string) bool {
 	edited := p.with(steps, text)
+	if len(p.get(edited[p.step])) != len(p.get(steps[p.step])) {
+		return false
+	}
 	stands := p.in(edited) == text || session.IsPlainID(text) || session.IsPlainName(text)
 	return stands && generator.FirstImpossible(r.Abilities, edited) < 0 && r.try(edited)
 }
