@@ -52,7 +52,7 @@ function connect(order) {
     subject.on('end', () => over('end'));
     // What the library throws outside of any call of ours ends nothing but the subject.
     process.removeAllListeners('uncaughtException').on('uncaughtException', error => {
-      over('uncaught exception: ' + error);
+      mine.put({ event: 'closed', reason: 'uncaught exception: ' + error, panics: true });
       reject(error);
     });
   }));

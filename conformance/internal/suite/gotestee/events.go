@@ -20,7 +20,7 @@ type Events struct {
 	queue chan Report
 
 	mu        sync.Mutex
-	messages  []any             // told so far
+	messages  []any // told so far
 	habit     func(message int)
 	reactions map[string]func() // by the kind of event that they wait for
 	take      func(context.Context)

@@ -58,7 +58,7 @@ type routine struct {
 // The larger bursts fill the queues that a library has between its socket and the application. One that takes turns at random between
 // reading and writing falls behind by the square root of their length.
 const (
-	dozens    = "dozens"
+	dozens   = "dozens"
 	hundreds = "hundreds"
 	thousand = "thousand"
 )
