@@ -192,7 +192,7 @@ func TestTheManualQuotesFlagsAndKeysThatExist(t *testing.T) {
 		})
 	}
 	// Examples of what reports hide, and flags of other programs.
-	foreign := []string{"--api-key", "--port", "--ws"}
+	foreign := []string{"--api-key", "--port", "--ws", "--binary"}
 	pages, _ := filepath.Glob("../../docs/*.md")
 	// An upgrade step names what is gone.
 	pages = slices.DeleteFunc(pages, func(page string) bool { return filepath.Base(page) == "changelog.md" })
