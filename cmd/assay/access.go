@@ -29,7 +29,7 @@ type access struct {
 	ConnectHeader headerLines `suites:"brokers" help:"Extra header of each STOMP CONNECT; may be repeated." placeholder:"NAME:VALUE" sep:"none"`
 	Login         string      `suites:"brokers" key:"login" help:"STOMP login." placeholder:"NAME"`
 	Passcode      string      `suites:"brokers" key:"passcode" secret:"" help:"STOMP passcode. Other users can see a command line: prefer {env: NAME} in a profile." placeholder:"TEXT"`
-	RealNames     bool        `suites:"brokers" help:"Play STOMP recordings under the application's own names. That empties its queues and reaches its consumers: only for a test instance." json:",omitzero"`
+	RealNames     bool        `suites:"brokers" help:"Play STOMP recordings under their own names, and look into shared dead-letter queues. That empties the application's queues and reaches its consumers: only for a test instance." json:",omitzero"`
 	tlsFlags
 
 	// Delivery is copied from the commands that have those flags.

@@ -217,6 +217,7 @@ func (c *featuresCommand) start(ctx context.Context, s streams, b runFlags) (*st
 	if inLab {
 		broker, _ := labrun.ForFeatures(c.Suite, name) // it has been checked
 		run.lab.Persistent, b.Title = broker.Stores, cmp.Or(b.Title, broker.Label(ctx))
+		o.TestInstance = true
 	} else if target, err := stomptest.Server().ParseTarget(b.Target); err == nil {
 		o.Gentle = !c.AllowRemote && onLoopback(target.Address) != nil
 	}

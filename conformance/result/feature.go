@@ -22,9 +22,27 @@ type Feature struct {
 	Unit string `json:"unit,omitempty"`
 	// Recording is the file of an application's conversation, if the case plays one. It then asks about no feature.
 	Recording string `json:"recording,omitempty"`
+	// Harms says which outcomes harm messages, by the names that they have in [Support.Detail].
+	Harms map[string]Harm `json:"harms,omitempty"`
+	// Fate says that the case asks what becomes of a message, which is nothing that a broker has or lacks.
+	Fate bool `json:"fate,omitempty"`
+	// Explains is the ID of a limit, if the case finds out what happens beyond it.
+	Explains string `json:"explains,omitempty"`
 	// Place orders the cases of a run, which are recorded as they finish.
 	Place int `json:"place"`
 }
+
+// A Harm is what a broker does to messages that their sender would not expect.
+type Harm string
+
+// The harms, worst first.
+const (
+	HarmLoses Harm = "loses"
+	// HarmRemoves says that a message has left its queue without an ACK. It may be in a place where Assay has not looked.
+	HarmRemoves    Harm = "removes"
+	HarmDuplicates Harm = "duplicates"
+	HarmReorders   Harm = "reorders"
+)
 
 // Values of [Feature.Unit].
 const (
@@ -43,6 +61,10 @@ type Support struct {
 	Spelling string `json:"spelling,omitempty"`
 	// Detail says what has happened, in the same words whenever the same has.
 	Detail string `json:"detail,omitempty"`
+	// Harm is set by a case that has no [Feature.Harms], since it is no scenario.
+	Harm Harm `json:"harm,omitempty"`
+	// Added are the names of the headers that the target has added to a dead letter.
+	Added []string `json:"added,omitempty"`
 	// Answer is the target's own text of a refusal.
 	Answer string `json:"answer,omitempty"`
 	// Control says what has happened without the feature.
@@ -62,6 +84,7 @@ const (
 	SupportRefused  SupportStatus = "refused"
 	SupportOther    SupportStatus = "other"    // the target does something else
 	SupportMeasured SupportStatus = "measured" // of a limit
+	SupportObserved SupportStatus = "observed" // of a [Feature.Fate]; the detail is the whole answer
 )
 
 // A Limit is the outcome of a search.

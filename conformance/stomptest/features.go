@@ -18,6 +18,8 @@ type FeatureOptions struct {
 	Restart func(context.Context) error
 	// Gentle keeps the search for limits to sizes that harm no broker, such as 64 KiB for a body.
 	Gentle bool
+	// TestInstance says that the broker has no other users, so that Assay may look for its messages in the shared dead-letter queues.
+	TestInstance bool
 }
 
 // Features returns a suite that finds out what a broker supports and where its limits are. The answer of each case is its

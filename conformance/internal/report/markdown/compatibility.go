@@ -27,6 +27,9 @@ func (md *document) compatibility(c *view.Compatibility, withExchanges bool) {
 			md.list(b.Lost)
 		}
 	}
+	if o := c.Overview(); o != nil {
+		md.overview(o)
+	}
 	for _, t := range c.Tables() {
 		md.featureTable(c, t)
 	}
@@ -45,6 +48,25 @@ func (md *document) compatibility(c *view.Compatibility, withExchanges bool) {
 		md.printf("| %s | %s | %s |\n", escape(b.Label), codeCell(b.Software), run)
 	}
 	md.printf("\n")
+}
+
+func (md *document) overview(o *view.Overview) {
+	md.printf("## %s\n\n", o.Heading)
+	for _, part := range o.Parts {
+		md.printf("**%s**\n\n", escape(part.Label))
+		for _, line := range part.Lines {
+			md.printf("- %s\n", strings.TrimSpace(boldLead(line.Lead)+" "+escape(line.Text)))
+		}
+		md.printf("\n")
+	}
+	md.printf("%s\n\n", escape(o.Caveat))
+}
+
+func boldLead(lead string) string {
+	if lead == "" {
+		return ""
+	}
+	return "**" + lead + ":**"
 }
 
 func (md *document) list(lines []string) {
@@ -143,7 +165,7 @@ func rowHead(row *view.FeatureRow, s view.Spelling) string {
 
 func featureCell(c view.FeatureCell, unit string, narrow bool) string {
 	text := c.Text(unit)
-	if narrow && c.Limit == nil && c.Status != view.StatusWorks && c.Status != view.StatusOther {
+	if narrow && c.Limit == nil && c.Status != view.StatusWorks && c.Status != view.StatusOther && c.Status != view.StatusObserved {
 		text = c.Brief(unit)
 	}
 	return strings.TrimSpace(c.Look().Symbol + " " + escape(text))

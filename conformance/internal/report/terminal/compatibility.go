@@ -48,6 +48,9 @@ func (p *printer) featureTables(c *view.Compatibility) {
 	}
 	p.line(p.paint(bold, c.Title()))
 	p.line(c.Opening())
+	if o := c.Overview(); o != nil {
+		p.overview(o)
+	}
 	if c.Narrow() {
 		p.legend(c)
 	}
@@ -66,6 +69,18 @@ func (p *printer) featureTables(c *view.Compatibility) {
 		p.exchanges(c)
 	}
 	p.line("")
+}
+
+func (p *printer) overview(o *view.Overview) {
+	p.line("")
+	p.line(p.paint(bold, o.Heading))
+	for _, part := range o.Parts {
+		p.line("  " + p.paint(bold, part.Label))
+		for _, line := range part.Lines {
+			p.wrapped("    "+p.paint(hue(line.Colour), fmt.Sprintf("%-11s", line.Lead)), "", line.Text)
+		}
+	}
+	p.wrapped("  ", "", o.Caveat)
 }
 
 // wrapped writes a text within the width, each line after the first indented as far as lead is long.
@@ -177,8 +192,8 @@ func (p *printer) titles(t view.FeatureTable) {
 
 func (p *printer) sideBySide(c *view.Compatibility, t view.FeatureTable) {
 	isLimit := t.Rows[0].Unit != ""
-	if c.Narrow() && isLimit {
-		p.limitsByValue(t)
+	if c.Narrow() && isLimit || t.Rows[0].Fate {
+		p.byValue(c, t)
 		return
 	}
 	first, each := 30, max(14, (p.o.width()-32)/len(c.Brokers)-2)
@@ -206,21 +221,25 @@ func (p *printer) defectsOf(c *view.Compatibility, row *view.FeatureRow) {
 	}
 }
 
-// limitsByValue lists the brokers behind each value, since numbers do not fit into many columns.
-func (p *printer) limitsByValue(t view.FeatureTable) {
+// byValue lists the brokers behind each value, since numbers do not fit into many columns, nor sentences into few.
+func (p *printer) byValue(c *view.Compatibility, t view.FeatureTable) {
 	p.line(p.paint(bold, t.Heading))
 	for _, row := range t.Rows {
 		var values []string
 		columns := map[string][]string{}
 		for i, cell := range row.Spellings[0].Cells {
 			value := cell.Head(row.Unit)
-			if cell.Limit != nil {
+			if cell.Answered() {
 				value = cell.Text(row.Unit)
 			}
 			if columns[value] == nil {
 				values = append(values, value)
 			}
-			columns[value] = append(columns[value], fmt.Sprint(i+1))
+			column := c.Brokers[i].Label
+			if c.Narrow() {
+				column = fmt.Sprint(i + 1)
+			}
+			columns[value] = append(columns[value], column)
 		}
 		var lines []paragraph
 		for _, value := range values {

@@ -32,10 +32,15 @@ type Broker struct {
 	// Lost are the differences from the baseline, if there is one.
 	Lost    []string `json:"lost,omitempty"`
 	Crashes []Defect `json:"crashes,omitempty"`
+	// Risks are where it loses, duplicates or reorders messages, worst first.
+	Risks []Risk `json:"risks,omitempty"`
+	// Ignores has the titles of the features that it lacks without saying so.
+	Ignores []string `json:"ignores,omitempty"`
 
 	Run     *Target  `json:"-"`
 	played  *Target  // the run of an application's recordings; it is also run if there is no other
 	defects []Defect // of its test, if that was given
+	tested  bool     // its test was given
 }
 
 // A FeatureRow is one feature or one limit.
@@ -43,6 +48,7 @@ type FeatureRow struct {
 	ID        string     `json:"id"`
 	Title     string     `json:"title"`
 	Unit      string     `json:"unit,omitempty"` // of a limit
+	Fate      bool       `json:"fate,omitempty"` // it says what becomes of a message
 	Standing  Standing   `json:"standing"`
 	Spellings []Spelling `json:"spellings"`
 	// Verdicts has one for each broker, over all spellings.
@@ -50,8 +56,9 @@ type FeatureRow struct {
 	// Defects has the headlines of those that concern the feature, by broker. Those that a correct client meets come first.
 	Defects [][]string `json:"defects,omitempty"`
 
-	place int
-	laws  []string
+	place    int
+	laws     []string
+	explains string // the ID of a limit
 }
 
 // A Standing says how the brokers compare on a feature.
@@ -117,12 +124,15 @@ func (o Options) compatibility(about sorted, joinTests func(...*conformance.Resu
 		b := c.Brokers[i]
 		b.Label = label
 		if test := testOf(b.Run, runs.Targets, tests.Targets); test != nil {
-			test.Label, b.defects = label, tests.Defects(test)
+			test.Label, b.defects, b.tested = label, tests.Defects(test), true
 		}
 	}
 	c.addRows()
 	for i, b := range c.Brokers {
 		b.Lost = c.lost(i)
+		if !c.ofClients() {
+			b.Risks, b.Ignores = c.risks(i), c.ignores(i)
+		}
 	}
 	if c.Application = c.application(about.watches); c.Application != nil {
 		c.Exit = worseExit(c.Exit, c.Application.exit())
@@ -188,7 +198,7 @@ func (c *Compatibility) addRows() {
 			f := one.Feature
 			row := rows[[2]string{f.ID, f.Unit}]
 			if row == nil {
-				row = &FeatureRow{ID: f.ID, Title: f.Title, Unit: f.Unit, place: f.Place, laws: f.Laws}
+				row = &FeatureRow{ID: f.ID, Title: f.Title, Unit: f.Unit, Fate: f.Fate, place: f.Place, laws: f.Laws, explains: f.Explains}
 				rows[[2]string{f.ID, f.Unit}], all = row, append(all, row)
 			}
 			row.spelling(one, len(c.Brokers)).Cells[at] = cellOf(one, c.ofClients())

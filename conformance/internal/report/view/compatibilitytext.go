@@ -84,16 +84,17 @@ func (c *Compatibility) Opening() string {
 	having := func(standing Standing) func(*FeatureRow) bool {
 		return func(r *FeatureRow) bool { return r.Standing == standing }
 	}
-	text := fmt.Sprintf("They differ in %d of %s and in %d of %s.", with(c.Features, having(StandingDiffers)), plain.Count(len(c.Features), "feature"),
+	features := c.featureRows()
+	text := fmt.Sprintf("They differ in %d of %s and in %d of %s.", with(features, having(StandingDiffers)), plain.Count(len(features), "feature"),
 		with(c.Limits, having(StandingDiffers)), plain.Count(len(c.Limits), "limit"))
-	if n := with(c.Features, having(StandingSpelt)); n > 0 {
+	if n := with(features, having(StandingSpelt)); n > 0 {
 		text += fmt.Sprintf(" %s another spelling.", english.Plural(n, "more feature needs", "more features need"))
 	}
 	if len(c.Brokers) == 1 {
-		text = fmt.Sprintf("It has %d of %s, in at least one spelling.", with(c.Features, func(r *FeatureRow) bool { return r.has(StatusWorks) }),
-			plain.Count(len(c.Features), "feature"))
+		text = fmt.Sprintf("It has %d of %s, in at least one spelling.", with(features, func(r *FeatureRow) bool { return r.has(StatusWorks) }),
+			plain.Count(len(features), "feature"))
 	}
-	if len(c.Features) == 0 && len(c.Brokers) == 1 {
+	if len(features) == 0 && len(c.Brokers) == 1 {
 		text = "No feature was tried."
 	}
 	if c.ofClients() {
@@ -122,17 +123,27 @@ type FeatureTable struct {
 	Rows        []*FeatureRow
 }
 
-// Tables returns the rows in the order of a page: what differs first.
+// featureRows leaves out the rows about the fate of a message, which no broker has or lacks.
+func (c *Compatibility) featureRows() []*FeatureRow {
+	return slices.DeleteFunc(slices.Clone(c.Features), func(r *FeatureRow) bool { return r.Fate })
+}
+
+// Tables returns the rows in the order of a page: what becomes of messages, the features that differ, and then the spellings.
 func (c *Compatibility) Tables() []FeatureTable {
-	all := []FeatureTable{{"features", "Features", c.Features}, {"limits", "Limits", c.Limits}}
+	features := c.featureRows()
+	fates := FeatureTable{"fates", "What becomes of a message", slices.DeleteFunc(slices.Clone(c.Features), func(r *FeatureRow) bool { return !r.Fate })}
+	slices.SortFunc(fates.Rows, byPlace)
+	limits := FeatureTable{"limits", "Limits", c.Limits}
+	all := []FeatureTable{{"features", "Features", features}, fates, limits}
 	if len(c.Brokers) > 1 {
 		of := func(standing Standing) []*FeatureRow {
-			return slices.DeleteFunc(slices.Clone(c.Features), func(r *FeatureRow) bool { return r.Standing != standing })
+			return slices.DeleteFunc(slices.Clone(features), func(r *FeatureRow) bool { return r.Standing != standing })
 		}
 		all = []FeatureTable{
+			fates,
 			{"features", "Features that differ", of(StandingDiffers)},
 			{"spelling", "On all, in different spellings", of(StandingSpelt)},
-			all[1],
+			limits,
 			{"open", "Alike, with a defect or an open question", of(StandingOpen)},
 			{"none", "On none, in any known spelling", of(StandingNone)},
 			{"all", "On all of them", of(StandingAll)},

@@ -22,6 +22,8 @@ type FeatureCell struct {
 	Detail   string          `json:"detail,omitempty"`   // what has happened, or why it is not known
 	Answer   string          `json:"answer,omitempty"`   // in the broker's words
 	Control  string          `json:"control,omitempty"`  // what happens without the feature
+	Harm     result.Harm     `json:"harm,omitempty"`     // that was done to messages
+	Added    []string        `json:"added,omitempty"`    // the headers that a dead letter has got
 	Limit    *result.Limit   `json:"limit,omitempty"`
 	Growth   *int64          `json:"growth,omitempty"`   // of a client's memory, in bytes
 	Exchange []wireview.Step `json:"exchange,omitempty"` // set in a [Summary]
@@ -41,6 +43,7 @@ const (
 	StatusRefused   = Status(result.SupportRefused)
 	StatusOther     = Status(result.SupportOther)
 	StatusMeasured  = Status(result.SupportMeasured)
+	StatusObserved  = Status(result.SupportObserved)
 	StatusCrashes   = Status("crashes")
 	StatusUntested  = Status("untested")
 	StatusUndecided = Status("undecided")
@@ -61,6 +64,7 @@ var Looks = map[Status]Look{
 	StatusRefused:   {"refused", "refused", "⊘", conformance.Unsupported},
 	StatusOther:     {"does something else", "other", "≠", conformance.Lax},
 	StatusMeasured:  {"measured", "measured", "", conformance.Info},
+	StatusObserved:  {"observed", "observed", "", conformance.Info},
 	StatusCrashes:   {"crashes", "crashes", "!", conformance.Fail},
 	StatusUntested:  {"not tested", "not tested", "–", conformance.NotRun},
 	StatusUndecided: {"undecided", "undecided", "?", conformance.Inconclusive},
@@ -103,6 +107,7 @@ func cellOf(c Case, ofClient bool) FeatureCell {
 	case s != nil && c.Verdict.Decided() && Looks[Status(s.Status)] != (Look{}) && Status(s.Status) != StatusNone && (s.Limit != nil) == (s.Status == result.SupportMeasured):
 		cell.Status, cell.Spelling, cell.Detail, cell.Answer, cell.Control, cell.Limit = Status(s.Status), s.Spelling, s.Detail, s.Answer, s.Control, s.Limit
 		cell.Answer, cell.Growth, cell.Partial = wireview.NewAbbreviator(nil).Text(cell.Answer), s.Growth, s.Partial
+		cell.Harm, cell.Added = harmOf(c.Feature, s), s.Added
 	}
 	return cell
 }
@@ -155,6 +160,8 @@ func (c FeatureCell) like(other FeatureCell) bool {
 // Head returns the status, or the number of a limit.
 func (c FeatureCell) Head(unit string) string {
 	switch l := c.Limit; {
+	case c.Status == StatusObserved:
+		return c.Detail
 	case l == nil:
 		return c.Look().Words
 	case l.Fails == 0 && l.Rough:
@@ -175,6 +182,8 @@ func (c FeatureCell) Head(unit string) string {
 // Brief is head for a narrow column.
 func (c FeatureCell) Brief(unit string) string {
 	switch l := c.Limit; {
+	case c.Status == StatusObserved:
+		return c.Detail
 	case l == nil:
 		return c.Look().Word
 	case l.Rough && l.Fails == 0:
@@ -195,6 +204,10 @@ func (c FeatureCell) More() string {
 	switch {
 	case c.Limit != nil && c.Limit.Fails > 0:
 		return "then " + cmp.Or(beyondWords[c.Limit.Beyond], "something else")
+	case c.Status == StatusObserved && len(c.Added) > 0:
+		return "adds " + strings.Join(c.Added, ", ")
+	case c.Status == StatusObserved:
+		return ""
 	case c.Growth != nil:
 		return fmt.Sprintf("memory +%d MiB", (*c.Growth+1<<19)>>20)
 	case c.Status == StatusWorks && c.Spelling != "":
@@ -208,7 +221,7 @@ func (c FeatureCell) Text(unit string) string {
 	switch {
 	case c.More() == "":
 		return c.Head(unit)
-	case c.Limit != nil:
+	case c.Limit != nil || c.Status == StatusObserved:
 		return c.Head(unit) + ", " + c.More()
 	}
 	return c.Head(unit) + ": " + c.More()
@@ -217,6 +230,8 @@ func (c FeatureCell) Text(unit string) string {
 // Colour returns the verdict in whose colour the cell is shown.
 func (c FeatureCell) Colour() conformance.Verdict {
 	switch l := c.Limit; {
+	case c.Status == StatusObserved && c.Harm != "":
+		return conformance.Lax
 	case l == nil:
 		return c.Look().Colour
 	case l.Fails == 0 && c.Growth != nil:

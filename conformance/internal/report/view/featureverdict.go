@@ -91,7 +91,7 @@ func (r *FeatureRow) standing() Standing {
 		return StandingSpelt
 	case open:
 		return StandingOpen
-	case known[0].Status == StatusWorks || known[0].Status == StatusMeasured:
+	case known[0].Status == StatusWorks || known[0].Status == StatusMeasured || known[0].Status == StatusObserved:
 		return StandingAll
 	}
 	return StandingNone

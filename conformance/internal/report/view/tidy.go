@@ -110,6 +110,7 @@ func tidySupport(given *result.Support) *result.Support {
 	for _, text := range []*string{&s.Spelling, &s.Detail, &s.Answer, &s.Control} {
 		*text = oneline.Clean(*text, maxHeadline)
 	}
+	s.Added = cleanAll(s.Added, 100)
 	s.Played = s.Played.WithTexts(func(text string) string { return oneline.Clean(text, 2*maxHeadline) })
 	return &s
 }

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/assay/assay/conformance/result"
 )
 
 // A Feature is what a scenario has in addition if it describes one (docs/scenarios-reference.md).
@@ -74,6 +76,29 @@ func Spelled(steps []Step, s *Spelling) (played []Step) {
 // Restarts reports whether the scenario restarts the broker.
 func (sc *Scenario) Restarts() bool {
 	return slices.ContainsFunc(sc.Steps, func(st Step) bool { return st.Do == Restart })
+}
+
+// Harms returns those of the outcomes that are marked with one, by their names.
+func (sc *Scenario) Harms() map[string]result.Harm {
+	harms := map[string]result.Harm{}
+	for _, st := range sc.Steps {
+		for _, o := range st.Outcomes {
+			if o.Harm != "" {
+				harms[o.Name] = o.Harm
+			}
+		}
+	}
+	return harms
+}
+
+// harm reads the mark that may follow the name of an outcome.
+func (p *parser) harm(l *line) result.Harm {
+	for _, harm := range []result.Harm{result.HarmLoses, result.HarmRemoves, result.HarmDuplicates, result.HarmReorders} {
+		if p.takesOfFeature(l, string(harm)) {
+			return harm
+		}
+	}
+	return ""
 }
 
 const maxSpellings = 16

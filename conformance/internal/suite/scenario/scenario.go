@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/internal/files/input"
+	"github.com/assay/assay/conformance/result"
 )
 
 // Extension is that of a scenario's file.
@@ -181,6 +182,7 @@ type Outcome struct {
 	Frame Frame
 	After time.Duration // the frame comes no sooner after the last SEND
 	Name  string        // under which it is recorded
+	Harm  result.Harm   // that it does to messages, in a feature
 	Then  Ending
 	Why   string // of Unsupported; the case that Blocked names
 }

@@ -199,6 +199,7 @@ func (p *parser) outcomes(l *line, st *Step) {
 		}
 		if l.takes("=") {
 			o.Name = l.label("name of the outcome")
+			o.Harm = p.harm(l)
 		}
 		if l.takes("->") {
 			endings := []string{string(End), string(Unsupported), string(Blocked)}

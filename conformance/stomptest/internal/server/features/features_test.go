@@ -72,7 +72,8 @@ func TestTheReferenceHasTheProtocolAndNoExtension(t *testing.T) {
 		for _, sc := range scripted.OwnFeatures() {
 			for _, s := range sc.Spellings {
 				id := strings.TrimSuffix("feature/"+sc.Name+"/"+s.Name, "/")
-				want := strings.Contains(sc.File, "protocol") || sc.Name == "queues" || sc.Name == "redelivered-flag" || sc.Name == "topics" && strings.HasPrefix(s.Name, "topic")
+				want := strings.Contains(sc.File, "protocol") || sc.Name == "queues" || sc.Name == "redelivered-flag" ||
+					sc.Name == "restart-plain" || sc.Name == "topics" && strings.HasPrefix(s.Name, "topic")
 				status, _, _ := strings.Cut(found[id], ":")
 				if want != (status == "works") || status == "inconclusive" || status == "" {
 					t.Errorf("%s: %s", id, found[id])
@@ -86,7 +87,8 @@ func TestTheReferenceHasTheProtocolAndNoExtension(t *testing.T) {
 		if got := found["feature/restart-messages/persistent-true"]; got != "unsupported: the broker does the same without it" {
 			t.Error(got)
 		}
-		if n := leftOnBroker(t); n > 0 {
+		const deadLetters = 4 // of fate-nack, which follows two messages twice
+		if n := leftOnBroker(t); n != deadLetters {
 			t.Errorf("%d queues are not empty", n)
 		}
 	})

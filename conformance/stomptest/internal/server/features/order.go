@@ -37,7 +37,7 @@ func orderCase() conformance.Case {
 				}
 			}
 			if reorders {
-				s.Supports(result.Support{Status: result.SupportOther, Detail: "messages overtake each other"})
+				s.Supports(result.Support{Status: result.SupportOther, Detail: "messages overtake each other", Harm: result.HarmReorders})
 				return
 			}
 			s.Supports(result.Support{Status: result.SupportWorks})

@@ -27,6 +27,8 @@ type Options struct {
 	Restart func(context.Context) error
 	// Gentle keeps the search for limits to sizes that harm no broker.
 	Gentle bool
+	// TestInstance says that the broker has no other users, so that Assay may look for its messages in the shared dead-letter queues.
+	TestInstance bool
 }
 
 // law is what every case cites. A feature that a broker lacks breaks nothing.
@@ -52,9 +54,11 @@ func Suite(o Options) (*conformance.Suite, error) {
 	}
 	var cases []conformance.Case
 	for _, p := range probes {
-		cases = append(cases, p.asCase(probes, o))
+		c := p.asCase(probes, o)
+		c.Feature.Harms = p.Harms()
+		cases = append(cases, c)
 	}
-	cases = append(append(cases, orderCase()), limitCases(o)...)
+	cases = slices.Concat(cases, []conformance.Case{orderCase()}, fateCases(o), limitCases(o))
 	for i, c := range cases {
 		c.Feature.Place = i
 	}
