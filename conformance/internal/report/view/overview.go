@@ -28,7 +28,7 @@ type OverviewLine struct {
 }
 
 // So much of a broker is named, so that three brokers fit on one screen.
-const maxRisks, maxIgnored = 5, 6
+const maxRisks, maxIgnored = 5, 10
 
 // Overview returns nil unless the features of several brokers are compared.
 func (c *Compatibility) Overview() *Overview {
@@ -40,7 +40,7 @@ func (c *Compatibility) Overview() *Overview {
 		return slices.ContainsFunc(b.Risks, func(r Risk) bool { return r.Harm == result.HarmRemoves })
 	}
 	if slices.ContainsFunc(c.Brokers, removes) {
-		o.Caveat += " They may send a removed message to a dead-letter queue that Assay has not read."
+		o.Caveat += " A removed message may be in a dead-letter queue that Assay has not read."
 	}
 	if slices.ContainsFunc(c.Brokers, func(b *Broker) bool { return !b.tested }) {
 		o.Caveat += " Join the results of assay test to see the losses that defects cause."
@@ -69,6 +69,9 @@ func riskLines(risks []Risk) (lines []OverviewLine) {
 		line := OverviewLine{string(r.Harm), r.Text, conformance.Lax}
 		if r.Harm == result.HarmLoses {
 			line.Colour = conformance.Fail
+		}
+		if r.Row == "" {
+			line.Lead = "defect" // its headline is more exact: a missing message may only be held back
 		}
 		lines = append(lines, line)
 	}
