@@ -229,7 +229,7 @@ func (p *printer) byValue(c *view.Compatibility, t view.FeatureTable) {
 		columns := map[string][]string{}
 		for i, cell := range row.Spellings[0].Cells {
 			value := cell.Head(row.Unit)
-			if cell.Answered() {
+			if cell.Answered() || !c.Narrow() {
 				value = cell.Text(row.Unit)
 			}
 			if columns[value] == nil {

@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/dustin/go-humanize/english"
@@ -121,6 +122,7 @@ func (f fate) follow(b *meter, o Options, headers ...string) result.Support {
 	}
 	b.closeAll()
 	where := b.searchDeadLetters(m, b.deadLetterQueues(o, r.destination))
+	where.found = strings.Replace(where.found, r.destination, "/queue/NAME", 1) // each message has had a queue of its own
 	s := result.Support{Detail: when + where.String(), Added: where.added}
 	if where.found == "" && f.turnDown != nil { // the sender of an expiring message has asked for its removal
 		s.Harm = result.HarmRemoves

@@ -91,6 +91,19 @@ func TestAFateSaysOnlyWhatWasSeen(t *testing.T) {
 	}
 }
 
+func TestTheReferenceHasADeadLetterQueueForEachQueue(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		target, err := conformance.ParseTarget("ref")
+		if err != nil {
+			t.Fatal(err)
+		}
+		const id = "feature/fate-nack"
+		if got := cells(virtual.Context(t), t, target, Options{}, id)[id]; got != "observed: after 5 deliveries moved to /queue/dead-letter/queue/NAME" {
+			t.Error(got)
+		}
+	})
+}
+
 func TestNoSharedDeadLetterQueueIsTouchedByDefault(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		var destinations sync.Map
