@@ -17,8 +17,10 @@ type Played struct {
 	OtherTransport bool `json:"other_transport,omitempty"`
 	// NotAdded are the headers that the original broker has added to its frames, and this one does not.
 	NotAdded []string `json:"not_added,omitempty"`
-	// OtherDestination shows a MESSAGE with another destination than the recorded one, where no connection has two to tell apart.
+	// OtherDestination is set in the results of releases up to c62bafb2, which took another destination in a MESSAGE for no difference.
 	OtherDestination string `json:"other_destination,omitempty"`
+	// UnknownOptions are the headers of SUBSCRIBE that no feature is about, so that a broker may ignore them unnoticed.
+	UnknownOptions []string `json:"unknown_options,omitempty"`
 	// Uses are the entries of a [Usage] for the recording's frames.
 	Uses []string `json:"uses,omitempty"`
 }
@@ -38,6 +40,8 @@ type Difference struct {
 	Needs []string `json:"needs,omitempty"`
 	// Instead is an edit with which the recording has held on this broker; empty if none is known.
 	Instead string `json:"instead,omitempty"`
+	// Advice says what the application has to check or do itself, if there is no such edit.
+	Advice string `json:"advice,omitempty"`
 	// Doubt says why the difference may not be the broker's doing. It is then an open question.
 	Doubt string `json:"doubt,omitempty"`
 }
@@ -55,7 +59,9 @@ const (
 	DifferenceOrder      DifferenceKind = "order"
 	DifferenceEarly      DifferenceKind = "early"
 	DifferenceUnanswered DifferenceKind = "unanswered"
-	DifferenceOther      DifferenceKind = "other" // at a line that somebody has added
+	DifferenceIgnored    DifferenceKind = "ignored" // a header lacks its effect, which the recording has not needed
+	DifferenceSharing    DifferenceKind = "sharing" // between more subscribers than the recording has
+	DifferenceOther      DifferenceKind = "other"   // at a line that somebody has added
 )
 
 // WithTexts returns a copy in which change has seen each text.
@@ -72,11 +78,12 @@ func (p *Played) WithTexts(change func(string) string) *Played {
 	out := &Played{
 		Origin: p.Origin, Messages: p.Messages, Unplayed: all(p.Unplayed), LeftOut: all(p.LeftOut), Noticeable: all(p.Noticeable),
 		OtherTransport: p.OtherTransport, NotAdded: all(p.NotAdded), OtherDestination: change(p.OtherDestination), Uses: all(p.Uses),
+		UnknownOptions: all(p.UnknownOptions),
 	}
 	for _, d := range p.Differences {
 		out.Differences = append(out.Differences, Difference{
 			Kind: d.Kind, Headline: change(d.Headline), Line: d.Line, Steps: all(d.Steps), Seen: change(d.Seen), Headers: all(d.Headers), Uses: all(d.Uses),
-			Needs: all(d.Needs), Instead: change(d.Instead), Doubt: change(d.Doubt),
+			Needs: all(d.Needs), Instead: change(d.Instead), Advice: change(d.Advice), Doubt: change(d.Doubt),
 		})
 	}
 	return out

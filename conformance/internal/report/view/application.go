@@ -86,6 +86,7 @@ var marks = map[result.DifferenceKind]string{
 	result.DifferenceRefused: "refused", result.DifferenceAccepted: "did not come", result.DifferenceMissing: "did not come",
 	result.DifferenceUnanswered: "did not come", result.DifferenceExtra: "one came", result.DifferenceChanged: "came changed",
 	result.DifferenceOrder: "came out of order", result.DifferenceEarly: "came too soon",
+	result.DifferenceIgnored: "lacks its effect", result.DifferenceSharing: "played twice",
 }
 
 // ConfirmedEdit returns the edit that a play has confirmed; empty if there is none.
@@ -205,6 +206,9 @@ func (c *Compatibility) playedOn(at int) Fit {
 		if played.OtherTransport && !slices.ContainsFunc(f.Open, func(r Reliance) bool { return r.What == otherTransport.What }) {
 			f.Open = append(f.Open, Reliance{Case: one.ID, What: otherTransport.What, Outcome: otherTransport.Outcome, File: file})
 		}
+		for _, name := range played.UnknownOptions {
+			f.addUnknownOption(Reliance{Case: one.ID, What: "The effect of the header " + name + " in SUBSCRIBE was not established", File: file})
+		}
 		for _, why := range played.Unplayed {
 			unplayed(one.ID, file, why)
 		}
@@ -224,6 +228,13 @@ var otherTransport = Reliance{
 	Outcome: "limits and other rules of that transport were not tested; give the broker's ws:// address",
 }
 
+func (f *Fit) addUnknownOption(r Reliance) {
+	r.Outcome = "no feature is about it, and the recording may not need it; look it up in the broker's manual"
+	if f.partial = true; !slices.ContainsFunc(f.Open, func(known Reliance) bool { return known.What == r.What }) {
+		f.Open = append(f.Open, r)
+	}
+}
+
 func (f *Fit) addDifference(r Reliance) {
 	switch d := r.Difference; {
 	case d.Doubt != "":
@@ -233,7 +244,7 @@ func (f *Fit) addDifference(r Reliance) {
 	case d.Instead != "":
 		r.Instead = []string{d.Instead}
 	default:
-		r.Advice = "Assay knows no edit with which the recording holds there."
+		r.Advice = cmp.Or(d.Advice, "Assay knows no edit with which the recording holds there and keeps its meaning.")
 	}
 	f.Breaks = append(f.Breaks, r)
 }

@@ -2,10 +2,13 @@ package application
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/dustin/go-humanize/english"
 
 	"github.com/assay/assay/conformance/internal/defect/reducer"
 	"github.com/assay/assay/conformance/internal/defect/triage"
@@ -145,11 +148,11 @@ func (c changes) String() string {
 	return strings.TrimSuffix(strings.Join(parts, " "), ",")
 }
 
-// advise returns the first edit with which the steps hold, and whether they go on doing so; nil if there is none.
+// advise returns the first edit with which the steps hold and keep their meaning, and whether they go on holding; nil if there is none.
 func (e *examiner) advise(sc *scenario.Scenario, d *scripted.Difference) (*edit, triage.Outcome) {
 	const most = 24
 	// Where leaving a header out is enough, a spelling that the broker ignores would hold as well.
-	edits := slices.Concat(removals(sc, d), e.respellings(sc), []*edit{subscribingToReplies(sc)}, e.renamings(sc))
+	edits := slices.Concat(removals(sc, d), e.respellings(sc), []*edit{subscribingToReplies(sc), e.asTopics(sc)}, e.renamings(sc))
 	if d.Kind == result.DifferenceRefused {
 		edits = slices.Insert(edits, 0, withHost(sc, e.Host()))
 	}
@@ -165,11 +168,29 @@ func (e *examiner) advise(sc *scenario.Scenario, d *scripted.Difference) (*edit,
 		return held
 	}
 	for some := range slices.Chunk(distinct, atOnce) {
-		if i := slices.Index(hold(some), true); i >= 0 {
-			return some[i], triage.If(slices.Contains(hold(slices.Repeat(some[i:i+1], steadyPlays(d)-1)), false))
+		for i, held := range hold(some) {
+			if edited := some[i].applied(sc); held && e.keepsFeatures(sc, edited) && e.otherSharing(sc, edited) == nil {
+				return some[i], triage.If(slices.Contains(hold(slices.Repeat(some[i:i+1], steadyPlays(d)-1)), false))
+			}
 		}
 	}
 	return nil, triage.Undecided
+}
+
+// ownWork says what is left to the application where no edit removes a difference; empty if Assay cannot tell.
+func ownWork(least *scenario.Scenario, d *scripted.Difference) string {
+	asksPrivately := func(st scenario.Step) bool {
+		return st.Sends("SEND") && strings.HasPrefix(st.Frame.Get("reply-to"), "/temp-")
+	}
+	switch {
+	case d.Headers != nil:
+		return fmt.Sprintf("That is harmless if the application never reads %s in a MESSAGE, not even to pick a handler. Search its code for that. "+
+			"If it does not, delete the header from what the recording expects.", english.OxfordWordSeries(d.Headers, "or"))
+	case d.Kind == result.DifferenceMissing && slices.ContainsFunc(least.Steps, asksPrivately):
+		return "No temporary queue that Assay knows is private to its connection there. Give each caller a reply queue with a name that no " +
+			"other has, subscribe to it before the first request, and have the broker delete it."
+	}
+	return ""
 }
 
 // removals leave out one header each. That is advice only where the header itself is in the broker's way.
@@ -211,12 +232,10 @@ func subscribingToReplies(sc *scenario.Scenario) *edit {
 
 // respellings replace each spelling that the steps use by the others of its feature.
 func (e *examiner) respellings(sc *scenario.Scenario) (edits []*edit) {
-	for _, feature := range e.features {
-		for _, from := range feature.Spellings {
-			for _, to := range feature.Spellings {
-				if !feature.Separate && from.Name != to.Name && !spellsDestination(from) && !spellsDestination(to) {
-					edits = append(edits, respelling(sc, from, to))
-				}
+	for _, from := range e.table {
+		for _, to := range e.table {
+			if from.Scenario == to.Scenario && from != to && !from.Scenario.Separate && !spellsDestination(*from.Spelling) && !spellsDestination(*to.Spelling) {
+				edits = append(edits, respelling(sc, *from.Spelling, *to.Spelling))
 			}
 		}
 	}

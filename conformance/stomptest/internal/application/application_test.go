@@ -29,6 +29,7 @@ type link struct {
 	client, server network.Conn
 	mu             longlock.Mutex
 	notes          map[string]string
+	held           []*wire.Frame
 }
 
 // An edit sees each frame in both directions, and reports whether it goes on.
@@ -167,6 +168,20 @@ func grouping() edit {
 	}
 }
 
+// copying makes a topic of each queue, and gives each copy a message-id of its own.
+func copying() edit {
+	var copies atomic.Int64
+	return func(_ *link, f *wire.Frame) bool {
+		d := f.Get("destination")
+		if name, isCopy := strings.CutPrefix(d, "/topic/copied."); isCopy {
+			f.Without("destination").Without("message-id").With("destination", "/queue/"+name).With("message-id", fmt.Sprint(copies.Add(1)))
+		} else if name, isQueue := strings.CutPrefix(d, "/queue/"); isQueue {
+			f.Without("destination").With("destination", "/topic/copied."+name)
+		}
+		return true
+	}
+}
+
 // holdsReceipts answers the frames of a transaction only at its COMMIT.
 func holdsReceipts(l *link, f *wire.Frame) bool {
 	switch id, asks := f.Lookup("receipt"); {
@@ -216,6 +231,10 @@ var moves = map[string]struct {
 	"NACK drops": {
 		app: retries, target: on("NACK", always, func(_ *link, f *wire.Frame) bool { f.Command = "ACK"; return true }),
 		headline: `again after its NACK$`, steps: 5,
+	},
+	"a queue's name that copies": {
+		app: broadcasts("/queue/positions"), origin: copying(),
+		headline: `to fewer of its subscribers$`, steps: 5, instead: `^destination:/topic/positions\d+ in SUBSCRIBE and SEND$`,
 	},
 	"no broadcast": {
 		app: broadcasts("/topic/news"),
@@ -444,7 +463,7 @@ func TestAReplayTakesNoMessageOfOthersAndLeavesNothing(t *testing.T) {
 		section := conformance.SectionOf[traits.Section](target.Profile)
 		section.RealNames = true
 		target.Profile.Sections = []conformance.Section{section}
-		if p = play(ctx, t, dir, target)[0]; !holds(p) || subscribed.Load() == 0 {
+		if p = play(ctx, t, dir, target)[0]; !holdsAsPlayed(p) || subscribed.Load() == 0 {
 			t.Errorf("with real names: %+v", p)
 		}
 	})

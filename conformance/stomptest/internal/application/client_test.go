@@ -98,7 +98,7 @@ func play(ctx context.Context, t *testing.T, dir string, brokers ...conformance.
 			}
 			p := c.Support.Played
 			sum.Differences, sum.Unplayed = append(sum.Differences, p.Differences...), append(sum.Unplayed, p.Unplayed...)
-			sum.Messages, sum.OtherDestination = sum.Messages+p.Messages, cmp.Or(sum.OtherDestination, p.OtherDestination)
+			sum.Messages, sum.UnknownOptions = sum.Messages+p.Messages, append(sum.UnknownOptions, p.UnknownOptions...)
 		}
 		if strings.Contains(res.Footer.Remains, "removal failed") {
 			t.Error(res.Footer.Remains)
@@ -109,6 +109,14 @@ func play(ctx context.Context, t *testing.T, dir string, brokers ...conformance.
 }
 
 func holds(p result.Played) bool { return len(p.Differences)+len(p.Unplayed) == 0 }
+
+// holdsAsPlayed overlooks the differences that no play of the recording itself has shown.
+func holdsAsPlayed(p result.Played) bool {
+	p.Differences = slices.DeleteFunc(slices.Clone(p.Differences), func(d result.Difference) bool {
+		return d.Kind == result.DifferenceIgnored || d.Kind == result.DifferenceSharing
+	})
+	return holds(p)
+}
 
 type client struct {
 	w        *world

@@ -17,17 +17,18 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/cases/scripted"
 	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
 	"github.com/assay/assay/conformance/stomptest/internal/judge/usage"
+	"github.com/assay/assay/conformance/stomptest/internal/server/features"
 )
 
 // An examiner finds the differences of one broker from one recording.
 type examiner struct {
 	*check.T
-	features []*scenario.Scenario
-	board    *board
-	seat     *seat
-	control  *conformance.T // of the original broker; nil if that is not among the targets
-	played   result.Played
-	headers  map[string]bool // that the broker has sent in the first play of the whole recording, if that has held
+	table   []*features.Entry
+	board   *board
+	seat    *seat
+	control *conformance.T // of the original broker; nil if that is not among the targets
+	played  result.Played
+	headers map[string]bool // that the broker has sent in the first play of the whole recording, if that has held
 }
 
 // mostDifferences bounds the search in one recording.
@@ -51,8 +52,12 @@ func (e *examiner) answer(sc *scenario.Scenario) {
 		e.seat.origin.keep(e.T.T)
 	}
 	e.seat.origin.keep(nil)
-	held := e.examine(e.playable(sc))
+	playable := e.playable(sc)
+	held := e.examine(playable)
 	e.seat.trusted.keep(held)
+	if playable != nil && !e.played.Origin {
+		e.lookBeyond(playable, held)
+	}
 	if held != nil {
 		e.played.NotAdded = e.notAdded(sc)
 		e.played.Messages = len(slices.DeleteFunc(slices.Clone(held.Steps), func(st scenario.Step) bool { return !st.AwaitsMessage() }))
@@ -72,6 +77,22 @@ func (e *examiner) answer(sc *scenario.Scenario) {
 		support.Status = result.SupportOther
 	}
 	e.Supports(support)
+}
+
+// lookBeyond notes what the application relies on, and its traffic has not shown.
+func (e *examiner) lookBeyond(sc, held *scenario.Scenario) {
+	e.rest()
+	if origins := e.board.origins(e.Context(), e.seat); e.control == nil && origins != nil {
+		e.control = origins[0].origin.await(e.Context())
+	}
+	var sharings []result.Difference
+	var trying sync.WaitGroup
+	if held != nil {
+		trying.Go(func() { sharings = e.otherSharing(sc, held) })
+	}
+	e.ignored(sc, held)
+	trying.Wait()
+	e.played.Differences, e.played.UnknownOptions = append(e.played.Differences, sharings...), e.unknownOptions(cmp.Or(held, sc))
 }
 
 // notAdded returns the headers that only the original broker adds. A part of the recording may lack the messages that would have them.
@@ -188,11 +209,6 @@ func (e *examiner) findControl(sc *scenario.Scenario) (trusted *scenario.Scenari
 // destinations.
 func (e *examiner) differences(sc *scenario.Scenario, seen scripted.Replayed, doubt string) (held *scenario.Scenario) {
 	for !seen.Held() {
-		if d := seen.Difference; d != nil && doubt == "" && onlyRenames(sc, d) {
-			e.played.OtherDestination, sc = d.Seen, withoutExpecting(sc, d.Headers)
-			seen = e.firstPlay(sc)
-			continue
-		}
 		if len(e.played.Differences) == mostDifferences {
 			e.unplayed("the search has ended after %d differences", mostDifferences)
 			return nil

@@ -71,7 +71,7 @@ func TestLabMoves(t *testing.T) {
 			played := play(t.Context(), t, dir, brokers...)
 			t.Logf("the answer took %v", time.Since(began).Round(100*time.Millisecond))
 			for i, p := range played {
-				if got, _ := record(t.Context(), t, brokers[i], m.app); holds(p) != (got == want) || p.Unplayed != nil {
+				if got, _ := record(t.Context(), t, brokers[i], m.app); holdsAsPlayed(p) != (got == want) || p.Unplayed != nil {
 					t.Errorf("on %s the application has seen %q for %q, and the play: %+v", labBrokers[i], got, want, p)
 				}
 			}

@@ -43,6 +43,32 @@ func (e *examiner) renamings(sc *scenario.Scenario) (edits []*edit) {
 	return edits
 }
 
+// asTopics makes a topic of each destination from which two connections get one message, whatever its name; nil if that changes none.
+func (e *examiner) asTopics(sc *scenario.Scenario) *edit {
+	takers, copied := map[[2]string]string{}, map[string]bool{} // a connection by destination and body
+	for _, st := range sc.Steps {
+		if !st.AwaitsMessage() || st.Or != nil {
+			continue
+		}
+		key := [2]string{st.Frames()[0].Get("destination"), bodyKey(st)}
+		copied[key[0]] = copied[key[0]] || takers[key] != "" && takers[key] != st.Of && !isSettled(sc, key[0])
+		takers[key] = st.Of
+	}
+	return renaming(sc, func(destination string) string {
+		if !copied[destination] {
+			return destination
+		}
+		return e.Section().TopicName(destination[len(kindPrefix.FindString(destination)):])
+	})
+}
+
+// isSettled reports whether a destination has a subscriber that acknowledges, so that a second delivery may be a redelivery.
+func isSettled(sc *scenario.Scenario, destination string) bool {
+	return slices.ContainsFunc(sc.Steps, func(st scenario.Step) bool {
+		return st.Sends("SUBSCRIBE") && st.Frame.Get("destination") == destination && strings.HasPrefix(st.Frame.Get("ack"), "client")
+	})
+}
+
 // renaming changes every destination that is the recording's own.
 func renaming(sc *scenario.Scenario, rename func(string) string) *edit {
 	return newEdit(sc, func(st *scenario.Step) {

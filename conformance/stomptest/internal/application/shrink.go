@@ -58,10 +58,11 @@ func (e *examiner) explain(sc *scenario.Scenario, d *scripted.Difference, advise
 		Kind: shown.Kind, Headline: shown.Headline, Line: shown.Line, Seen: shown.Seen, Steps: stepsUpTo(least, shown.Line),
 		Headers: optionsOf(least, triage.Clauses(learnt.Conditions)), Needs: triage.Clauses(learnt.Conditions), Uses: usesOf(least),
 	}
+	x.found.Advice = ownWork(least, shown)
 	// An edit says nothing of a difference that comes and goes by itself.
 	if instead != nil {
 		for _, words := range triage.Clauses(triage.Compare(triage.If(x.steady), edited, triage.When(instead.words))) {
-			x.found.Instead, x.edited = words, instead.applied(sc)
+			x.found.Instead, x.found.Advice, x.edited = words, "", instead.applied(sc)
 		}
 	}
 	return x

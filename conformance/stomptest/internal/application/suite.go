@@ -18,6 +18,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/cases/scripted"
 	"github.com/assay/assay/conformance/stomptest/internal/probe"
 	"github.com/assay/assay/conformance/stomptest/internal/server"
+	"github.com/assay/assay/conformance/stomptest/internal/server/features"
 )
 
 // Prefix begins the id of a recording's case.
@@ -26,15 +27,16 @@ const Prefix = "stomp/app/"
 // An Application is its recordings.
 type Application struct {
 	recordings []*scenario.Scenario
-	features   []*scenario.Scenario // whose spellings may replace those of the application
+	table      []*features.Entry // whose spellings may replace those of the application
 }
 
 // Load reads the recordings in some files and folders. further names a file or a folder with more features; empty: none.
 func Load(paths []string, further string) (a *Application, err error) {
-	a = &Application{}
-	if a.features, err = scripted.LoadFeatures(further); err != nil {
+	known, err := scripted.LoadFeatures(further)
+	if err != nil {
 		return nil, err
 	}
+	a = &Application{table: features.Entries(known)}
 	var budget input.Budget
 	taken := map[string]bool{}
 	for _, path := range paths {
@@ -90,7 +92,7 @@ func (a *Application) suite(boards []*board, at int) *conformance.Suite {
 			Feature: &result.Feature{ID: sc.Name, Title: title, Recording: sc.File, Place: i},
 			Run: func(ctx context.Context, t *conformance.T) {
 				casecontext.PaceOf(ctx).Unrepeatable() // each play sees to stalls itself
-				e := &examiner{T: check.NewT(t), features: a.features, board: boards[i], seat: boards[i].seats[at]}
+				e := &examiner{T: check.NewT(t), table: a.table, board: boards[i], seat: boards[i].seats[at]}
 				e.answer(sc)
 			},
 		})

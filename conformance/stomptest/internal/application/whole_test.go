@@ -121,7 +121,7 @@ func TestConsumersThatTakeTurnsAreNoPattern(t *testing.T) {
 		ctx := virtual.Context(t)
 		alternating := slices.Repeat([][]string{{"JMSXGroupID", "x"}, {"JMSXGroupID", "y"}}, 5)
 		_, dir := record(ctx, t, brokerWith(t, "Old/1", unchanged), competes(alternating...))
-		if p := play(ctx, t, dir, brokerWith(t, "New/1", exclusive()))[0]; !holds(p) || strings.Contains(filesIn(dir), " with m") {
+		if p := play(ctx, t, dir, brokerWith(t, "New/1", exclusive()))[0]; !holdsAsPlayed(p) || strings.Contains(filesIn(dir), " with m") {
 			t.Errorf("%+v\n%s", p, filesIn(dir))
 		}
 	})
@@ -174,12 +174,12 @@ func renames(_ *link, f *wire.Frame) bool {
 	return true
 }
 
-func TestAnotherSpellingOfTheOnlyDestinationIsNamedAndBreaksNothing(t *testing.T) {
+func TestAnotherSpellingOfTheOnlyDestinationIsABreakThatACheckCanRuleOut(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		ctx, origin := virtual.Context(t), brokerWith(t, "Old/1", unchanged)
 		_, dir := record(ctx, t, origin, listens("/queue/jobs", nil, nil, nil))
 		p := play(ctx, t, dir, origin, brokerWith(t, "New/1", on("MESSAGE", always, renames)))[1]
-		if !holds(p) || p.Messages != 2 || !strings.Contains(p.OtherDestination, `destination:"jobs"`) {
+		if len(p.Differences) != 1 || p.Differences[0].Doubt != "" || !strings.Contains(p.Differences[0].Advice, "never reads destination") {
 			t.Errorf("%+v\n%s", p, filesIn(dir))
 		}
 	})

@@ -141,6 +141,7 @@ func (t *tap) deliver(f *codec.Frame) {
 	*d = delivery{event: event{moment: r.next(f.At), conn: t.connection, head: f.Head}, message: m, subscription: s, again: m.returnsTo(s)}
 	if len(m.deliveries) > 0 && !d.again {
 		m.destination.fansOut = true
+		m.destination.copies = m.destination.copies || m.wouldBeCopyOn(s)
 	}
 	const mostDeliveries = 40
 	if len(m.deliveries) < mostDeliveries {
@@ -218,6 +219,13 @@ func (m *message) returnsTo(s *subscription) bool {
 		isCopy := m.destination.isTopic() && earlier.destination == s.destination && earlier != s && s.number < d.number
 		return earlier == s || gaveUp && !isCopy
 	})
+}
+
+// wouldBeCopyOn reports whether another subscription to the message's own destination has consumed it, while s was there too.
+func (m *message) wouldBeCopyOn(s *subscription) bool {
+	first := m.first.subscription
+	return s.destination == m.destination && first.destination == m.destination && m.deliveryOn(s) == nil && s.number < m.first.number &&
+		!s.browses() && !first.browses()
 }
 
 // isConsumed reports whether the last delivery needed no ACK, or has got one.
@@ -313,7 +321,11 @@ func (m *message) likelihood(s *subscription, f *codec.Frame, redelivered bool) 
 	case !delivered && !redelivered, delivered && redelivered && m.returnsTo(s) && !m.isConsumed():
 		score |= sameState
 	case delivered && !m.mayComeAgain(s, f):
-		return 0
+		// A broker may copy the messages of any name. Each other message with this body is likelier, and so is an unwatched producer's next.
+		if redelivered || m.fromOutside() || m.destination.forgot || !m.wouldBeCopyOn(s) || !m.hasUserHeadersIn(f) {
+			return 0
+		}
+		return score | sameDestination
 	case delivered && !redelivered && !m.returnsTo(s):
 		score |= sameState
 	}

@@ -19,14 +19,14 @@ var (
 	wildcard    = regexp.MustCompile(`[*#>]`)
 )
 
-// isTopic and isQueue go by the name and by what was seen. A name may be neither.
+// isTopic and isQueue go by what was seen, and by the name only until then. A name may be neither.
 func (d *destination) isTopic() bool {
 	name := strings.ToLower(d.name)
 	return !d.isQueue() && (d.fansOut || strings.Contains(name, "topic") || strings.HasPrefix(name, "/exchange/"))
 }
 
 func (d *destination) isQueue() bool {
-	return strings.Contains(d.name, "/queue/") || strings.Contains(d.name, "-queue/")
+	return !d.copies && (strings.Contains(d.name, "/queue/") || strings.Contains(d.name, "-queue/"))
 }
 
 // ownPart returns a destination without the prefix that says what it is, and without options.

@@ -70,6 +70,7 @@ type destination struct {
 	live    []*subscription
 	backlog *backlog
 	fansOut bool // one message has gone to two subscriptions
+	copies  bool // and both were to this very destination, and no browsers
 	forgot  bool // a message was dropped before it was delivered, so that an unknown one need not come from outside
 	// overlooked says that such a message has been delivered, so that the backlogs are incomplete.
 	overlooked bool

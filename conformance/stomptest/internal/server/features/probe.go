@@ -44,14 +44,7 @@ func (p featureProbe) asCase(all []featureProbe, o Options) conformance.Case {
 		Needs: conformance.Needs{Options: append([]string{traits.Delivery}, p.Needs...), Transports: p.Transports},
 		Alone: p.Alone, Long: p.Waiting > 0, Waits: maxPlays * (playTime + p.Waiting),
 		Run: func(ctx context.Context, t *conformance.T) {
-			casecontext.PaceOf(ctx).Unrepeatable() // each play sees to stalls itself
-			s := check.NewT(t)
-			if why, ofSettings := p.unfit(s, o); ofSettings {
-				s.NotSetUp("%s", why)
-			} else if why != "" {
-				s.Unsupported("%s", why)
-			}
-			if p.Restarts() {
+			if s := p.begin(ctx, t, o); p.Restarts() {
 				p.answer(s, acrossRestart(s, all, o, p))
 			} else {
 				p.answer(s, p.besideControl(t))
@@ -62,6 +55,18 @@ func (p featureProbe) asCase(all []featureProbe, o Options) conformance.Case {
 		c.Alone, c.Lasts = true, restartTime
 	}
 	return c
+}
+
+// begin ends the case if the probe cannot be played.
+func (p featureProbe) begin(ctx context.Context, t *conformance.T, o Options) *check.T {
+	casecontext.PaceOf(ctx).Unrepeatable() // each play sees to stalls itself
+	s := check.NewT(t)
+	if why, ofSettings := p.unfit(s, o); ofSettings {
+		s.NotSetUp("%s", why)
+	} else if why != "" {
+		s.Unsupported("%s", why)
+	}
+	return s
 }
 
 // uses returns what the spelling's own headers and steps rely on.
@@ -130,6 +135,11 @@ func (p featureProbe) besideControl(t *conformance.T) (both outcomes) {
 	return both
 }
 
+// holdsAnyway reports whether the steps hold with the spelling, and without it too.
+func (p featureProbe) holdsAnyway(both outcomes) bool {
+	return both.with.Course == scripted.Held && !p.Uncontrolled && both.with.same(both.without)
+}
+
 // answer ends the case with what the outcomes mean.
 func (p featureProbe) answer(s *check.T, both outcomes) {
 	with, without := both.with, both.without
@@ -157,7 +167,7 @@ func (p featureProbe) answer(s *check.T, both outcomes) {
 		s.OutOfTime("without the feature, %s", without.doubt)
 	case with.Course == scripted.Unanswered && (alike || p.Uncontrolled):
 		s.OutOfTime("line %d of %s gets no answer", with.Line, p.File)
-	case with.Course == scripted.Held && alike:
+	case p.holdsAnyway(both):
 		s.Unsupported("the broker does the same without it")
 	case with.Course == scripted.Refused && alike && with.Detail == "":
 		s.Unsupported("the broker refuses the test without the feature too: %s", without.Answer)

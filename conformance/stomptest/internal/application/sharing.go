@@ -1,0 +1,105 @@
+package application
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/suite/scenario"
+	"github.com/assay/assay/conformance/result"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/scripted"
+)
+
+// With one subscriber, a queue and a topic look alike. The application may still run a second one in production, so Assay tries that on
+// both brokers.
+
+// A sharing says what becomes of a message whose destination has two subscribers. It is empty if neither was seen.
+type sharing string
+
+const (
+	copies sharing = "each subscriber gets a copy"
+	shares sharing = "only one subscriber gets it"
+)
+
+// A route is a destination with the headers that choose its kind.
+type route struct{ subscribe, send scenario.Step }
+
+func routing(st scenario.Step) string {
+	var words []string
+	for _, h := range st.Frame.Headers {
+		if slices.Contains([]string{"destination", "subscription-type", "destination-type"}, h.Name.String()) {
+			words = append(words, h.String())
+		}
+	}
+	return strings.Join(words, " ")
+}
+
+// lonelyRoutes returns the recording's own destinations that only one connection subscribes to, one of each form.
+func lonelyRoutes(sc *scenario.Scenario) (routes []route) {
+	forms := map[string]bool{}
+	for _, st := range sc.Steps {
+		name := st.Frame.Get("destination")
+		if !st.Sends("SUBSCRIBE") || !strings.Contains(name, fresh) || strings.HasPrefix(name, "/temp-") {
+			continue
+		}
+		hasCompany := slices.ContainsFunc(sc.Steps, func(other scenario.Step) bool {
+			return other.Sends("SUBSCRIBE") && other.Of != st.Of && other.Frame.Get("destination") == name
+		})
+		send := slices.IndexFunc(sc.Steps, func(other scenario.Step) bool { return other.Sends("SEND") && other.Frame.Get("destination") == name })
+		if form := kindPrefix.FindString(name) + st.Frame.Get("subscription-type"); !hasCompany && send >= 0 && !forms[form] {
+			routes, forms[form] = append(routes, route{st, sc.Steps[send]}), true
+		}
+	}
+	return routes
+}
+
+// sharingOn needs one of two plays to hold, so that a slow broker is taken for neither kind.
+func (e *examiner) sharingOn(t *conformance.T, r route) sharing {
+	opening := fmt.Sprintf("recorded\na > SUBSCRIBE id:1 %[1]s\nb > SUBSCRIBE id:1 %[1]s\nc > SEND %s \"one\"\n", routing(r.subscribe), routing(r.send))
+	holds := func(expectations string) bool {
+		parsed, err := scenario.Parse("", []byte(opening+expectations), scripted.Library{}.Vocabulary())
+		return err == nil && scripted.Replay(t, parsed[0], e.hasty()).Held()
+	}
+	switch {
+	case holds("a < MESSAGE \"one\"\nb < MESSAGE \"one\"\n"):
+		return copies
+	case holds("a,b < some MESSAGE \"one\"\na < no MESSAGE\nb < no MESSAGE\n"):
+		return shares
+	}
+	return ""
+}
+
+// otherSharing returns a difference for each destination that shares otherwise here. edited is the recording as it is played here.
+func (e *examiner) otherSharing(sc, edited *scenario.Scenario) (found []result.Difference) {
+	if e.control == nil {
+		return nil
+	}
+	here := func(st scenario.Step) (scenario.Step, bool) {
+		i := slices.IndexFunc(edited.Steps, func(other scenario.Step) bool { return other.Line == st.Line })
+		return edited.Steps[max(0, i)], i >= 0
+	}
+	for _, r := range lonelyRoutes(sc) {
+		subscribe, hasSubscribe := here(r.subscribe)
+		send, hasSend := here(r.send)
+		if !hasSubscribe || !hasSend {
+			continue
+		}
+		var was sharing
+		var control sync.WaitGroup
+		control.Go(func() { was = e.sharingOn(e.control, r) })
+		is := e.sharingOn(e.T.T, route{subscribe, send})
+		if control.Wait(); was == "" || is == "" || was == is {
+			continue
+		}
+		written := (&scenario.Scenario{Steps: []scenario.Step{r.subscribe}}).WithRealNames().Steps[0]
+		found = append(found, result.Difference{
+			Kind: result.DifferenceSharing, Line: written.Line, Steps: []string{written.String()},
+			Headline: fmt.Sprintf("With two subscribers of %s, %s", written.Frame.Get("destination"), is),
+			Seen:     fmt.Sprintf("on the original broker %s", was),
+			Doubt:    "The recording has one subscriber there. This matters only if the application can have more.",
+		})
+	}
+	return found
+}
