@@ -8,7 +8,7 @@
 //	coverage   what a play has reached, which guides the generator
 //	stored     the sessions of earlier releases, to scenarios
 //
-// A new operation needs a type in generator/operations.go. If STOMP leaves its outcome open, oracle/readings.go says what it may do.
+// docs/contributing.md says what a new operation needs.
 package session
 
 import (
