@@ -136,6 +136,11 @@ entries:
   checks: "STOMP-ESC-010#escaped-twice:headers"
   reason: header x-escape is written as the version writes it
   link: STOMP-ESC-010
+- case: stomp/client/habit/answers-a-burst
+  verdict: lax
+  checks: "STOMP-SUBSCRIBE-020#missing:progress"
+  reason: Hangs until a call times out when the application replies to each message and acknowledges each message, in a burst of 300 messages
+  link: STOMP-SUBSCRIBE-020
 held:
 - stomp/client/ack/no-nack-in-1.0@1.0
 - stomp/client/ack/{cumulative,in-transaction,long-value,names-the-message,outside-transaction,takes-nothing-from-the-message,value-like-an-escape,value-of-digits}@{1.0,1.1,1.2}
@@ -143,7 +148,7 @@ held:
 - stomp/client/ambiguity/{ack-after-unsubscribe,ack-before-the-user-does,ack-on-auto,ack-takes-headers-of-the-message,empty-header-value,eols-before-connected,nul-in-header}@{1.0,1.1,1.2}
 - stomp/client/ambiguity/{empty-value-in-1.0,heart-beat-in-1.0,letters-beyond-ascii-in-1.0,non-ascii-header-in-1.0,padding-in-1.0}@1.0
 - stomp/client/ambiguity/{message-after-unsubscribe,send-after-disconnect}@{1.1,1.2}
-- stomp/client/chunk/{200-frames-in-one-packet,beats-in-packets-of-their-own,body-in-many-packets,connected-in-two,error-in-pieces,full-message-in-two,line-end-first,long-body-in-packets,message-and-error-in-one-packet,message-and-receipt-in-one-packet,nul-alone,octet-by-octet,packets-across-frames,receipt-in-two,short-message-in-two}@{1.0,1.1,1.2}
+- stomp/client/chunk/{200-frames-in-one-packet,beats-in-packets-of-their-own,body-in-many-packets,connected-in-two,error-in-pieces,full-message-in-two,line-end-first,long-body-in-packets,message-and-error-in-one-packet,message-and-receipt-in-one-packet,more-behind-a-cut-body,nul-alone,octet-by-octet,packets-across-frames,receipt-in-two,short-message-in-two}@{1.0,1.1,1.2}
 - stomp/client/chunk/{crlf-beats-in-packets,crlf-message-in-two,crlf-octet-by-octet}@1.2
 - stomp/client/connect/{accept-version-increases,command-by-default}
 - stomp/client/connect/{bare-connected,close-is-told,connected-in-pieces,connected-verbatim,credentials,eols-after-connected,error-is-told,no-receipt,nothing-before-connected,opens-a-session}@{1.0,1.1,1.2}
@@ -153,7 +158,7 @@ held:
 - stomp/client/crossed/{connected-headers-repeated,life-by-eol,life-by-message,life-by-part-of-body,life-by-part-of-head,life-by-receipt,message-headers-empty,message-headers-repeated,values-of-subscriptions,values-refused}@{1.1,1.2}
 - stomp/client/cut/{connected,connected-stalls,counted-message,error,message,receipt}@{1.0,1.1,1.2}
 - stomp/client/decode/{100-headers,counted-nuls,empty-value,escapes-single-pass,frame-in-counted-body,header-of-4-kib,letter-case-of-defined-names,letter-case-of-names,message-id-of-another-subscription,message-right-behind-subscribe,no-content-type,spaces-of-names,spaces-of-values,tabs-of-values,unknown-headers-on-message,utf-8-names,utf-8-values,utf-8-values-of-the-basic-plane}@{1.1,1.2}
-- stomp/client/decode/{any-order,backslashes-in-body,binary,body-like-a-frame,content-length-in-other-letters,empty-body,eols-between-frames,first-of-repeats,length-is-in-octets,length-with-leading-zeros,line-ends-in-body,no-eol-needed,one-mebibyte,text,uncounted}@{1.0,1.1,1.2}
+- stomp/client/decode/{any-order,backslashes-in-body,binary,body-like-a-frame,content-length-in-other-letters,empty-body,eols-between-frames,first-of-repeats,goes-on-after-binary,length-is-in-octets,length-with-leading-zeros,line-ends-in-body,no-eol-needed,one-mebibyte,text,uncounted}@{1.0,1.1,1.2}
 - stomp/client/decode/{colons-in-1.0,counted-nuls-in-1.0}@1.0
 - stomp/client/decode/{crlf-between-frames,crlf-lines,escapes-in-names,escapes-in-subscription,escapes-in-values,mixed-line-ends}@1.2
 - stomp/client/decode/{escapes-in-names-of-1.1,escapes-in-subscription-of-1.1,escapes-in-values-of-1.1}@1.1
@@ -170,6 +175,8 @@ held:
 - stomp/client/escape/carriage-return-in-value@1.2
 - stomp/client/escape/{backslash-in-value,colon-in-value,destination,destination-of-subscribe,line-end-in-value,name,subscription-id,text-of-an-escape,utf8}@{1.1,1.2}
 - stomp/client/escape/{no-body-made-of-a-value,no-frame-made-of-a-value,no-header-made-of-a-destination,no-header-made-of-a-login,no-header-made-of-a-name,no-header-made-of-a-value,nothing-else}@{1.0,1.1,1.2}
+- stomp/client/forward/{other-body,then-ack,whole}@{1.0,1.1,1.2}
+- stomp/client/habit/{loses-the-connection,replies-slowly}
 - stomp/client/heart-beat/crlf-beats@1.2
 - stomp/client/heart-beat/{any-octet-is-a-sign-of-life,beats-are-signs-of-life,interval-is-the-larger,interval-is-what-the-client-asked,messages-are-signs-of-life,missing-means-none,silence,unwanted-means-none,zero-means-none}
 - stomp/client/heart-beat/{idle-at-zero,keeps-its-promise}@{1.1,1.2}

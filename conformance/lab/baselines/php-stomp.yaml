@@ -31,6 +31,11 @@ entries:
   verdict: blocked
   fingerprint: 7db90662e7e4
   reason: "stomp/client/receipt/message-before-it: in packets of their own: messagebefore, receipt"
+- case: stomp/client/chunk/more-behind-a-cut-body@1.0
+  verdict: fail
+  checks: "STOMP-FRAME-012#refused"
+  reason: Fails on frames that arrive together in one packet
+  link: STOMP-FRAME-012
 - case: stomp/client/chunk/nul-alone@1.0
   verdict: fail
   fingerprint: fbb579938895
@@ -73,9 +78,14 @@ entries:
   link: STOMP-FRAME-010
 - case: stomp/client/deviant/empty-name@1.0
   verdict: lax
-  fingerprint: 3bf0cdfe0245
+  checks: "STOMP-HDR-001#accepted"
   reason: a header line has a name
   link: STOMP-HDR-001
+- case: stomp/client/forward/whole@1.0
+  verdict: lax
+  checks: "STOMP-SEND-010#changed:destination-of-a-forwarded-message"
+  reason: Sends a forwarded message back to where it came from, although the call names another destination
+  link: STOMP-SEND-010
 - case: stomp/client/limit/declared-length
   verdict: lax
   checks: "STOMP-LIMIT-025#unexpected:memory"
@@ -86,3 +96,7 @@ entries:
   fingerprint: ae9f505d8884
   reason: messages may come before a RECEIPT
   link: STOMP-RECEIPT-007
+held:
+- stomp/client/decode/goes-on-after-binary@1.0
+- stomp/client/deviant/{client-command,crlf-before-1.2,frame-before-connected,frame-in-place-of-connected,frames-after-error,length-counts-the-nul,length-is-a-number,length-repeated,length-too-short,lower-case-command,missing-colon,missing-headers-in-1.0,no-blank-line,nul-in-header,padded-command,receipt-unasked,second-connected,unknown-command,version-not-offered}@1.0
+- stomp/client/forward/{other-body,then-ack}@1.0

@@ -95,62 +95,62 @@ entries:
   link: STOMP-ESC-010
 - case: stomp/client/deviant/bare-cr@1.2
   verdict: lax
-  fingerprint: 06a346482dae
+  checks: "STOMP-FRAME-008#accepted"
   reason: no raw CR stands in a line, other than the one before its LF
   link: STOMP-FRAME-008
 - case: stomp/client/deviant/body-on-receipt@1.1
   verdict: lax
-  fingerprint: 48713dafb53c
+  checks: "STOMP-BODY-001#accepted"
   reason: only SEND, MESSAGE and ERROR may have a body
   link: STOMP-BODY-001
 - case: stomp/client/deviant/body-on-receipt@1.2
   verdict: lax
-  fingerprint: 48713dafb53c
+  checks: "STOMP-BODY-001#accepted"
   reason: only SEND, MESSAGE and ERROR may have a body
   link: STOMP-BODY-001
 - case: stomp/client/deviant/dangling-backslash@1.1
   verdict: fail
-  fingerprint: 6e81aef1ad0a
+  checks: "STOMP-ESC-003#escaped-twice:received-headers"
   reason: a backslash is followed by an octet of the version's table
   link: STOMP-ESC-003
 - case: stomp/client/deviant/dangling-backslash@1.2
   verdict: fail
-  fingerprint: 6e81aef1ad0a
+  checks: "STOMP-ESC-003#escaped-twice:received-headers"
   reason: a backslash is followed by an octet of the version's table
   link: STOMP-ESC-003
 - case: stomp/client/deviant/invalid-utf-8@1.1
   verdict: lax
-  fingerprint: 13a5be8d5710
+  checks: "STOMP-FRAME-014#accepted"
   reason: commands and headers are UTF-8
   link: STOMP-FRAME-014
 - case: stomp/client/deviant/invalid-utf-8@1.2
   verdict: lax
-  fingerprint: 13a5be8d5710
+  checks: "STOMP-FRAME-014#accepted"
   reason: commands and headers are UTF-8
   link: STOMP-FRAME-014
 - case: stomp/client/deviant/length-has-no-sign@1.1
   verdict: lax
-  fingerprint: 30bf3693af22
+  checks: "STOMP-HDR-007#accepted"
   reason: "a value is not trimmed: with a space beside it, a content-length is no number"
   link: STOMP-HDR-007
 - case: stomp/client/deviant/length-has-no-sign@1.2
   verdict: lax
-  fingerprint: 30bf3693af22
+  checks: "STOMP-HDR-007#accepted"
   reason: "a value is not trimmed: with a space beside it, a content-length is no number"
   link: STOMP-HDR-007
 - case: stomp/client/deviant/r-in-1.1@1.1
   verdict: fail
-  fingerprint: 6fbc48aef6ea
+  checks: "STOMP-ESC-002#escaped-twice:received-headers"
   reason: "the table of 1.1 has no escape for CR, so that \\r is undefined and fatal"
   link: STOMP-ESC-002
 - case: stomp/client/deviant/undefined-escape@1.1
   verdict: fail
-  fingerprint: 68309e41f0d4
+  checks: "STOMP-ESC-003#escaped-twice:received-headers"
   reason: an undefined escape is a fatal protocol error
   link: STOMP-ESC-003
 - case: stomp/client/deviant/undefined-escape@1.2
   verdict: fail
-  fingerprint: 68309e41f0d4
+  checks: "STOMP-ESC-003#escaped-twice:received-headers"
   reason: an undefined escape is a fatal protocol error
   link: STOMP-ESC-003
 - case: stomp/client/disconnect/other-receipt-before@1.1
@@ -218,3 +218,13 @@ entries:
   fingerprint: f24fd95034fb
   reason: the id is told decoded
   link: STOMP-RECEIPT-007
+held:
+- stomp/client/chunk/more-behind-a-cut-body@{1.0,1.1,1.2}
+- stomp/client/decode/goes-on-after-binary@{1.0,1.1,1.2}
+- stomp/client/deviant/crlf-before-1.2@{1.0,1.1}
+- stomp/client/deviant/missing-ack@1.2
+- stomp/client/deviant/missing-headers-in-1.0@1.0
+- stomp/client/deviant/{client-command,empty-name,frame-before-connected,frame-in-place-of-connected,frames-after-error,length-counts-the-nul,length-is-a-number,length-repeated,length-too-short,lower-case-command,missing-colon,no-blank-line,nul-in-header,padded-command,receipt-unasked,second-connected,unknown-command,version-not-offered}@{1.0,1.1,1.2}
+- stomp/client/deviant/{heart-beat-malformed,length-beyond-the-end,length-is-not-negative,length-wraps-around,missing-headers,no-version,raw-colon-in-value,unknown-subscription}@{1.1,1.2}
+- stomp/client/forward/{other-body,then-ack,whole}@{1.0,1.1,1.2}
+- stomp/client/habit/{answers-a-burst,loses-the-connection,replies-slowly}

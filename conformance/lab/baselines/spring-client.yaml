@@ -27,62 +27,52 @@ entries:
   link: STOMP-FRAME-007
 - case: stomp/client/deviant/crlf-before-1.2@1.1
   verdict: lax
-  fingerprint: 5f42ff02c9f4
-  checks: "STOMP-FRAME-007#6"
+  checks: "STOMP-FRAME-007#accepted"
   reason: a line ends at LF alone; MESSAGE with a CR behind it is another command
   link: STOMP-FRAME-007
 - case: stomp/client/deviant/invalid-utf-8@1.1
   verdict: lax
-  fingerprint: 13a5be8d5710
-  checks: "STOMP-FRAME-014#15"
+  checks: "STOMP-FRAME-014#accepted"
   reason: commands and headers are UTF-8
   link: STOMP-FRAME-014
 - case: stomp/client/deviant/invalid-utf-8@1.2
   verdict: lax
-  fingerprint: 13a5be8d5710
-  checks: "STOMP-FRAME-014#15"
+  checks: "STOMP-FRAME-014#accepted"
   reason: commands and headers are UTF-8
   link: STOMP-FRAME-014
 - case: stomp/client/deviant/length-has-no-sign@1.1
   verdict: lax
-  fingerprint: 30bf3693af22
-  checks: "STOMP-HDR-007#6"
+  checks: "STOMP-HDR-007#accepted"
   reason: "a value is not trimmed: with a space beside it, a content-length is no number"
   link: STOMP-HDR-007
 - case: stomp/client/deviant/length-has-no-sign@1.2
   verdict: lax
-  fingerprint: 30bf3693af22
-  checks: "STOMP-HDR-007#6"
+  checks: "STOMP-HDR-007#accepted"
   reason: "a value is not trimmed: with a space beside it, a content-length is no number"
   link: STOMP-HDR-007
 - case: stomp/client/deviant/length-is-not-negative@1.1
   verdict: lax
-  fingerprint: b1cb2513edf4
-  checks: "STOMP-BODY-003#3 STOMP-BODY-003#6 STOMP-BODY-003#9"
+  checks: "STOMP-BODY-003#accepted"
   reason: no body has a negative number of octets
   link: STOMP-BODY-003
 - case: stomp/client/deviant/length-is-not-negative@1.2
   verdict: lax
-  fingerprint: b1cb2513edf4
-  checks: "STOMP-BODY-003#3 STOMP-BODY-003#6 STOMP-BODY-003#9"
+  checks: "STOMP-BODY-003#accepted"
   reason: no body has a negative number of octets
   link: STOMP-BODY-003
 - case: stomp/client/deviant/length-wraps-around@1.1
   verdict: fail
-  fingerprint: 89dbfea2939a
-  checks: "STOMP-BODY-003#12 STOMP-BODY-003#3 STOMP-BODY-003#6 STOMP-BODY-003#9"
+  checks: "STOMP-BODY-003#accepted"
   reason: a body has exactly the counted octets, however large the number
   link: STOMP-BODY-003
 - case: stomp/client/deviant/length-wraps-around@1.2
   verdict: fail
-  fingerprint: 89dbfea2939a
-  checks: "STOMP-BODY-003#12 STOMP-BODY-003#3 STOMP-BODY-003#6 STOMP-BODY-003#9"
+  checks: "STOMP-BODY-003#accepted"
   reason: a body has exactly the counted octets, however large the number
   link: STOMP-BODY-003
 - case: stomp/client/deviant/r-in-1.1@1.1
   verdict: fail
-  fingerprint: 6fbc48aef6ea
-  checks: "STOMP-ESC-002#6"
+  checks: "STOMP-ESC-002#escaped-twice:received-headers"
   reason: "the table of 1.1 has no escape for CR, so that \\r is undefined and fatal"
   link: STOMP-ESC-002
 - case: stomp/client/disconnect/with-receipt@1.1
@@ -121,3 +111,10 @@ entries:
   checks: "STOMP-WS-007#2"
   reason: a client fails the connection if the server names a subprotocol that was not offered
   link: STOMP-WS-007
+held:
+- stomp/client/chunk/more-behind-a-cut-body@{1.1,1.2}
+- stomp/client/decode/goes-on-after-binary@{1.1,1.2}
+- stomp/client/deviant/{bare-cr,missing-ack}@1.2
+- stomp/client/deviant/{body-on-receipt,client-command,dangling-backslash,empty-name,frame-before-connected,frame-in-place-of-connected,frames-after-error,heart-beat-malformed,length-beyond-the-end,length-counts-the-nul,length-is-a-number,length-repeated,length-too-short,lower-case-command,missing-colon,missing-headers,no-blank-line,no-version,nul-in-header,padded-command,raw-colon-in-value,receipt-unasked,second-connected,undefined-escape,unknown-command,unknown-subscription,version-not-offered}@{1.1,1.2}
+- stomp/client/forward/{other-body,then-ack,whole}@{1.1,1.2}
+- stomp/client/habit/{answers-a-burst,loses-the-connection,replies-slowly}

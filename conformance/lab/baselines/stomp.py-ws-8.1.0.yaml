@@ -27,74 +27,62 @@ entries:
   link: STOMP-FRAME-006
 - case: stomp/client/deviant/bare-cr@1.2
   verdict: lax
-  fingerprint: 06a346482dae
-  checks: "STOMP-FRAME-008#15"
+  checks: "STOMP-FRAME-008#accepted"
   reason: no raw CR stands in a line, other than the one before its LF
   link: STOMP-FRAME-008
 - case: stomp/client/deviant/body-on-receipt@1.2
   verdict: lax
-  fingerprint: 48713dafb53c
-  checks: "STOMP-BODY-001#2"
+  checks: "STOMP-BODY-001#accepted"
   reason: only SEND, MESSAGE and ERROR may have a body
   link: STOMP-BODY-001
 - case: stomp/client/deviant/dangling-backslash@1.2
   verdict: fail
-  fingerprint: 6e81aef1ad0a
-  checks: "STOMP-ESC-003#9"
+  checks: "STOMP-ESC-003#escaped-twice:received-headers"
   reason: a backslash is followed by an octet of the version's table
   link: STOMP-ESC-003
 - case: stomp/client/deviant/empty-name@1.2
   verdict: lax
-  fingerprint: 3bf0cdfe0245
-  checks: "STOMP-HDR-001#6"
+  checks: "STOMP-HDR-001#accepted"
   reason: a header line has a name
   link: STOMP-HDR-001
 - case: stomp/client/deviant/length-counts-the-nul@1.2
   verdict: lax
-  fingerprint: 9da7d6205532
-  checks: "STOMP-BODY-004#3"
+  checks: "STOMP-BODY-004#accepted"
   reason: the octet behind a counted body is NUL; with any other the frame is not whole
   link: STOMP-BODY-004
 - case: stomp/client/deviant/length-has-no-sign@1.2
   verdict: lax
-  fingerprint: 30bf3693af22
-  checks: "STOMP-HDR-007#6"
+  checks: "STOMP-HDR-007#accepted"
   reason: "a value is not trimmed: with a space beside it, a content-length is no number"
   link: STOMP-HDR-007
 - case: stomp/client/deviant/length-is-not-negative@1.2
   verdict: lax
-  fingerprint: b1cb2513edf4
-  checks: "STOMP-BODY-003#3 STOMP-BODY-003#6 STOMP-BODY-003#9"
+  checks: "STOMP-BODY-003#accepted"
   reason: no body has a negative number of octets
   link: STOMP-BODY-003
 - case: stomp/client/deviant/length-too-short@1.2
   verdict: lax
-  fingerprint: 9da7d6205532
-  checks: "STOMP-BODY-004#3 STOMP-BODY-004#6 STOMP-BODY-004#9"
+  checks: "STOMP-BODY-004#accepted"
   reason: the octet behind a counted body is NUL; with any other the frame is not whole
   link: STOMP-BODY-004
 - case: stomp/client/deviant/lower-case-command@1.2
   verdict: fail
-  fingerprint: 800b29c6b379
-  checks: "STOMP-FRAME-005#9"
+  checks: "STOMP-FRAME-005#accepted"
   reason: a command is matched octet for octet
   link: STOMP-FRAME-005
 - case: stomp/client/deviant/missing-colon@1.2
   verdict: lax
-  fingerprint: 515cf7ae736d
-  checks: "STOMP-HDR-001#6"
+  checks: "STOMP-HDR-001#accepted"
   reason: a header line has a colon
   link: STOMP-HDR-001
 - case: stomp/client/deviant/no-blank-line@1.2
   verdict: lax
-  fingerprint: d551d260455e
-  checks: "STOMP-FRAME-001#3"
+  checks: "STOMP-FRAME-001#accepted"
   reason: a blank line stands between the headers and the body of every frame
   link: STOMP-FRAME-001
 - case: stomp/client/deviant/undefined-escape@1.2
   verdict: fail
-  fingerprint: 68309e41f0d4
-  checks: "STOMP-ESC-003#24"
+  checks: "STOMP-ESC-003#escaped-twice:received-headers"
   reason: an undefined escape is a fatal protocol error
   link: STOMP-ESC-003
 - case: stomp/client/escape/name@1.2
@@ -151,3 +139,8 @@ entries:
   checks: "STOMP-WS-002#3"
   reason: a WebSocket text message is valid UTF-8
   link: STOMP-WS-002
+held:
+- stomp/client/chunk/more-behind-a-cut-body@1.2
+- stomp/client/deviant/{client-command,frame-before-connected,frame-in-place-of-connected,frames-after-error,heart-beat-malformed,length-beyond-the-end,length-is-a-number,length-repeated,length-wraps-around,missing-ack,missing-headers,no-version,nul-in-header,padded-command,raw-colon-in-value,receipt-unasked,second-connected,unknown-command,unknown-subscription,version-not-offered}@1.2
+- stomp/client/forward/{other-body,then-ack,whole}@1.2
+- stomp/client/habit/{answers-a-burst,loses-the-connection,replies-slowly}

@@ -3,296 +3,368 @@ version: 8.0.0
 entries:
 - case: stomp/client/ack/value-like-an-escape@1.0
   verdict: fail
-  fingerprint: 82d351b9b651
+  checks: "STOMP-ESC-010#not-escaped:headers"
   reason: a name is decoded once, encoded once and otherwise left as it is
   link: STOMP-ESC-010
 - case: stomp/client/chunk/beats-in-packets-of-their-own@1.0
   verdict: fail
-  fingerprint: fbb579938895
+  checks: "STOMP-FRAME-012#missing"
   reason: where a stream is cut into packets makes no difference
   link: STOMP-FRAME-012
 - case: stomp/client/chunk/beats-in-packets-of-their-own@1.1
   verdict: fail
-  fingerprint: fbb579938895
+  checks: "STOMP-FRAME-012#missing"
   reason: where a stream is cut into packets makes no difference
   link: STOMP-FRAME-012
 - case: stomp/client/chunk/beats-in-packets-of-their-own@1.2
   verdict: fail
-  fingerprint: fbb579938895
+  checks: "STOMP-FRAME-012#missing"
   reason: where a stream is cut into packets makes no difference
   link: STOMP-FRAME-012
 - case: stomp/client/connect/command-by-default
   verdict: lax
-  fingerprint: 27bc499a2969
+  checks: "STOMP-CONNECT-006#unexpected:STOMP"
   reason: CONNECT is understood by servers of every version
   link: STOMP-CONNECT-006
+- case: stomp/client/crossed/life-by-crlf@1.2
+  verdict: fail
+  checks: "STOMP-HEARTBEAT-007#closes:heart-beat"
+  reason: Times the server out although it keeps sending CR LF heart-beats
+  link: STOMP-HEARTBEAT-007
+- case: stomp/client/crossed/life-by-part-of-body@1.1
+  verdict: fail
+  checks: "STOMP-HEARTBEAT-007#closes:heart-beat"
+  reason: Times the server out although it keeps sending parts of a frame
+  link: STOMP-HEARTBEAT-007
+- case: stomp/client/crossed/life-by-part-of-body@1.2
+  verdict: fail
+  checks: "STOMP-HEARTBEAT-007#closes:heart-beat"
+  reason: Times the server out although it keeps sending parts of a frame
+  link: STOMP-HEARTBEAT-007
+- case: stomp/client/crossed/life-by-part-of-head@1.1
+  verdict: fail
+  checks: "STOMP-HEARTBEAT-007#closes:heart-beat"
+  reason: Times the server out although it keeps sending parts of a frame
+  link: STOMP-HEARTBEAT-007
+- case: stomp/client/crossed/life-by-part-of-head@1.2
+  verdict: fail
+  checks: "STOMP-HEARTBEAT-007#closes:heart-beat"
+  reason: Times the server out although it keeps sending parts of a frame
+  link: STOMP-HEARTBEAT-007
 - case: stomp/client/decode/cr-is-data-before-1.2@1.0
   verdict: lax
-  fingerprint: 33066d038e60
+  checks: "STOMP-FRAME-007#trimmed:headers"
   reason: a line ends at LF alone; a CR is an octet of the value
   link: STOMP-FRAME-007
 - case: stomp/client/decode/cr-is-data-before-1.2@1.1
   verdict: lax
-  fingerprint: 33066d038e60
+  checks: "STOMP-FRAME-007#trimmed:headers"
   reason: a line ends at LF alone; a CR is an octet of the value
   link: STOMP-FRAME-007
 - case: stomp/client/decode/crlf-between-frames@1.2
   verdict: fail
-  fingerprint: fa97f48c99fd
+  checks: "STOMP-FRAME-006#missing"
   reason: an EOL between frames may be CR LF
   link: STOMP-FRAME-006
 - case: stomp/client/decode/eols-between-frames@1.0
   verdict: fail
-  fingerprint: 4c039c4e174c
+  checks: "STOMP-FRAME-010#missing"
   reason: 1000 EOLs between two frames change neither
   link: STOMP-FRAME-010
 - case: stomp/client/decode/eols-between-frames@1.1
   verdict: fail
-  fingerprint: 4c039c4e174c
+  checks: "STOMP-FRAME-010#missing"
   reason: 1000 EOLs between two frames change neither
   link: STOMP-FRAME-010
 - case: stomp/client/decode/eols-between-frames@1.2
   verdict: fail
-  fingerprint: 4c039c4e174c
+  checks: "STOMP-FRAME-010#missing"
   reason: 1000 EOLs between two frames change neither
   link: STOMP-FRAME-010
 - case: stomp/client/decode/mixed-line-ends@1.2
   verdict: fail
-  fingerprint: a1d1a4a95a5c
+  checks: "STOMP-FRAME-006#changed STOMP-FRAME-006#truncated:bodies"
   reason: LF and CR LF may alternate
   link: STOMP-FRAME-006
 - case: stomp/client/decode/no-escapes-in-1.0@1.0
   verdict: fail
-  fingerprint: 8a393b4dea84
+  checks: "STOMP-ESC-010#not-escaped:headers"
   reason: a backslash is an ordinary octet of a 1.0 header
   link: STOMP-ESC-010
 - case: stomp/client/deviant/bare-cr@1.2
   verdict: lax
-  fingerprint: 06a346482dae
+  checks: "STOMP-FRAME-008#accepted"
   reason: no raw CR stands in a line, other than the one before its LF
   link: STOMP-FRAME-008
 - case: stomp/client/deviant/body-on-receipt@1.1
   verdict: lax
-  fingerprint: 48713dafb53c
+  checks: "STOMP-BODY-001#accepted"
   reason: only SEND, MESSAGE and ERROR may have a body
   link: STOMP-BODY-001
 - case: stomp/client/deviant/body-on-receipt@1.2
   verdict: lax
-  fingerprint: 48713dafb53c
+  checks: "STOMP-BODY-001#accepted"
   reason: only SEND, MESSAGE and ERROR may have a body
   link: STOMP-BODY-001
 - case: stomp/client/deviant/crlf-before-1.2@1.0
   verdict: lax
-  fingerprint: 5f42ff02c9f4
+  checks: "STOMP-FRAME-007#accepted"
   reason: a line ends at LF alone; MESSAGE with a CR behind it is another command
   link: STOMP-FRAME-007
 - case: stomp/client/deviant/crlf-before-1.2@1.1
   verdict: lax
-  fingerprint: 5f42ff02c9f4
+  checks: "STOMP-FRAME-007#accepted"
   reason: a line ends at LF alone; MESSAGE with a CR behind it is another command
   link: STOMP-FRAME-007
 - case: stomp/client/deviant/dangling-backslash@1.1
   verdict: fail
-  fingerprint: 6e81aef1ad0a
+  checks: "STOMP-ESC-003#escaped-twice:received-headers"
   reason: a backslash is followed by an octet of the version's table
   link: STOMP-ESC-003
 - case: stomp/client/deviant/dangling-backslash@1.2
   verdict: fail
-  fingerprint: 6e81aef1ad0a
+  checks: "STOMP-ESC-003#escaped-twice:received-headers"
   reason: a backslash is followed by an octet of the version's table
   link: STOMP-ESC-003
 - case: stomp/client/deviant/empty-name@1.0
   verdict: lax
-  fingerprint: 3bf0cdfe0245
+  checks: "STOMP-HDR-001#accepted"
   reason: a header line has a name
   link: STOMP-HDR-001
 - case: stomp/client/deviant/empty-name@1.1
   verdict: lax
-  fingerprint: 3bf0cdfe0245
+  checks: "STOMP-HDR-001#accepted"
   reason: a header line has a name
   link: STOMP-HDR-001
 - case: stomp/client/deviant/empty-name@1.2
   verdict: lax
-  fingerprint: 3bf0cdfe0245
+  checks: "STOMP-HDR-001#accepted"
   reason: a header line has a name
   link: STOMP-HDR-001
 - case: stomp/client/deviant/invalid-utf-8@1.1
   verdict: lax
-  fingerprint: 13a5be8d5710
+  checks: "STOMP-FRAME-014#accepted"
   reason: commands and headers are UTF-8
   link: STOMP-FRAME-014
 - case: stomp/client/deviant/invalid-utf-8@1.2
   verdict: lax
-  fingerprint: 13a5be8d5710
+  checks: "STOMP-FRAME-014#accepted"
   reason: commands and headers are UTF-8
   link: STOMP-FRAME-014
 - case: stomp/client/deviant/length-counts-the-nul@1.0
   verdict: lax
-  fingerprint: 9da7d6205532
+  checks: "STOMP-BODY-004#accepted"
   reason: the octet behind a counted body is NUL; with any other the frame is not whole
   link: STOMP-BODY-004
 - case: stomp/client/deviant/length-counts-the-nul@1.1
   verdict: lax
-  fingerprint: 9da7d6205532
+  checks: "STOMP-BODY-004#accepted"
   reason: the octet behind a counted body is NUL; with any other the frame is not whole
   link: STOMP-BODY-004
 - case: stomp/client/deviant/length-counts-the-nul@1.2
   verdict: lax
-  fingerprint: 9da7d6205532
+  checks: "STOMP-BODY-004#accepted"
   reason: the octet behind a counted body is NUL; with any other the frame is not whole
   link: STOMP-BODY-004
 - case: stomp/client/deviant/length-has-no-sign@1.1
   verdict: lax
-  fingerprint: 30bf3693af22
+  checks: "STOMP-HDR-007#accepted"
   reason: "a value is not trimmed: with a space beside it, a content-length is no number"
   link: STOMP-HDR-007
 - case: stomp/client/deviant/length-has-no-sign@1.2
   verdict: lax
-  fingerprint: 30bf3693af22
+  checks: "STOMP-HDR-007#accepted"
   reason: "a value is not trimmed: with a space beside it, a content-length is no number"
   link: STOMP-HDR-007
 - case: stomp/client/deviant/length-is-not-negative@1.1
   verdict: lax
-  fingerprint: b1cb2513edf4
+  checks: "STOMP-BODY-003#accepted"
   reason: no body has a negative number of octets
   link: STOMP-BODY-003
 - case: stomp/client/deviant/length-is-not-negative@1.2
   verdict: lax
-  fingerprint: b1cb2513edf4
+  checks: "STOMP-BODY-003#accepted"
   reason: no body has a negative number of octets
   link: STOMP-BODY-003
 - case: stomp/client/deviant/length-too-short@1.0
   verdict: lax
-  fingerprint: 9da7d6205532
+  checks: "STOMP-BODY-004#accepted"
   reason: the octet behind a counted body is NUL; with any other the frame is not whole
   link: STOMP-BODY-004
 - case: stomp/client/deviant/length-too-short@1.1
   verdict: lax
-  fingerprint: 9da7d6205532
+  checks: "STOMP-BODY-004#accepted"
   reason: the octet behind a counted body is NUL; with any other the frame is not whole
   link: STOMP-BODY-004
 - case: stomp/client/deviant/length-too-short@1.2
   verdict: lax
-  fingerprint: 9da7d6205532
+  checks: "STOMP-BODY-004#accepted"
   reason: the octet behind a counted body is NUL; with any other the frame is not whole
   link: STOMP-BODY-004
 - case: stomp/client/deviant/lower-case-command@1.1
   verdict: fail
-  fingerprint: 800b29c6b379
+  checks: "STOMP-FRAME-005#accepted"
   reason: a command is matched octet for octet
   link: STOMP-FRAME-005
 - case: stomp/client/deviant/lower-case-command@1.2
   verdict: fail
-  fingerprint: 800b29c6b379
+  checks: "STOMP-FRAME-005#accepted"
   reason: a command is matched octet for octet
   link: STOMP-FRAME-005
 - case: stomp/client/deviant/missing-colon@1.0
   verdict: lax
-  fingerprint: 515cf7ae736d
+  checks: "STOMP-HDR-001#accepted"
   reason: a header line has a colon
   link: STOMP-HDR-001
 - case: stomp/client/deviant/missing-colon@1.1
   verdict: lax
-  fingerprint: 515cf7ae736d
+  checks: "STOMP-HDR-001#accepted"
   reason: a header line has a colon
   link: STOMP-HDR-001
 - case: stomp/client/deviant/missing-colon@1.2
   verdict: lax
-  fingerprint: 515cf7ae736d
+  checks: "STOMP-HDR-001#accepted"
   reason: a header line has a colon
   link: STOMP-HDR-001
 - case: stomp/client/deviant/no-blank-line@1.0
   verdict: lax
-  fingerprint: d551d260455e
+  checks: "STOMP-FRAME-001#accepted"
   reason: a blank line stands between the headers and the body of every frame
   link: STOMP-FRAME-001
 - case: stomp/client/deviant/no-blank-line@1.1
   verdict: lax
-  fingerprint: d551d260455e
+  checks: "STOMP-FRAME-001#accepted"
   reason: a blank line stands between the headers and the body of every frame
   link: STOMP-FRAME-001
 - case: stomp/client/deviant/no-blank-line@1.2
   verdict: lax
-  fingerprint: d551d260455e
+  checks: "STOMP-FRAME-001#accepted"
   reason: a blank line stands between the headers and the body of every frame
   link: STOMP-FRAME-001
 - case: stomp/client/deviant/r-in-1.1@1.1
   verdict: fail
-  fingerprint: 6fbc48aef6ea
+  checks: "STOMP-ESC-002#escaped-twice:received-headers"
   reason: "the table of 1.1 has no escape for CR, so that \\r is undefined and fatal"
   link: STOMP-ESC-002
 - case: stomp/client/deviant/undefined-escape@1.1
   verdict: fail
-  fingerprint: 68309e41f0d4
+  checks: "STOMP-ESC-003#escaped-twice:received-headers"
   reason: an undefined escape is a fatal protocol error
   link: STOMP-ESC-003
 - case: stomp/client/deviant/undefined-escape@1.2
   verdict: fail
-  fingerprint: 68309e41f0d4
+  checks: "STOMP-ESC-003#escaped-twice:received-headers"
   reason: an undefined escape is a fatal protocol error
   link: STOMP-ESC-003
 - case: stomp/client/error/no-escapes-in-1.0@1.0
   verdict: fail
-  fingerprint: 8a393b4dea84
+  checks: "STOMP-ESC-010#not-escaped:headers"
   reason: a backslash is an ordinary octet of a 1.0 header
   link: STOMP-ESC-010
 - case: stomp/client/escape/name@1.1
   verdict: fail
-  fingerprint: 6fea1dc9fc34
+  checks: "STOMP-ESC-006#not-escaped:sent-headers"
   reason: the header is in the frame, as the version writes it
   link: STOMP-ESC-006
 - case: stomp/client/escape/name@1.2
   verdict: fail
-  fingerprint: ae47538ec29e
+  checks: "STOMP-ESC-005#not-escaped:sent-headers"
   reason: the header is in the frame, as the version writes it
   link: STOMP-ESC-005
 - case: stomp/client/escape/no-header-made-of-a-name@1.1
   verdict: fail
-  fingerprint: 12ac3b9bb0cd
+  checks: "STOMP-ESC-006#not-escaped:sent-headers"
   reason: what a user puts into one header stays in it
   link: STOMP-ESC-006
 - case: stomp/client/escape/no-header-made-of-a-name@1.2
   verdict: fail
-  fingerprint: bcc8fe5ed3ff
+  checks: "STOMP-ESC-005#not-escaped:sent-headers"
   reason: what a user puts into one header stays in it
   link: STOMP-ESC-005
 - case: stomp/client/heart-beat/any-octet-is-a-sign-of-life
   verdict: fail
-  fingerprint: 77bb191c44dc
+  checks: "STOMP-HEARTBEAT-007#closes:heart-beat"
   reason: a server is alive until the negotiated interval has passed without an octet
   link: STOMP-HEARTBEAT-007
 - case: stomp/client/heart-beat/crlf-beats@1.2
   verdict: fail
-  fingerprint: 77bb191c44dc
+  checks: "STOMP-HEARTBEAT-007#closes:heart-beat"
   reason: a server is alive until the negotiated interval has passed without an octet
   link: STOMP-HEARTBEAT-007
 - case: stomp/client/receipt/behind-line-ends@1.0
   verdict: fail
-  fingerprint: d2fe626a3a00
+  checks: "STOMP-FRAME-010#missing"
   reason: the RECEIPT confirms its frame
   link: STOMP-FRAME-010
 - case: stomp/client/receipt/behind-line-ends@1.1
   verdict: fail
-  fingerprint: d2fe626a3a00
+  checks: "STOMP-FRAME-010#missing"
   reason: the RECEIPT confirms its frame
   link: STOMP-FRAME-010
 - case: stomp/client/receipt/behind-line-ends@1.2
   verdict: fail
-  fingerprint: d2fe626a3a00
+  checks: "STOMP-FRAME-010#missing"
   reason: the RECEIPT confirms its frame
   link: STOMP-FRAME-010
 - case: stomp/client/receipt/id-with-escapes@1.0
   verdict: fail
-  fingerprint: f24fd95034fb
+  checks: "STOMP-RECEIPT-007#not-escaped:headers"
   reason: the id is told decoded
   link: STOMP-RECEIPT-007
 - case: stomp/client/send/content-type@1.1
   verdict: lax
-  fingerprint: 4613c031585c
+  checks: "STOMP-BODY-007#missing:content-type"
   reason: a frame with a body should carry content-type
   link: STOMP-BODY-007
 - case: stomp/client/send/content-type@1.2
   verdict: lax
-  fingerprint: 4613c031585c
+  checks: "STOMP-BODY-007#missing:content-type"
   reason: a frame with a body should carry content-type
   link: STOMP-BODY-007
+held:
+- stomp/client/ack/{cumulative,in-transaction,long-value,names-the-message,outside-transaction,takes-nothing-from-the-message,value-of-digits,value-with-colon-and-backslash}@{1.0,1.1,1.2}
+- stomp/client/ack/{every-one,first-of-repeated-headers,in-any-order,nack-in-transaction,nack-names-the-message,names-the-message-individually,of-two-subscriptions,second-of-three,value-in-utf8,value-like-an-escape,value-with-line-end,value-with-spaces}@{1.1,1.2}
+- stomp/client/ambiguity/{ack-after-unsubscribe,ack-before-the-user-does,ack-on-auto,ack-takes-headers-of-the-message,empty-header-value,eols-before-connected,nul-in-header}@{1.0,1.1,1.2}
+- stomp/client/ambiguity/{empty-value-in-1.0,heart-beat-in-1.0,letters-beyond-ascii-in-1.0,non-ascii-header-in-1.0,padding-in-1.0}@1.0
+- stomp/client/ambiguity/{message-after-unsubscribe,send-after-disconnect}@{1.1,1.2}
+- stomp/client/chunk/{200-frames-in-one-packet,body-in-many-packets,connected-in-two,error-in-pieces,full-message-in-two,line-end-first,long-body-in-packets,message-and-error-in-one-packet,message-and-receipt-in-one-packet,more-behind-a-cut-body,nul-alone,octet-by-octet,packets-across-frames,receipt-in-two,short-message-in-two}@{1.0,1.1,1.2}
+- stomp/client/chunk/{crlf-beats-in-packets,crlf-message-in-two,crlf-octet-by-octet}@1.2
+- stomp/client/connect/accept-version-increases
+- stomp/client/connect/{bare-connected,close-is-told,connected-in-pieces,connected-verbatim,credentials,eols-after-connected,error-is-told,no-receipt,nothing-before-connected,opens-a-session}@{1.0,1.1,1.2}
+- stomp/client/connect/{carries-version-and-host,extra-headers-on-connected,heart-beat-syntax,offers-the-chosen-version}@{1.1,1.2}
+- stomp/client/crossed/{bodies-received,bodies-sent,bodies-sent-in-transaction,receipt-id-absent-empty-repeated,values-acknowledged,values-of-error,values-of-receipts,values-received,values-sent,values-sent-in-transaction}@{1.0,1.1,1.2}
+- stomp/client/crossed/{connected-headers-repeated,life-by-eol,life-by-message,life-by-receipt,message-headers-empty,message-headers-repeated,values-of-subscriptions,values-refused}@{1.1,1.2}
+- stomp/client/cut/{connected,connected-stalls,counted-message,error,message,receipt}@{1.0,1.1,1.2}
+- stomp/client/decode/{100-headers,counted-nuls,empty-value,escapes-single-pass,frame-in-counted-body,header-of-4-kib,letter-case-of-defined-names,letter-case-of-names,message-id-of-another-subscription,message-right-behind-subscribe,spaces-of-names,spaces-of-values,tabs-of-values,unknown-headers-on-message,utf-8-names,utf-8-values,utf-8-values-of-the-basic-plane}@{1.1,1.2}
+- stomp/client/decode/{any-order,backslashes-in-body,body-like-a-frame,content-length-in-other-letters,empty-body,first-of-repeats,goes-on-after-binary,length-is-in-octets,length-with-leading-zeros,line-ends-in-body,no-eol-needed,one-mebibyte,text,uncounted}@{1.0,1.1,1.2}
+- stomp/client/decode/{colons-in-1.0,counted-nuls-in-1.0}@1.0
+- stomp/client/decode/{crlf-lines,escapes-in-names,escapes-in-subscription,escapes-in-values}@1.2
+- stomp/client/decode/{escapes-in-names-of-1.1,escapes-in-subscription-of-1.1,escapes-in-values-of-1.1}@1.1
+- stomp/client/deviant/missing-ack@1.2
+- stomp/client/deviant/{client-command,frame-before-connected,frame-in-place-of-connected,frames-after-error,length-is-a-number,length-repeated,nul-in-header,padded-command,receipt-unasked,second-connected,unknown-command,version-not-offered}@{1.0,1.1,1.2}
+- stomp/client/deviant/{heart-beat-malformed,length-beyond-the-end,length-wraps-around,missing-headers,no-version,raw-colon-in-value,unknown-subscription}@{1.1,1.2}
+- stomp/client/deviant/{lower-case-command,missing-headers-in-1.0}@1.0
+- stomp/client/disconnect/{and-again,closed-with-the-receipt,closed-without-the-receipt,error-instead-of-the-receipt,everything-sent-before,messages-before-the-receipt,reset}@{1.0,1.1,1.2}
+- stomp/client/disconnect/{closes-then,no-frame-after,no-frame-after-the-receipt,no-frame-after-with-transaction,other-receipt-before,waits-for-the-receipt,with-receipt}@{1.1,1.2}
+- stomp/client/error/escapes-of-1.1@1.1
+- stomp/client/error/escapes@1.2
+- stomp/client/error/{counted-nul,unknown-headers}@{1.1,1.2}
+- stomp/client/error/{is-no-receipt,is-not-swallowed,is-shown,no-new-connection,not-used-any-more,session-is-over,uncounted}@{1.0,1.1,1.2}
+- stomp/client/escape/carriage-return-has-no-escape@1.1
+- stomp/client/escape/carriage-return-in-value@1.2
+- stomp/client/escape/no-header-made-of-a-name@1.0
+- stomp/client/escape/{backslash-in-value,colon-in-value,destination,destination-of-subscribe,no-body-made-of-a-value,no-frame-made-of-a-value,no-header-made-of-a-destination,no-header-made-of-a-login,no-header-made-of-a-value,nothing-else,text-of-an-escape}@{1.0,1.1,1.2}
+- stomp/client/escape/{line-end-in-value,subscription-id,utf8}@{1.1,1.2}
+- stomp/client/forward/{other-body,then-ack,whole}@{1.0,1.1,1.2}
+- stomp/client/habit/{answers-a-burst,loses-the-connection,replies-slowly}
+- stomp/client/heart-beat/{beats-are-signs-of-life,interval-is-the-larger,interval-is-what-the-client-asked,messages-are-signs-of-life,missing-means-none,silence,unwanted-means-none,zero-means-none}
+- stomp/client/heart-beat/{idle-at-zero,keeps-its-promise}@{1.1,1.2}
+- stomp/client/limit/declared-length
+- stomp/client/receipt/with-content-length@1.2
+- stomp/client/receipt/{any-order,ids-differ,in-one-packet,in-pieces,is-told,message-before-it,not-before-it-comes,of-another-frame,of-subscribe,of-unsubscribe,one-after-the-other}@{1.0,1.1,1.2}
+- stomp/client/receipt/{id-with-escapes,repeated-header,with-more-headers}@{1.1,1.2}
+- stomp/client/send/{body-like-a-frame,counts-octets,destination,empty,in-order,lines-and-escapes-in-body,long-body,many-in-a-row,one-after-the-other,spaces-around-body,text,text-in-utf8,whole-session,zero}@{1.0,1.1,1.2}
+- stomp/client/send/{content-type-of-the-user,header-names-keep-their-case,headers-pass,nul-in-text,spaces-in-headers-kept}@{1.1,1.2}
+- stomp/client/subscribe/{ack-auto,ack-client,destination-and-id,unsubscribe-names-each,unsubscribe-names-it}@{1.0,1.1,1.2}
+- stomp/client/subscribe/{ack-client-individual,again-after-unsubscribe,id-of-the-user,ids-differ,ids-differ-on-one-destination,many-messages-cross-unsubscribe,message-before-receipt,message-goes-where-it-names,message-that-crosses-is-acknowledgeable,message-that-crosses-unsubscribe,message-with-the-receipt,one-of-two-on-a-destination-ends,order-within-a-subscription,others-go-on,two-on-one-destination}@{1.1,1.2}
+- stomp/client/transaction/{abort,begin-names-it,commit,empty,in-order,name-used-again,name-with-escapes,outside,two-open-differ,with-receipt}@{1.0,1.1,1.2}

@@ -1,4 +1,5 @@
 target: stompjs
+version: 7.5.0
 entries:
 - case: stomp/client/ack/no-nack-in-1.0@1.0
   verdict: fail
@@ -97,117 +98,117 @@ entries:
   link: STOMP-HDR-007
 - case: stomp/client/deviant/bare-cr@1.2
   verdict: lax
-  fingerprint: 06a346482dae
+  checks: "STOMP-FRAME-008#accepted"
   reason: no raw CR stands in a line, other than the one before its LF
   link: STOMP-FRAME-008
 - case: stomp/client/deviant/body-on-receipt@1.1
   verdict: lax
-  fingerprint: 48713dafb53c
+  checks: "STOMP-BODY-001#accepted"
   reason: only SEND, MESSAGE and ERROR may have a body
   link: STOMP-BODY-001
 - case: stomp/client/deviant/body-on-receipt@1.2
   verdict: lax
-  fingerprint: 48713dafb53c
+  checks: "STOMP-BODY-001#accepted"
   reason: only SEND, MESSAGE and ERROR may have a body
   link: STOMP-BODY-001
 - case: stomp/client/deviant/crlf-before-1.2@1.0
   verdict: lax
-  fingerprint: 5f42ff02c9f4
+  checks: "STOMP-FRAME-007#accepted"
   reason: a line ends at LF alone; MESSAGE with a CR behind it is another command
   link: STOMP-FRAME-007
 - case: stomp/client/deviant/crlf-before-1.2@1.1
   verdict: lax
-  fingerprint: 5f42ff02c9f4
+  checks: "STOMP-FRAME-007#accepted"
   reason: a line ends at LF alone; MESSAGE with a CR behind it is another command
   link: STOMP-FRAME-007
 - case: stomp/client/deviant/dangling-backslash@1.1
   verdict: fail
-  fingerprint: 6e81aef1ad0a
+  checks: "STOMP-ESC-003#escaped-twice:received-headers"
   reason: a backslash is followed by an octet of the version's table
   link: STOMP-ESC-003
 - case: stomp/client/deviant/dangling-backslash@1.2
   verdict: fail
-  fingerprint: 6e81aef1ad0a
+  checks: "STOMP-ESC-003#escaped-twice:received-headers"
   reason: a backslash is followed by an octet of the version's table
   link: STOMP-ESC-003
 - case: stomp/client/deviant/empty-name@1.0
   verdict: lax
-  fingerprint: 3bf0cdfe0245
+  checks: "STOMP-HDR-001#accepted"
   reason: a header line has a name
   link: STOMP-HDR-001
 - case: stomp/client/deviant/empty-name@1.1
   verdict: lax
-  fingerprint: 3bf0cdfe0245
+  checks: "STOMP-HDR-001#accepted"
   reason: a header line has a name
   link: STOMP-HDR-001
 - case: stomp/client/deviant/empty-name@1.2
   verdict: lax
-  fingerprint: 3bf0cdfe0245
+  checks: "STOMP-HDR-001#accepted"
   reason: a header line has a name
   link: STOMP-HDR-001
 - case: stomp/client/deviant/invalid-utf-8@1.1
   verdict: lax
-  fingerprint: 13a5be8d5710
+  checks: "STOMP-FRAME-014#accepted"
   reason: commands and headers are UTF-8
   link: STOMP-FRAME-014
 - case: stomp/client/deviant/invalid-utf-8@1.2
   verdict: lax
-  fingerprint: 13a5be8d5710
+  checks: "STOMP-FRAME-014#accepted"
   reason: commands and headers are UTF-8
   link: STOMP-FRAME-014
 - case: stomp/client/deviant/length-counts-the-nul@1.0
   verdict: lax
-  fingerprint: 9da7d6205532
+  checks: "STOMP-BODY-004#accepted"
   reason: the octet behind a counted body is NUL; with any other the frame is not whole
   link: STOMP-BODY-004
 - case: stomp/client/deviant/length-counts-the-nul@1.1
   verdict: lax
-  fingerprint: 9da7d6205532
+  checks: "STOMP-BODY-004#accepted"
   reason: the octet behind a counted body is NUL; with any other the frame is not whole
   link: STOMP-BODY-004
 - case: stomp/client/deviant/length-counts-the-nul@1.2
   verdict: lax
-  fingerprint: 9da7d6205532
+  checks: "STOMP-BODY-004#accepted"
   reason: the octet behind a counted body is NUL; with any other the frame is not whole
   link: STOMP-BODY-004
 - case: stomp/client/deviant/length-has-no-sign@1.1
   verdict: lax
-  fingerprint: 30bf3693af22
+  checks: "STOMP-HDR-007#accepted"
   reason: "a value is not trimmed: with a space beside it, a content-length is no number"
   link: STOMP-HDR-007
 - case: stomp/client/deviant/length-has-no-sign@1.2
   verdict: lax
-  fingerprint: 30bf3693af22
+  checks: "STOMP-HDR-007#accepted"
   reason: "a value is not trimmed: with a space beside it, a content-length is no number"
   link: STOMP-HDR-007
 - case: stomp/client/deviant/length-too-short@1.0
   verdict: lax
-  fingerprint: 9da7d6205532
+  checks: "STOMP-BODY-004#accepted"
   reason: the octet behind a counted body is NUL; with any other the frame is not whole
   link: STOMP-BODY-004
 - case: stomp/client/deviant/length-too-short@1.1
   verdict: lax
-  fingerprint: 9da7d6205532
+  checks: "STOMP-BODY-004#accepted"
   reason: the octet behind a counted body is NUL; with any other the frame is not whole
   link: STOMP-BODY-004
 - case: stomp/client/deviant/length-too-short@1.2
   verdict: lax
-  fingerprint: 9da7d6205532
+  checks: "STOMP-BODY-004#accepted"
   reason: the octet behind a counted body is NUL; with any other the frame is not whole
   link: STOMP-BODY-004
 - case: stomp/client/deviant/r-in-1.1@1.1
   verdict: fail
-  fingerprint: 6fbc48aef6ea
+  checks: "STOMP-ESC-002#escaped-twice:received-headers"
   reason: "the table of 1.1 has no escape for CR, so that \\r is undefined and fatal"
   link: STOMP-ESC-002
 - case: stomp/client/deviant/undefined-escape@1.1
   verdict: fail
-  fingerprint: 68309e41f0d4
+  checks: "STOMP-ESC-003#escaped-twice:received-headers"
   reason: an undefined escape is a fatal protocol error
   link: STOMP-ESC-003
 - case: stomp/client/deviant/undefined-escape@1.2
   verdict: fail
-  fingerprint: 68309e41f0d4
+  checks: "STOMP-ESC-003#escaped-twice:received-headers"
   reason: an undefined escape is a fatal protocol error
   link: STOMP-ESC-003
 - case: stomp/client/error/escapes-of-1.1@1.1
@@ -290,6 +291,36 @@ entries:
   fingerprint: 258134a8b04a
   reason: header x-escape is written as the version writes it
   link: STOMP-ESC-006
+- case: stomp/client/forward/other-body@1.0
+  verdict: lax
+  checks: "STOMP-SEND-010#malformed:content-length-of-a-forwarded-message"
+  reason: Sends the content-length of a received message with another body
+  link: STOMP-SEND-010
+- case: stomp/client/forward/other-body@1.1
+  verdict: lax
+  checks: "STOMP-SEND-010#malformed:content-length-of-a-forwarded-message"
+  reason: Sends the content-length of a received message with another body
+  link: STOMP-SEND-010
+- case: stomp/client/forward/other-body@1.2
+  verdict: lax
+  checks: "STOMP-SEND-010#malformed:content-length-of-a-forwarded-message"
+  reason: Sends the content-length of a received message with another body
+  link: STOMP-SEND-010
+- case: stomp/client/forward/whole@1.0
+  verdict: lax
+  checks: "STOMP-SEND-010#changed:destination-of-a-forwarded-message"
+  reason: Sends a forwarded message back to where it came from, although the call names another destination
+  link: STOMP-SEND-010
+- case: stomp/client/forward/whole@1.1
+  verdict: lax
+  checks: "STOMP-SEND-010#changed:destination-of-a-forwarded-message"
+  reason: Sends a forwarded message back to where it came from, although the call names another destination
+  link: STOMP-SEND-010
+- case: stomp/client/forward/whole@1.2
+  verdict: lax
+  checks: "STOMP-SEND-010#changed:destination-of-a-forwarded-message"
+  reason: Sends a forwarded message back to where it came from, although the call names another destination
+  link: STOMP-SEND-010
 - case: stomp/client/receipt/id-with-escapes@1.1
   verdict: fail
   fingerprint: 362287f73582
@@ -315,3 +346,12 @@ entries:
   fingerprint: afd8a1da439b
   reason: header transaction is written as the version writes it
   link: STOMP-ESC-006
+held:
+- stomp/client/chunk/more-behind-a-cut-body@{1.0,1.1,1.2}
+- stomp/client/decode/goes-on-after-binary@{1.0,1.1,1.2}
+- stomp/client/deviant/missing-ack@1.2
+- stomp/client/deviant/missing-headers-in-1.0@1.0
+- stomp/client/deviant/{client-command,frame-before-connected,frame-in-place-of-connected,frames-after-error,length-is-a-number,length-repeated,lower-case-command,missing-colon,no-blank-line,nul-in-header,padded-command,receipt-unasked,second-connected,unknown-command,version-not-offered}@{1.0,1.1,1.2}
+- stomp/client/deviant/{heart-beat-malformed,length-beyond-the-end,length-is-not-negative,length-wraps-around,missing-headers,no-version,raw-colon-in-value,unknown-subscription}@{1.1,1.2}
+- stomp/client/forward/then-ack@{1.0,1.1,1.2}
+- stomp/client/habit/{answers-a-burst,loses-the-connection,replies-slowly}
