@@ -114,7 +114,7 @@ func (e *environment) connect(ctx context.Context) (stop func(), err error) {
 		e.testees = pool.NewProcesses(room, func(p pool.Process) { p.(*Testee).end() })
 	}
 	e.adapters = pool.NewProcesses(e.cfg.Parallel, func(p pool.Process) { _ = p.(*adapted).end() }) // no case is left to blame
-	dropRaces := func() { _, _ = e.races.Take() } // of processes that have outlasted the result
+	dropRaces := func() { _, _ = e.races.Take() }                                                   // of processes that have outlasted the result
 	e.atEnd = append(e.atEnd, dropRaces, e.testees.Close, e.adapters.Close)
 	if err == nil {
 		e.masker = e.newMasker()

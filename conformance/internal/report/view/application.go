@@ -356,6 +356,8 @@ func (a *Application) Answer() string {
 		return "Your application: the answer is incomplete for " + undecided
 	case slices.ContainsFunc(a.Fits, func(f Fit) bool { return f.partial }):
 		return "Your application: a part of it was not tested, and the rest holds on " + all
+	case slices.ContainsFunc(a.Fits, func(f Fit) bool { return f.NotAdded != nil }):
+		return "Your application: nothing breaks on " + all + ", unless it reads a header that only the original broker adds"
 	default:
 		return "Your application: nothing breaks on " + all
 	}

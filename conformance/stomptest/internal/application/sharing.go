@@ -36,23 +36,50 @@ func routing(st scenario.Step) string {
 	return strings.Join(words, " ")
 }
 
-// lonelyRoutes returns the recording's own destinations that only one connection subscribes to, one of each form.
+// lonelyRoutes returns the recording's own destinations that never have two subscribers at a time, one of each form.
 func lonelyRoutes(sc *scenario.Scenario) (routes []route) {
-	forms := map[string]bool{}
+	forms, crowded := map[string]bool{}, crowdedNames(sc)
 	for _, st := range sc.Steps {
 		name := st.Frame.Get("destination")
-		if !st.Sends("SUBSCRIBE") || !strings.Contains(name, fresh) || strings.HasPrefix(name, "/temp-") {
+		if !st.Sends("SUBSCRIBE") || !strings.Contains(name, fresh) || strings.HasPrefix(name, "/temp-") || crowded[name] {
 			continue
 		}
-		hasCompany := slices.ContainsFunc(sc.Steps, func(other scenario.Step) bool {
-			return other.Sends("SUBSCRIBE") && other.Of != st.Of && other.Frame.Get("destination") == name
-		})
-		send := slices.IndexFunc(sc.Steps, func(other scenario.Step) bool { return other.Sends("SEND") && other.Frame.Get("destination") == name })
-		if form := kindPrefix.FindString(name) + st.Frame.Get("subscription-type"); !hasCompany && send >= 0 && !forms[form] {
+		form := fmt.Sprint(kindPrefix.FindString(name), st.Frame.Get("subscription-type"), isPattern(name))
+		if send := slices.IndexFunc(sc.Steps, reaching(sc, st)); send >= 0 && !forms[form] {
 			routes, forms[form] = append(routes, route{st, sc.Steps[send]}), true
 		}
 	}
 	return routes
+}
+
+func isPattern(destination string) bool { return strings.ContainsAny(destination, "*#>") }
+
+// reaching matches a SEND to the destination of a subscription or, if that is a pattern, one whose message its connection expects.
+func reaching(sc *scenario.Scenario, subscribe scenario.Step) func(scenario.Step) bool {
+	name := subscribe.Frame.Get("destination")
+	return func(send scenario.Step) bool {
+		expects := func(st scenario.Step) bool {
+			return st.AwaitsMessage() && st.Of == subscribe.Of && bodyKey(st) == bodyKey(send)
+		}
+		return send.Sends("SEND") && (send.Frame.Get("destination") == name || isPattern(name) && slices.ContainsFunc(sc.Steps, expects))
+	}
+}
+
+// crowdedNames returns the destinations that two connections subscribe to at one time.
+func crowdedNames(sc *scenario.Scenario) map[string]bool {
+	var live []scenario.Step
+	crowded := map[string]bool{}
+	for _, st := range sc.Steps {
+		live = slices.DeleteFunc(live, func(subscribe scenario.Step) bool {
+			unsubscribes := st.Sends("UNSUBSCRIBE") && st.Frame.Get("id") == subscribe.Frame.Get("id")
+			return st.Of == subscribe.Of && (st.Ends() || st.Sends("DISCONNECT") || unsubscribes)
+		})
+		if name := st.Frame.Get("destination"); st.Sends("SUBSCRIBE") {
+			rival := func(other scenario.Step) bool { return other.Of != st.Of && other.Frame.Get("destination") == name }
+			crowded[name], live = crowded[name] || slices.ContainsFunc(live, rival), append(live, st)
+		}
+	}
+	return crowded
 }
 
 // sharingOn needs one of two plays to hold, so that a slow broker is taken for neither kind.

@@ -184,11 +184,12 @@ func (e *examiner) respellingThatWorks(held *scenario.Scenario, from *features.E
 
 // unknownOptions returns the headers of SUBSCRIBE that no feature is about. Unlike one of SEND, each tells the broker to do something.
 func (e *examiner) unknownOptions(sc *scenario.Scenario) (unknown []string) {
-	for _, use := range usesOf(sc) {
+	uses := usesOf(sc)
+	for _, use := range uses {
 		header, ofSubscribe := strings.CutPrefix(use, "SUBSCRIBE ")
 		name, _, _ := strings.Cut(header, ":")
 		isKnown := slices.ContainsFunc(e.table, func(entry *features.Entry) bool {
-			return slices.Contains(entry.Uses, use) && containsAll(usesOf(sc), entry.Uses)
+			return slices.Contains(entry.Uses, use) && containsAll(uses, slices.DeleteFunc(slices.Clone(entry.Uses), usage.IsPrefix))
 		})
 		if ofSubscribe && !isKnown && !slices.Contains(stompsOwn, name) && !slices.Contains(unknown, name) {
 			unknown = append(unknown, name)

@@ -96,6 +96,10 @@ func TestWhatTheTrafficDoesNotShowIsTried(t *testing.T) {
 		"one subscriber of a name that copies": {
 			app: worksQuickly(), origin: copying(), kind: result.DifferenceSharing, headline: "only one subscriber gets it", other: "can have more",
 		},
+		"one subscriber after another": {
+			app:    func(w *world) string { return worksQuickly()(w) + worksQuickly()(w) },
+			origin: copying(), kind: result.DifferenceSharing, headline: "only one subscriber gets it", other: "can have more",
+		},
 		"a temporary queue that is shared": {
 			app: asksPrivately, origin: privately, kind: result.DifferenceMissing, headline: "Does not deliver", other: "a name that no other has",
 		},
