@@ -49,7 +49,6 @@ func commanded(name, command string) deviant {
 
 // A reaction is what a client made of a deviant.
 type reaction struct {
-	crash  string         // why its process has ended, or would have
 	wrong  []driver.Event // messages that it showed, other than the good one
 	good   bool           // it showed the good message
 	told   string         // the error or the end that it showed
@@ -98,15 +97,13 @@ func watch(s *driver.Subscription) (r reaction) {
 		case e.Kind == "message":
 			r.wrong = append(r.wrong, e)
 		case e.Kind == "error" || e.Kind == "closed":
-			if r.told = "tells of it"; e.Panics {
-				r.told, r.crash = "throws where the application cannot catch it", e.Reason
-			}
+			r.told = "tells of it"
 			c.Note("told", "%s", e)
 			return r
 		case e.Kind == "lost":
 			r.stuck = true
 			if !e.Hangs {
-				r.told, r.crash = "its process ends", e.Reason
+				r.told = "its process ends"
 				c.Note("told", "%s", e)
 			}
 			return r
@@ -134,14 +131,6 @@ func tries(c *driver.T, s driver.Symptom, law, reason string, wrong func(conform
 			delivered = append(delivered, d.name)
 		case r.told == "" && !r.closed:
 			passed = append(passed, d.name+": "+r.String())
-		case r.crash != "":
-			c.Loose(conformance.Break{
-				Law: law, Reason: "an invalid frame does not end the application", Expected: "an error that the application can handle, or the end of the connection",
-				Seen: d.name + ": " + r.String(), Symptom: driver.Symptom{
-					Kind: conformance.SymptomCrash, Subject: "an invalid frame", Consequence: conformance.Crashes, InvalidInput: true, Exception: r.crash,
-					Headline: "Crashes on an invalid frame (" + d.name + ")",
-				},
-			})
 		}
 		if r.stuck {
 			c.Note("tried up to", "%s, after which the client did not go on", d.name)

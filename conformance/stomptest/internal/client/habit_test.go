@@ -27,6 +27,7 @@ type consumer struct {
 	fault, address   string
 	events           *gotestee.Events
 	life             context.Context
+	die              func() // as its process would
 	readers          *sync.WaitGroup
 	conn             net.Conn
 	calls            int // that send or acknowledge
@@ -51,6 +52,10 @@ func (c *consumer) read() {
 			return
 		}
 		for _, f := range r.Feed(buffer[:n], time.Time{}) {
+			if f.Command == "ERROR" && c.fault == "dies of an ERROR" {
+				c.die()
+				return
+			}
 			if f.Command != "MESSAGE" {
 				continue
 			}
@@ -155,7 +160,7 @@ func serveConsumer(ctx context.Context, address, fault string) error {
 		}
 	}
 	testee := gotestee.Testee{Can: strings.Fields("1.2 habit forward ack-mode closed-event"), New: func(e *gotestee.Events) gotestee.Subject {
-		return &consumer{fault: fault, address: address, events: e, life: life, readers: &readers}
+		return &consumer{fault: fault, address: address, events: e, life: life, die: func() { _ = control.Close() }, readers: &readers}
 	}}
 	return testee.Serve(ctx, orders, func(report []byte) error {
 		return control.Send(ctx, stomp.Message{Destination: "/assay/reports", Body: report})
@@ -188,6 +193,7 @@ func TestAnApplicationsHabitsFindTheFaultsThatNeedThem(t *testing.T) {
 		{"keeps content-length", "forward/other-body@1.2", conformance.Lax, "Sends the content-length of a received message with another body"},
 		{"none", "forward/then-ack@1.2", conformance.Pass, ""},
 		{"strips the original", "forward/then-ack@1.2", conformance.Lax, "Does not acknowledge a message that it has forwarded"},
+		{"dies of an ERROR", "deviant/frames-after-error@1.2", conformance.Lax, "Crashes on an invalid frame"},
 		{"none", "decode/goes-on-after-binary@1.2", conformance.Pass, ""},
 		{"dies of bytes", "decode/goes-on-after-binary@1.2", conformance.Lax, "Delivers nothing more after a frame whose body is not UTF-8"},
 	} {

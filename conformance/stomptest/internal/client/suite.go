@@ -34,7 +34,7 @@ func Suite() *conformance.Suite {
 		clientCrossedCases(),
 		habitCases(),
 		forwardCases(),
-		clientDeviantCases(),
+		driver.Deviant(clientDeviantCases()),
 		limits.Cases(),
 		clientOwnCases(),
 	))

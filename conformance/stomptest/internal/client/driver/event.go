@@ -19,7 +19,6 @@ type Event struct {
 	ID      string // of a receipt
 	Reason  string // of closed and lost
 	Hangs   bool   // lost, and still running
-	Panics  bool   // closed, by what would have ended an application
 	Again   bool   // a message that is shown more often than it was sent
 }
 
@@ -59,7 +58,7 @@ func (c *T) Received(o *Order) Event {
 	if r.Error != "" {
 		return Event{Kind: "closed", Reason: r.Error}
 	}
-	e := Event{Kind: r.Event, Message: r.Message, Headers: r.Headers, Body: string(r.Body), ID: r.ID, Reason: r.Reason, Panics: r.Panics}
+	e := Event{Kind: r.Event, Message: r.Message, Headers: r.Headers, Body: string(r.Body), ID: r.ID, Reason: r.Reason}
 	e.Body = Shown(e.Body)
 	if r.SHA256 != "" {
 		e.Body = digest(r.Size, r.SHA256)

@@ -1,6 +1,7 @@
 package driver
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/json"
@@ -229,6 +230,7 @@ func (o *Order) Try() (Report, error) {
 				ended = "control connection " + e.String()
 			}
 			c.Event("reports", ended)
+			c.crash = ended
 			return Report{}, &Lost{Order: o.Text, ended: ended}
 		}
 		if !time.Now().Before(deadline) || c.Context().Err() != nil {
@@ -249,6 +251,9 @@ func (o *Order) read(f *wire.Frame) (Report, error) {
 		c.Inconclusive("the testee breaks spec/testee.md: report %s on order %d: %v", wire.Quoted(string(f.Body), 200), o.n, err)
 	}
 	c.pending, c.Spent = nil, c.Spent || r.Hangs
+	if r.Panics {
+		c.crash = cmp.Or(r.Reason, r.Error)
+	}
 	if o.Text == "connect" {
 		c.Limited = r.Timeout
 	}

@@ -24,6 +24,7 @@ type T struct {
 	Subjects []*check.Conn
 	Messages int // MESSAGE frames made
 	traffic  traffic
+	crash    string // why the testee's process has ended, or an application's would have
 	varied   varying
 
 	Spent       bool // the process is not kept for a later case
@@ -50,6 +51,9 @@ func Run(run func(*T)) CaseFunc {
 		c := Of(t)
 		c.Spent = ctx.Value(keeps{}) == nil
 		defer c.JudgeTraffic()
+		if deviant, is := ctx.Value(deviates{}).(conformance.Case); is {
+			defer c.judgeCrash(deviant)
+		}
 		run(c)
 		c.needsPendingOrder()
 	}
