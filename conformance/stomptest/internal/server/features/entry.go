@@ -2,9 +2,9 @@ package features
 
 import (
 	"context"
-	"sync"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/concurrent/longlock"
 	"github.com/assay/assay/conformance/internal/suite/casecontext"
 	"github.com/assay/assay/conformance/internal/suite/scenario"
 	"github.com/assay/assay/conformance/result"
@@ -39,15 +39,19 @@ type Cell struct {
 
 // sharedCell is that of all cases of a run.
 type sharedCell struct {
-	sync.Once
-	cell Cell
+	finding longlock.Mutex
+	cell    *Cell // nil until it is known
 }
 
 // On returns the cell of t's broker, which a run finds out only once.
 func (e *Entry) On(t *conformance.T) Cell {
 	shared := casecontext.Shared[sharedCell](t.Context(), e)
-	shared.Do(func() { shared.cell = featureProbe{e.Scenario, e.Spelling}.cellOn(t) })
-	return shared.cell
+	shared.finding.Lock()
+	defer shared.finding.Unlock()
+	if shared.cell == nil {
+		shared.cell = new(featureProbe{e.Scenario, e.Spelling}.cellOn(t))
+	}
+	return *shared.cell
 }
 
 func (p featureProbe) cellOn(t *conformance.T) Cell {
