@@ -3,6 +3,7 @@ package sabotage
 import (
 	"context"
 	"net"
+	"slices"
 	"sync"
 	"time"
 
@@ -38,6 +39,12 @@ func (a *attempt) missed() (unit Unit, found bool) {
 		return Unit{}, false
 	}
 	return a.spoiled[0].Unit, true
+}
+
+func (a *attempt) hasSpoiled(matches func(Unit) bool) bool {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return slices.ContainsFunc(a.spoiled, func(s spoiledUnit) bool { return matches(s.Unit) })
 }
 
 type attemptKey struct{}

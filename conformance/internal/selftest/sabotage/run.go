@@ -27,13 +27,14 @@ type Run struct {
 	// missed has, by case, a unit that was spoiled while an attempt of that case was waiting.
 	missed map[string]Unit
 	// longest has the time of the longest attempt of each case.
-	longest map[string]time.Duration
+	longest  map[string]time.Duration
+	attempts map[string]*attempt // the attempt in which each unit of missed was spoiled
 }
 
 // Run runs a suite, in a test under [virtual.Test], on a target that is reached through the saboteur.
 func (s *Saboteur) Run(t testing.TB, suite *conformance.Suite, cfg conformance.Config) *Run {
 	t.Helper()
-	run := &Run{Fault: s.fault, accept: cfg.Accept, missed: map[string]Unit{}, longest: map[string]time.Duration{}}
+	run := &Run{Fault: s.fault, accept: cfg.Accept, missed: map[string]Unit{}, longest: map[string]time.Duration{}, attempts: map[string]*attempt{}}
 	ctx := virtual.Context(t)
 	ctx = network.With(ctx, notingNetwork{network.From(ctx), &s.dialled})
 	// A run that would never end has to fail the test, and not hang it.
@@ -71,7 +72,7 @@ func (r *Run) following(suite *conformance.Suite) *conformance.Suite {
 		defer mu.Unlock()
 		r.longest[res.ID] = max(r.longest[res.ID], time.Since(began))
 		if unit, found := a.missed(); found {
-			r.missed[res.ID] = unit
+			r.missed[res.ID], r.attempts[res.ID] = unit, a
 		}
 		return res
 	}
@@ -91,6 +92,12 @@ func (r *Run) Forgive(blind func(c conformance.CaseResult, missed Unit) bool) {
 			delete(r.missed, c.ID)
 		}
 	}
+}
+
+// ForgiveEndedBy is for the units that a correct target need not send, and without which a session ends unjudged. It forgives each
+// case, and each round of a campaign, that has missed such a unit.
+func (r *Run) ForgiveEndedBy(optional func(Unit) bool) {
+	maps.DeleteFunc(r.missed, func(id string, _ Unit) bool { return r.attempts[id].hasSpoiled(optional) })
 }
 
 // Check fails the test for each breach of the rules. calm is the same run without a fault, and bound is how long this one may take.

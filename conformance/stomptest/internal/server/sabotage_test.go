@@ -124,6 +124,10 @@ func TestSabotagedCampaigns(t *testing.T) {
 		}
 		run, calm := sabotageOnce(t, r, kind, Suite().Campaign(), cfg)
 		run.OnlyAwaited(calm, calm.Header.Timing.Reply)
+		// STOMP-SUBSCRIBE-008 leaves redelivery to the target, so a session that misses one ends without a finding.
+		run.ForgiveEndedBy(func(missed sabotage.Unit) bool {
+			return kind == sabotage.Drop && bytes.Contains(missed.Bytes, []byte("\nredelivered:true\n"))
+		})
 		run.Check(t, calm, cfg.For+90*time.Second)
 	})
 }
