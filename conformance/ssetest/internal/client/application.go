@@ -56,7 +56,7 @@ func applicationCases() []conformance.Case {
 }
 
 func applicationGenerator() conformance.Case {
-	const title = "whatever an application does in its callbacks, or with a reused client, costs no event"
+	const title = "a callback that throws, blocks or closes the client, and a reused client, cost no event"
 	laws := []string{lawEvents, lawClosed, lawReused, lawKept}
 	c := clientCase("fuzz/applications", title, laws, func(c *client) {
 		var tested sync.Map // laws
