@@ -28,8 +28,9 @@ func (l *Log) Variable() (string, error) {
 		}
 		l.dir = dir
 	}
-	// A race must not change how the process ends, which the cases judge. The user's options come last, and so prevail.
-	return `GORACE=exitcode=0 atexit_sleep_ms=0 log_path="` + filepath.Join(l.dir, "race") + `" ` + os.Getenv("GORACE"), nil
+	// A race must not change how the process ends, which the cases judge. A later option prevails: the user's may replace ours, but not
+	// the path, or no race would be reported.
+	return "GORACE=exitcode=0 atexit_sleep_ms=0 " + os.Getenv("GORACE") + ` log_path="` + filepath.Join(l.dir, "race") + `"`, nil
 }
 
 // Take returns one report for each pair of functions that has raced, and removes the folder.

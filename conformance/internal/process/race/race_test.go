@@ -58,3 +58,13 @@ func TestALogHasEachRaceOnce(t *testing.T) {
 		t.Error("the folder is still there")
 	}
 }
+
+func TestTheUsersPathDoesNotReplaceThatOfTheLog(t *testing.T) {
+	t.Setenv("TMPDIR", t.TempDir())
+	t.Setenv("GORACE", "log_path=elsewhere history_size=7")
+	var l Log
+	got, err := l.Variable()
+	if err != nil || !strings.Contains(got, "history_size=7") || !strings.HasSuffix(got, ` log_path="`+filepath.Join(l.dir, "race")+`"`) {
+		t.Errorf("got %s, %v", got, err)
+	}
+}
