@@ -15,6 +15,8 @@ await serveParser({
     const parser = createParser({
       onId(id) { lastEventId = id; },
       onEvent(e) {
+        // Releases without onId leave it to the application to remember the id.
+        lastEventId = e.id ?? lastEventId;
         const inherited = lastEventId;
         emit(() => ({ type: e.event, data: e.data, id: e.id ?? inherited }));
       },

@@ -206,6 +206,16 @@ func TestLawThatIsKeptIsNotAccused(t *testing.T) {
 	}
 }
 
+// The client cannot read the usual stream that shows a line without a colon, which has several data lines.
+func TestALineWithoutAColonIsNamedBesideAnotherFault(t *testing.T) {
+	t.Parallel()
+	for _, f := range deviations(t, "field/empty-data", "needs a colon", "keeps the last data") {
+		if f.Headline != noColon {
+			t.Errorf("%+v", f)
+		}
+	}
+}
+
 func TestTwoFaultsHaveTwoHeadlines(t *testing.T) {
 	t.Parallel()
 	for cases, faults := range map[string][]string{

@@ -86,6 +86,7 @@ var features = []feature{
 	{laws: "011", when: "when a data line is empty", field: "data", has: emptyData, shortest: "data:\ndata: one\ndata:\ndata: two\ndata:\n\n"},
 	{laws: "013", when: "when a data line is empty", field: "data", has: emptyData, shortest: "data:\n\n", headline: "Dispatches no event when the data field is empty"},
 	{laws: "007 013 019", when: "when a line has no colon", has: line.bare, shortest: "data: one\ndata\ndata: two\n\n", headline: noColon},
+	{laws: "007 013", when: "when a line has no colon", field: "data", has: bare("data"), shortest: "data\n\n", headline: noColon},
 	{
 		laws: "009", when: "when two events in a row have the same data", field: "data", shortest: "data: one\n\ndata: one\n\n",
 		has: func(l line) bool {

@@ -84,9 +84,11 @@ func Compare(sent, got []Event) conformance.Symptom {
 		return symptom(conformance.SymptomUnexpected, "", "Delivers an extra event with empty data")
 	case lost == nil:
 		return symptom(conformance.SymptomUnexpected, "", "Delivers an event that was not sent")
-	case joined(lost) != joined(extra):
+	}
+	switch before, after := texts(lost), texts(extra); {
+	case strings.Join(before, "") != strings.Join(after, ""), len(before) == len(after):
 		return changed(lost[0], extra[0])
-	case len(extra) > len(lost):
+	case len(after) > len(before):
 		return symptom(conformance.SymptomChanged, "", "Splits one event into several")
 	}
 	return symptom(conformance.SymptomChanged, "", "Merges several events into one")
@@ -161,10 +163,13 @@ func without(all, some []Event) (rest []Event) {
 	return rest
 }
 
-func joined(events []Event) string {
-	var b strings.Builder
+// texts returns the data of each event without its line feeds. An event that has nothing else is left out, since its loss would look
+// like a merge.
+func texts(events []Event) (all []string) {
 	for _, e := range events {
-		b.WriteString(strings.ReplaceAll(e.Data, "\n", ""))
+		if text := strings.ReplaceAll(e.Data, "\n", ""); text != "" {
+			all = append(all, text)
+		}
 	}
-	return b.String()
+	return all
 }

@@ -34,6 +34,13 @@ func TestCompare(t *testing.T) {
 	}
 }
 
+func TestLostLineFeedsAreNoMerge(t *testing.T) {
+	got := Compare([]Event{{Data: "\n"}, {Data: "\n1"}, {Data: "1\n"}}, []Event{{Data: "1"}, {Data: "1"}})
+	if got.Subject != Data {
+		t.Errorf("got %+v", got)
+	}
+}
+
 func TestResumed(t *testing.T) {
 	for got, want := range map[string]string{
 		"3 4 5 6":     "",
