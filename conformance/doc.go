@@ -20,7 +20,8 @@
 //
 //   - to talk: [T.Dial], [T.Timing] for deadlines, [T.Unique] for names, [T.Cleanup];
 //   - to judge: [T.Check], [T.Equal], [T.Expect], [T.Missed];
-//   - to say less than a verdict: [T.Chose], [T.Note], [T.Unsupported], [T.CannotTest], [T.Inconclusive], [T.OutOfTime], [T.Skipped].
+//   - to say less than a verdict: [T.Chose], [T.Note], [T.Unsupported], [T.CannotTest], [T.NoOccasion], [T.Inconclusive],
+//     [T.OutOfTime], [T.Skipped].
 //
 // # Reaching the target
 //

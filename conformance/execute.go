@@ -142,6 +142,7 @@ func (t *T) result(fault *FaultError) CaseResult {
 	}
 	r.BarsBaseline = t.pace.barsBaseline.Load()
 	r.Applies = r.Verdict == Unsupported && t.found.applies
+	r.NoOccasion = r.Verdict == Unsupported && t.found.noOccasion
 	t.shown.addTo(&r)
 	if output := t.trials.output.Load(); output != nil && r.Output == nil && r.Verdict == Inconclusive {
 		r.Output = *output

@@ -12,19 +12,20 @@ const maxRepeated = 40
 
 // findings are what one attempt has found, and the verdict that follows from it. They are safe for concurrent use.
 type findings struct {
-	mu        sync.Mutex
-	step      int
-	verdict   Verdict
-	reason    string
-	blockedBy string
-	outOfTime bool
-	applies   bool
-	list      []Finding
-	notes     []Note
-	untested  []string // laws
-	window    time.Duration
-	steps     json.RawMessage
-	onFailure Symptom
+	mu         sync.Mutex
+	step       int
+	verdict    Verdict
+	reason     string
+	blockedBy  string
+	outOfTime  bool
+	noOccasion bool // see [T.NoOccasion]
+	applies    bool
+	list       []Finding
+	notes      []Note
+	untested   []string // laws
+	window     time.Duration
+	steps      json.RawMessage
+	onFailure  Symptom
 }
 
 // update calls change with the lock held.

@@ -154,6 +154,13 @@ func (t *T) CannotTest(format string, args ...any) {
 	t.end(Unsupported, format, args...)
 }
 
+// NoOccasion ends the case as unsupported, because the target has not come into the state that the case waits for. It may in the next
+// run, so a baseline keeps what it says of the case.
+func (t *T) NoOccasion(format string, args ...any) {
+	t.found.update(func(f *findings) { f.noOccasion = true })
+	t.end(Unsupported, format, args...)
+}
+
 // Blocked ends the case as blocked: the named prerequisite did not hold.
 func (t *T) Blocked(prerequisite, format string, args ...any) {
 	t.found.update(func(f *findings) { f.blockedBy = cmp.Or(f.blockedBy, prerequisite) })

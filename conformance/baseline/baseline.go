@@ -118,7 +118,7 @@ func (b *Baseline) Compare(cases []result.CaseResult, today time.Time, endedEarl
 	for _, c := range cases {
 		e, listed := entries[c.ID]
 		seen[c.ID] = true
-		if c.Verdict == result.NotRun || e.untestedBy(c) {
+		if c.Verdict == result.NotRun || c.NoOccasion || e.untestedBy(c) {
 			continue
 		}
 		if endedEarly && (c.Verdict == result.Inconclusive || c.Verdict == result.Blocked) {
@@ -180,7 +180,7 @@ func (b *Baseline) Compare(cases []result.CaseResult, today time.Time, endedEarl
 // Contradicts reports whether b expects another result of the case: it lists one, or says that the case has held. A nil baseline
 // expects nothing.
 func (b *Baseline) Contradicts(c result.CaseResult) bool {
-	if b == nil {
+	if b == nil || c.NoOccasion {
 		return false
 	}
 	if b.hasShrunk(c) {
@@ -195,7 +195,7 @@ func (b *Baseline) Contradicts(c result.CaseResult) bool {
 }
 
 // unknown reports whether a run says nothing about a case.
-func unknown(c result.CaseResult) bool { return c.Verdict == result.NotRun || c.OutOfTime }
+func unknown(c result.CaseResult) bool { return c.Verdict == result.NotRun || c.OutOfTime || c.NoOccasion }
 
 // withCrashKeysOf returns b with the keys that the cases have for its crashes.
 func (b *Baseline) withCrashKeysOf(cases []result.CaseResult) *Baseline {

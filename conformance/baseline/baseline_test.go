@@ -141,3 +141,16 @@ func TestBaselineAsPeopleTypeIt(t *testing.T) {
 		t.Errorf("a date of another form: %v", err)
 	}
 }
+
+func TestACaseWithoutAnOccasionChangesNothing(t *testing.T) {
+	b := (&Baseline{}).Update("feed", []result.CaseResult{{ID: "p/held", Verdict: result.Pass}, {ID: "p/listed", Verdict: result.Fail, Reason: "lost"}})
+	later := []result.CaseResult{
+		{ID: "p/held", Verdict: result.Unsupported, NoOccasion: true}, {ID: "p/listed", Verdict: result.Unsupported, NoOccasion: true},
+	}
+	if d := b.Compare(later, time.Now(), false); len(d.New)+len(d.Changed)+len(d.Fixed) > 0 || slices.ContainsFunc(later, b.Contradicts) {
+		t.Errorf("got %+v", d)
+	}
+	if kept := b.Update("feed", later); !kept.Holds("p/held") || len(kept.Entries) != 1 {
+		t.Errorf("got %+v", kept)
+	}
+}

@@ -72,9 +72,11 @@ type CaseResult struct {
 	Absent string `json:"absent,omitempty"`
 	// Applies says that an unsupported case would apply to the target, and that Assay could not test it. It counts as undecided in the
 	// share of a report.
-	Applies  bool      `json:"applies,omitempty"`
-	Findings []Finding `json:"findings,omitempty"`
-	Notes    []Note    `json:"notes,omitempty"`
+	Applies bool `json:"applies,omitempty"`
+	// NoOccasion says that an unsupported case has waited for a state which the target did not come into. A baseline ignores such a result.
+	NoOccasion bool      `json:"no_occasion,omitempty"`
+	Findings   []Finding `json:"findings,omitempty"`
+	Notes      []Note    `json:"notes,omitempty"`
 	// Timing is set if a verdict depended on a deadline and the case was repeated: "steady" if the verdict held, "sensitive" if it
 	// changed. A "sensitive" pass missed a deadline once and then passed three times.
 	Timing string `json:"timing,omitempty"`

@@ -206,6 +206,8 @@ func TestLongerIDsPassOnlyIfAReplayHasCrossedThem(t *testing.T) {
 			res := judgeApp(t, Suite(), ticks+traits, conformance.Config{Selection: only("witness/longer-id")})
 			if got := caseOf(res, "witness/longer-id"); got.Verdict != want {
 				t.Errorf("%s (%s), want %s", got.Verdict, got.Reason, want)
+			} else if got.NoOccasion != (traits == "earlier events 2000") {
+				t.Errorf("NoOccasion is %v: %s", got.NoOccasion, got.Reason)
 			}
 		})
 	}

@@ -19,7 +19,7 @@ func (f *Feed) IDsMislead() bool {
 // RequireComparableIDs ends the case if [Feed.IDsMislead] holds.
 func (f *Feed) RequireComparableIDs() {
 	if f.IDsMislead() {
-		f.CannotTest("the ids grew longer during the case, which the case longer-id has shown to break a replay")
+		f.NoOccasion("the ids grew longer during the case, which the case longer-id has shown to break a replay")
 	}
 }
 

@@ -13,7 +13,7 @@ import (
 
 // Generators play the cases of a witness round after round, since the feed is another input each time.
 func Generators() []conformance.Case {
-	cases := Cases()
+	cases := casesWaiting(1) // a campaign comes back in its next round
 	for i, c := range cases {
 		cases[i].ID, cases[i].Explores = "sse/server/witness-rounds/"+path.Base(c.ID), true
 		cases[i].Run = func(ctx context.Context, t *conformance.T) {
@@ -26,7 +26,10 @@ func Generators() []conformance.Case {
 }
 
 // Cases judge a feed by its own events. They begin with the plainest, since a fault that those find would show in the others too.
-func Cases() []conformance.Case {
+func Cases() []conformance.Case { return casesWaiting(feed.SlowestRepeat) }
+
+// casesWaiting returns cases that wait so many allowances for the ids to grow longer.
+func casesWaiting(allowances int) []conformance.Case {
 	live := func(id, title, law string, run func(*check.T), needs ...string) conformance.Case {
 		c := check.NewCase("witness/"+id, title, law, func(t *check.T) {
 			switch {
@@ -46,7 +49,8 @@ func Cases() []conformance.Case {
 	}
 	return []conformance.Case{
 		resumed("missed-events", "resuming with a recent id gives the missed events", judge.LawResume, missedEvents),
-		resumed("longer-id", "a replay goes on where ids grow longer", judge.LawResume, longerID), // while the counter is small
+		// Early, while the counter is small.
+		resumed("longer-id", "a replay goes on where ids grow longer", judge.LawResume, func(t *check.T) { longerID(t, allowances) }),
 		resumed("newest-id", "resuming at the newest event repeats nothing", judge.LawResume, newestID),
 		live("same-events", "three readers get the events that the witness gets", judge.LawDelivery, sameEvents, feed.HasFanOut),
 		live("others-leave", "readers that leave cost the others no event", judge.LawDelivery, othersLeave, feed.HasFanOut),

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/internal/defect/repro"
-	"github.com/assay/assay/conformance/internal/suite/casecontext"
 	"github.com/assay/assay/conformance/internal/suite/sse/wire"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/check"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/feed"
@@ -17,15 +16,15 @@ import (
 // An edge is where ids grow longer. It has the marks of three ids in a row, such as 998, 999 and 1000.
 type edge struct{ before, short, long mark }
 
-// longerID resumes where the feed's ids gain a digit, which has just happened or is worth the wait.
-func longerID(t *check.T) {
+// longerID resumes where the feed's ids gain a digit, which has just happened or is at most so many allowances away.
+func longerID(t *check.T, allowances int) {
 	t.ReportKnownTextualIDs()
 	t.Unmonitored = true
 	w := watchReplays(t, severalMissed)
 	w.Await(severalMissed)
 	e, found := w.recentEdge()
 	if !found {
-		e = w.awaitEdge()
+		e = w.awaitEdge(time.Duration(allowances) * t.Allowance())
 	}
 	t.Claim(repro.FeedLongerIDs, "", 0)
 	t.Step()
@@ -99,8 +98,8 @@ func (w *witness) recentEdge() (e edge, found bool) {
 	return e, served
 }
 
-// awaitEdge watches the feed until its ids grow longer. It ends the case if that would take too long.
-func (w *witness) awaitEdge() edge {
+// awaitEdge watches the feed until its ids grow longer. It ends the case if that would take longer than the limit.
+func (w *witness) awaitEdge(limit time.Duration) edge {
 	t := w.t
 	if e, found := w.recordedEdge(); found {
 		return e
@@ -113,13 +112,9 @@ func (w *witness) awaitEdge() edge {
 	if !counts {
 		t.Unsupported("the ids do not end in a rising number")
 	}
-	limit := feed.SlowestRepeat * t.Allowance()
-	if casecontext.CaseOf(t.Context()).ID != longerIDCase {
-		limit = t.Allowance() // a campaign comes back in its next round
-	}
 	const mostOctets = 64 << 20 // that the witness keeps
 	if events > float64(min(t.EventsWithin(limit), feed.MaxWitnessed/2, mostOctets/max(1, t.Known.Own.Size))) {
-		t.Unsupported("the ids keep their length for more than %v; a counter grows soonest on a feed that has just started", limit)
+		t.NoOccasion("the ids keep their length for more than %v; a counter grows soonest on a feed that has just started", limit)
 	}
 	for deadline := time.Now().Add(limit + t.Allowance()); time.Now().Before(deadline); {
 		w.Await(1)
@@ -127,7 +122,7 @@ func (w *witness) awaitEdge() edge {
 			return e
 		}
 	}
-	t.Unsupported("the ids have kept their length for longer than their count suggested")
+	t.NoOccasion("the ids have kept their length for longer than their count suggested")
 	return edge{}
 }
 
@@ -152,5 +147,3 @@ func (w *witness) recordedEdge() (e edge, found bool) {
 	}
 	return e, false
 }
-
-const longerIDCase = "sse/server/witness/longer-id"
