@@ -243,10 +243,21 @@ func (j *Judge) UnmetExcept(excused func(dest string) bool) *Departure {
 	if j.Lost || j.Found != nil || j.acc == nil {
 		return nil
 	}
-	return cmp.Or(j.unmetInModel(excused), j.unreturned(excused))
+	owed := j.unmetInModel(excused)
+	// A missing redelivery is no finding, and must not stand in the way of one.
+	if i := slices.IndexFunc(owed, func(d Departure) bool { return d.Law != redeliveryLaw }); i >= 0 {
+		return &owed[i]
+	}
+	if unreturned := j.unreturned(excused); unreturned != nil || len(owed) == 0 {
+		return unreturned
+	}
+	return &owed[0]
 }
 
-func (j *Judge) unmetInModel(excused func(dest string) bool) *Departure {
+// redeliveryLaw leaves it to the target whether a message comes again.
+const redeliveryLaw = "STOMP-SUBSCRIBE-008"
+
+func (j *Judge) unmetInModel(excused func(dest string) bool) []Departure {
 	states := j.acc.Possible()
 	lists := make([][]Departure, len(states))
 	for i, s := range states {
@@ -270,15 +281,13 @@ func (j *Judge) unmetInModel(excused func(dest string) bool) *Departure {
 		}
 	}
 	// A law is broken only if it is broken however the target got here.
-	for _, d := range lists[0] {
-		everywhere := !slices.ContainsFunc(lists, func(list []Departure) bool {
+	owed := lists[0]
+	for _, list := range lists[1:] {
+		owed = slices.DeleteFunc(owed, func(d Departure) bool {
 			return !slices.ContainsFunc(list, func(other Departure) bool { return other.Law == d.Law })
 		})
-		if everywhere {
-			return &d
-		}
 	}
-	return nil
+	return owed
 }
 
 // allowed lists outcomes on one line.

@@ -289,6 +289,13 @@ func TestMissingFramesBreakTheLawThatFits(t *testing.T) {
 			k.settle(0, "ACK", "m", "transaction", "t")
 			rest(k, 0, 1)
 		}},
+		"a first delivery beside a redelivery that stays away": {"STOMP-SUBSCRIBE-001", func(k *talk) {
+			k.subscribe(0, "s", queueA, "client")
+			k.deliver(0, "s", queueA, "m")
+			rest(k, 0, 1)
+			k.subscribe(0, "t", queueB, "auto")
+			k.send(0, codec.NewFrame("SEND", "destination", queueB).Carrying("new"))
+		}},
 		"what nobody acknowledged, a choice": {"STOMP-SUBSCRIBE-008", func(k *talk) {
 			k.subscribe(0, "s", queueA, "client")
 			k.deliver(0, "s", queueA, "m")
