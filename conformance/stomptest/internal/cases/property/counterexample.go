@@ -78,7 +78,8 @@ func (c counterexample) faultsBehindRefusal() (faults []conformance.Symptom) {
 		faults = append(faults, monitor.NotCarriedOut(need.Family)...)
 	}
 	if !c.Racy && reduce.Count(c.Steps, session.Sends("ACK", "NACK")) > 1 {
-		faults = append(faults, monitor.IndividualIsCumulative, monitor.AckCoversMore, oracle.Absences["STOMP-SUBSCRIBE-006"], oracle.Absences["STOMP-SUBSCRIBE-007"])
+		faults = append(faults, monitor.IndividualIsCumulative, monitor.AckCoversMore, monitor.NackCoversMore,
+			oracle.Absences["STOMP-SUBSCRIBE-006"], oracle.Absences["STOMP-SUBSCRIBE-007"])
 	}
 	return faults
 }
