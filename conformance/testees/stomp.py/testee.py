@@ -12,7 +12,7 @@ sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 from stomppy_subject import run  # noqa: E402
 
 CAN = ("receipt nack transaction transaction-ack beats headers unsubscribe-receipt disconnect-receipt ack-mode"
-       " error-event closed-event choose-id unread react react-receipt throw reconnect habit forward 1.2")
+       " error-event closed-event choose-id unread react react-receipt throw reconnect retry habit forward 1.2")
 SETTINGS: dict[str, bool] = {}
 if "--binary" in sys.argv:
     CAN += " binary"

@@ -7,7 +7,7 @@ const { address, Events, catchAsBrowsersDo, content, given, serve, within } = re
 const { Client, Versions } = need('@stomp/stompjs');
 
 const can = ('receipt nack transaction transaction-ack beats binary headers unsubscribe-receipt disconnect-receipt ack-mode ' +
-  'error-event closed-event choose-version choose-id react react-receipt throw reconnect habit forward 1.0 1.1 1.2').split(' ');
+  'error-event closed-event choose-version choose-id react react-receipt throw reconnect retry habit forward 1.0 1.1 1.2').split(' ');
 const overWebSocket = process.argv.includes('--ws');
 if (overWebSocket) global.WebSocket = need('ws'); // as the library's documentation has users of Node do
 const { TCPWrapper } = overWebSocket ? {} : need('@stomp/tcp-wrapper');
@@ -41,6 +41,7 @@ function connect(order) {
       onHeartbeatLost: () => over('onHeartbeatLost'),
     });
     if (order.beats) [subject.heartbeatOutgoing, subject.heartbeatIncoming] = order.beats;
+    if (order.timeout) subject.connectionTimeout = order.timeout;
     if (order.version !== 'default') subject.stompVersions = new Versions([order.version]);
     // What the library throws outside of any call of ours ends nothing but the subject.
     process.removeAllListeners('uncaughtException').on('uncaughtException', error => over('uncaught exception: ' + error));

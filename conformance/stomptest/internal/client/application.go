@@ -28,6 +28,10 @@ func applicationGenerators() []conformance.Case {
 			Laws: []string{reuseLaw}, Needs: conformance.Needs{Options: []string{driver.Reconnects, driver.ClosedEvents}},
 		}, 3, drawReuse),
 		scenarios(conformance.Case{
+			ID: "stomp/client/fuzz/retry", Title: "an attempt to connect that has failed does no harm to the next",
+			Laws: []string{reuseLaw}, Needs: conformance.Needs{Options: []string{driver.Retries}},
+		}, 1, drawRetry),
+		scenarios(conformance.Case{
 			ID: "stomp/client/fuzz/ended", Title: "calls after the end of the connection neither crash nor hang", Laws: []string{driver.EndLaw},
 		}, 4, drawEnded),
 		scenarios(conformance.Case{

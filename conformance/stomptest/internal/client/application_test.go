@@ -34,6 +34,7 @@ func TestApplicationsAreQuietOnTheReference(t *testing.T) {
 // A callbackClient is a minimal library with callbacks and one fault, and its testee. It never sends a heart-beat.
 type callbackClient struct {
 	fault, address string
+	mu             sync.Mutex // for the timer
 	conn           net.Conn
 	sessions       int
 	events         chan gotestee.Report
@@ -70,10 +71,22 @@ func (c *callbackClient) read(conn net.Conn, session int) {
 	}
 }
 
+// startTimer ends the latest session after a time limit. With the fault "keeps a timer" it spares the first.
+func (c *callbackClient) startTimer(ctx context.Context, limit time.Duration) {
+	timer := time.AfterFunc(limit, func() {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		if c.sessions > 1 || c.fault == "limits its reads" {
+			_ = c.conn.Close()
+		}
+	})
+	context.AfterFunc(ctx, func() { timer.Stop() })
+}
+
 func (c *callbackClient) carryOut(ctx context.Context, o gotestee.Order) gotestee.Report {
 	switch o.Do {
 	case "hello":
-		return gotestee.Report{"can": strings.Fields("1.2 react throw reconnect closed-event beats unread")}
+		return gotestee.Report{"can": strings.Fields("1.2 react throw reconnect retry closed-event beats unread")}
 	case "connect", "reconnect":
 		conn, err := network.DialContext(ctx, "tcp", c.address)
 		if err != nil {
@@ -81,9 +94,14 @@ func (c *callbackClient) carryOut(ctx context.Context, o gotestee.Order) goteste
 		}
 		context.AfterFunc(ctx, func() { _ = conn.Close() })
 		beats, session := append(o.Beats, 0, 0), c.sessions+1
+		c.mu.Lock()
 		c.conn, c.sessions = conn, session
+		c.mu.Unlock()
 		fmt.Fprintf(conn, "CONNECT\naccept-version:1.2\nhost:assay\nheart-beat:%d,%d\n\n\x00", beats[0], beats[1])
 		c.readers.Go(func() { c.read(conn, session) })
+		if o.Timeout > 0 && (c.fault == "keeps a timer" || c.fault == "limits its reads") {
+			c.startTimer(ctx, time.Duration(o.Timeout)*time.Millisecond)
+		}
 		return gotestee.Report{"timeout": o.Timeout > 0}
 	case "unsubscribe":
 		return gotestee.Report{"error": "not connected", "panics": c.fault == "panics", "hangs": c.fault == "hangs"}
@@ -144,6 +162,9 @@ func TestApplicationsFindTheFaultsThatTheyProvoke(t *testing.T) {
 		{"ignores the call", "callbacks", `{"do":"send"}`, conformance.Lax, "Sends no SEND when a callback sends"},
 		{"none", "reuse", `{"repeats":2,"end":"half a frame"}`, conformance.Pass, ""},
 		{"tells of one end", "reuse", `{"repeats":1}`, conformance.Lax, "Does not report the end of the connection"},
+		{"none", "retry", `{"end":"error"}`, conformance.Pass, ""},
+		{"keeps a timer", "retry", `{}`, conformance.Lax, "Loses its session when an earlier attempt to connect has failed"},
+		{"limits its reads", "retry", `{}`, conformance.Unsupported, ""},
 		{"none", "ended", `{"unread":16,"calls":["unsubscribe"]}`, conformance.Pass, ""},
 		{"panics", "ended", `{"unread":16,"calls":["unsubscribe"]}`, conformance.Lax, "Crashes in unsubscribe after the connection has ended"},
 		{"hangs", "ended", `{"calls":["unsubscribe"]}`, conformance.Lax, "Hangs in unsubscribe after the connection has ended"},

@@ -81,6 +81,7 @@ const (
 	ReceiptReactions    = "react-receipt"
 	Throws              = "throw"
 	Reconnects          = "reconnect"
+	Retries             = "retry"
 	LeavesUnread        = "unread"
 	Waits               = "wait"
 	Habits              = "habit"
@@ -99,7 +100,7 @@ var Options = []string{
 }
 
 // OptionalOrders are the capabilities that a testee has for an order beyond the basic ones.
-var OptionalOrders = []string{Reactions, ReceiptReactions, Throws, Reconnects, LeavesUnread, Waits, Habits, Forwards}
+var OptionalOrders = []string{Reactions, ReceiptReactions, Throws, Reconnects, Retries, LeavesUnread, Waits, Habits, Forwards}
 
 // A CaseFunc is what a case runs.
 type CaseFunc = func(context.Context, *conformance.T)
