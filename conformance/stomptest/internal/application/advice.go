@@ -269,7 +269,7 @@ func respelling(sc *scenario.Scenario, from, to scenario.Spelling) *edit {
 		isUsed := uses(old, from) && !st.Sends("CONNECT", "STOMP")
 		if isUsed {
 			f.Headers = slices.DeleteFunc(slices.Clone(f.Headers), func(h scenario.Header) bool {
-				return slices.ContainsFunc(headersOf(from, f.Command), func(o scenario.Header) bool { return o.Name.String() == h.Name.String() })
+				return slices.ContainsFunc(headersOf(from, f.Command), named(h.Name.String()))
 			})
 		}
 		for _, h := range headersOf(to, f.Command) {
@@ -277,10 +277,18 @@ func respelling(sc *scenario.Scenario, from, to scenario.Spelling) *edit {
 			// What a spelling has in both SEND and SUBSCRIBE declares the queue, and has to be in every frame about it.
 			declares := destinations[f.Get("destination")] && slices.ContainsFunc(headersOf(to, "SEND"), sameAs(h)) && slices.ContainsFunc(headersOf(to, "SUBSCRIBE"), sameAs(h))
 			if isUsed || declares || st.Sends("CONNECT", "STOMP") && names[st.Of] != nil && f.Value(name) == nil {
-				f.Set(name, carriedOver(h, old, headersOf(from, f.Command), names[st.Of]))
+				// A header that both spellings have passes its value to no other, although their examples may be equal.
+				sources := slices.DeleteFunc(slices.Clone(headersOf(from, f.Command)), func(o scenario.Header) bool {
+					return o.Name.String() != name && slices.ContainsFunc(headersOf(to, f.Command), named(o.Name.String()))
+				})
+				f.Set(name, carriedOver(h, old, sources, names[st.Of]))
 			}
 		}
 	})
+}
+
+func named(name string) func(scenario.Header) bool {
+	return func(h scenario.Header) bool { return h.Name.String() == name }
 }
 
 func sameAs(h scenario.Header) func(scenario.Header) bool {

@@ -20,7 +20,7 @@ func retriesLater(w *world) string {
 	a.subscribe(w.name("/queue/work"), "prefetch-count", "1", "ack", "client-individual")
 	a.send(w.name("/queue/work"), "job", "persistent", "true")
 	a.settle("ACK", a.next())
-	a.send(w.name("/queue/wait"), "again", "persistent", "true", "x-dead-letter-routing-key", w.name("work"))
+	a.send(w.name("/queue/wait"), "again", "persistent", "true", "attempt", "2", "x-dead-letter-routing-key", w.name("work"))
 	a.settle("ACK", a.next())
 	return ""
 }
@@ -32,6 +32,14 @@ func deadLettering(_ *link, f *wire.Frame) bool {
 	return true
 }
 
+// stripsDeadLetters drops a header of a message that does not come at all without the routing key.
+func stripsDeadLetters(l *link, f *wire.Frame) bool {
+	if f.Command == "MESSAGE" && f.Get("attempt") != "" {
+		f.Without("attempt")
+	}
+	return deadLettering(l, f)
+}
+
 func TestADifferenceDependsOnlyOnHeadersWithoutWhichItGoes(t *testing.T) {
 	prefetching := []string{"activemq.prefetchSize", "1", "prefetch-count", "1"}
 	for name, c := range map[string]struct {
@@ -39,8 +47,9 @@ func TestADifferenceDependsOnlyOnHeadersWithoutWhichItGoes(t *testing.T) {
 		origin, target    edit
 		controlled, alone []string
 	}{
-		"every message twice": {app: listens("/queue/jobs", prefetching, []string{"persistent", "true"}), target: moves["second copy"].target},
-		"no dead letters":     {app: retriesLater, origin: deadLettering, controlled: []string{"x-dead-letter-routing-key:work0"}},
+		"every message twice":   {app: listens("/queue/jobs", prefetching, []string{"persistent", "true"}), target: moves["second copy"].target},
+		"no dead letters":       {app: retriesLater, origin: deadLettering, controlled: []string{"x-dead-letter-routing-key:work0"}},
+		"stripped dead letters": {app: retriesLater, origin: deadLettering, target: stripsDeadLetters},
 		"stops after one": {
 			app: listens("/queue/jobs", prefetching, times(3, "persistent", "true")...), target: moves["stops after one"].target,
 			controlled: []string{"activemq.prefetchSize:1"}, alone: []string{"activemq.prefetchSize:1"},

@@ -109,6 +109,8 @@ func (e *examiner) failureOf(sc, own *scenario.Scenario, d *scripted.Difference)
 			switch control.Wait(); {
 			case original.Held() && alike(sc, d, here.Difference):
 				return triage.Fails, here.Difference
+			case d.Headers != nil && original.Difference != nil && original.Difference.Headers == nil:
+				return triage.Undecided, nil // without the message, nothing is known of its headers
 			case here.Held() || original.Difference != nil:
 				return triage.Passes, nil // the two brokers do not differ in it
 			}
