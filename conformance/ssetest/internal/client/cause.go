@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -232,6 +233,9 @@ func (q search) among(reads []string) *misreading {
 			continue
 		}
 		if rest == nil || q.unproven || q.field == "retry" || f.covers(q.law) || q.reads(rest) {
+			if found.Seen == found.Expected {
+				f.when = cmp.Or(f.whenLater, f.when)
+			}
 			return found.named(shortest, triage.Beside(q.control(), f.when))
 		}
 		s = parseReads(rest)

@@ -42,6 +42,7 @@ var clientFaults = []struct{ fault, red string }{
 	{"needs a colon", "field/data-without-colon field/event-without-colon id/without-colon id/empty-without-data"},
 	{"trims values", "field/one-space field/tab field/space-at-the-end field/other-spaces"},
 	{"trims spaces", "field/one-space"},
+	{"splits at separators", "field/line-separators"},
 	{"keeps the space", "field/no-space field/data-lines"},
 	{"needs a space", "field/no-space retry/without-space"},
 	{"ends at NUL", "field/nul-in-data"},

@@ -13,7 +13,9 @@ import (
 type feature struct {
 	laws string // numbers of the laws that speak of it, its own first
 	when string // the end of a headline
-	has  func(line) bool
+	// whenLater replaces when if the client reads the shortest stream, and fails at the plain event behind it.
+	whenLater string
+	has       func(line) bool
 	// without removes it from a body; nil: the lines that have it are removed.
 	without func(string) string
 	// shortest is a stream with little else, in which | parts two reads; empty: it has none.
@@ -45,7 +47,8 @@ var features = []feature{
 	// Line ends.
 	{
 		laws: "003 010", when: "when lines end with CR or CR LF", has: func(l line) bool { return strings.HasPrefix(l.end, "\r") },
-		without: strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace, shortest: "event: x\r\ndata: one\r\ndata: two\r\n\r\n", headline: "Does not take CR LF for one line end",
+		whenLater: "when a line that ends with LF follows one that ends with CR or CR LF",
+		without:   strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace, shortest: "event: x\r\ndata: one\r\ndata: two\r\n\r\n", headline: "Does not take CR LF for one line end",
 	},
 	{
 		laws: "003 010", when: "when lines end with CR", has: endsWith("\r"), without: strings.NewReplacer("\r\n", "\r\n", "\r", "\n").Replace,

@@ -36,6 +36,10 @@ func clientFieldCases() []conformance.Case {
 			c.reads(colon, "only U+0020 is removed, and only LF and CR end lines",
 				"data:\u00a0no-break\n\ndata: \u2028line\u2029\n\ndata: a\vb\fc\u0085d\n\n", "\u00a0no-break", "\u2028line\u2029", "a\vb\fc\u0085d")
 		}, sseclient.Text),
+		// A client that trims values fails the case above for that reason.
+		clientCase("field/line-separators", "the line separators of Unicode end no line", []string{colon}, func(c *client) {
+			c.reads(colon, "only LF and CR end lines", "data: a\u2028b\u2029c\n\ndata: a\vb\fc\u0085d\n\n", "a\u2028b\u2029c", "a\vb\fc\u0085d")
+		}, sseclient.Text),
 		clientCase("field/nul-in-data", "a NUL in data is a character", []string{colon}, func(c *client) {
 			c.reads(colon, "a value is all that stands behind the colon", "data: a\x00b\n\ndata: \x00\n\n", "a\x00b", "\x00")
 		}, sseclient.Text),
