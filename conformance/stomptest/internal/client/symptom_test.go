@@ -140,6 +140,8 @@ func TestHeadlinesOfWhatIsShown(t *testing.T) {
 		{"1.2", " x:v\n", " x", "v", "x", "v", "Trims whitespace from received header names"},
 		{"1.1", "x:a\\cb\n", "x", "a:b", "x", `a\cb`, "Does not decode escape sequences in received header values (colon)"},
 		{"1.2", "x:\\\\n\n", "x", `\n`, "x", "\n", driver.DecodesTwice.Headline},
+		{"1.2", "x:a\\\\b\\rc\n", "x", "a\\b\rc", "x", `a\bc`, "Changes line ends in received headers"},
+		{"1.2", "x:\\r\\na\\n\\r\n", "x", "\r\na\n\r", "x", "\na\n", "Changes line ends in received headers"},
 		{"1.0", "x:a\\cb\n", "x", `a\cb`, "x", "a:b", driver.DecodesIn10.Headline},
 		{"1.2", "x:one\nx:two\n", "x", "one", "x", "two", "Does not use the first value of a repeated header"},
 		{"1.2", "x:\n", "x", "", "y", "1", "Drops a received header whose value is empty"},

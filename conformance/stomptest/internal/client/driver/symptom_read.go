@@ -171,7 +171,7 @@ func (c *T) ShownHeader(name, want string, e Event) Symptom {
 	s := monitor.CompareHeader(wire.Header{Name: name, Value: want}, f, version)
 	_, named := e.Headers[name]
 	_, stillEscaped := e.Headers[Spelled(name, version)]
-	backslash := strings.Contains(name+want, `\`)
+	backslash := strings.Contains(name+want, `\`) && (!named || differsAtBackslash(want, e.Headers[name]))
 	switch {
 	case s.Kind == "":
 		return s
@@ -194,4 +194,13 @@ func (c *T) ShownHeader(name, want string, e Event) Symptom {
 	}
 	s.Evidence = conformance.Escape([]byte(Spelled(name, version) + ":"))
 	return c.framed(s)
+}
+
+// differsAtBackslash reports whether the first byte in which two texts differ is a backslash, or the byte behind one.
+func differsAtBackslash(want, got string) bool {
+	i := 0
+	for i < min(len(want), len(got)) && want[i] == got[i] {
+		i++
+	}
+	return strings.Contains(want[max(0, i-1):min(i+1, len(want))], `\`)
 }

@@ -118,7 +118,8 @@ func compareBytes(subject, sent, got string) conformance.Symptom {
 		return s
 	case hasNUL && got == without(sent, "\x00"):
 		return difference(conformance.SymptomChanged, subject, "Removes NULs from "+subject)
-	case strings.ReplaceAll(sent, "\r\n", "\n") == got, strings.ReplaceAll(got, "\r\n", "\n") == sent:
+	case strings.ReplaceAll(sent, "\r\n", "\n") == got, strings.ReplaceAll(got, "\r\n", "\n") == sent,
+		got == without(sent, "\r") && got != strings.TrimSpace(got):
 		return difference(conformance.SymptomRecoded, both, "Changes line ends in "+both)
 	case strings.TrimSpace(sent) == strings.TrimSpace(got) && strings.Contains(sent, got):
 		return difference(conformance.SymptomTrimmed, both, "Trims whitespace").For("from " + subject)
