@@ -189,6 +189,9 @@ func (a *adapted) explain(err error) error {
 	fault, _ := errors.AsType[*adapter.FaultError](err)
 	exit := a.proc.Exit()
 	what := fmt.Sprintf("ended before it answered %q (%s)", fault.Op, exit.Status)
+	if fault.Op == "" {
+		what = fmt.Sprintf("ended between two requests (%s)", exit.Status)
+	}
 	// These are the shell's statuses for a program that it could not start.
 	switch a.proc.ExitCode() {
 	case 126:

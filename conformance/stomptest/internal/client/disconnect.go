@@ -1,7 +1,6 @@
 package client
 
 import (
-	"fmt"
 	"strings"
 	"time"
 
@@ -263,9 +262,13 @@ func clientDisconnectCases() []conformance.Case {
 				seen := c.Await("error")
 				c.Step()
 				if seen.Kind != "error" && seen.Kind != "closed" || err != nil {
+					told := seen.String()
+					if err != nil {
+						told += ", and " + err.Error()
+					}
 					c.Broken(conformance.Break{
 						Law: "STOMP-ERROR-012", Reason: "an ERROR is not swallowed", Expected: "a failure, the ERROR or the end", Timed: true,
-						Seen:    strings.TrimSpace(fmt.Sprintf("%s %v", seen, err)),
+						Seen:    told,
 						Symptom: driver.Misbehaves(conformance.SymptomMissing, "ERROR", "Does not tell the user of an ERROR that answers DISCONNECT").After(swallowsError, leavesEarly, hangsLeaving),
 					})
 				}
