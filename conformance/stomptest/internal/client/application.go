@@ -32,6 +32,10 @@ func applicationGenerators() []conformance.Case {
 			Laws: []string{reuseLaw}, Needs: conformance.Needs{Options: []string{driver.Retries}},
 		}, 1, drawRetry),
 		scenarios(conformance.Case{
+			ID: "stomp/client/fuzz/restored", Title: "a subscription that the library restores by itself works as before",
+			Laws: []string{reuseLaw}, Needs: conformance.Needs{Options: []string{driver.ChoiceOfAck}},
+		}, 1, drawRestoration),
+		scenarios(conformance.Case{
 			ID: "stomp/client/fuzz/ended", Title: "calls after the end of the connection neither crash nor hang", Laws: []string{driver.EndLaw},
 		}, 4, drawEnded),
 		scenarios(conformance.Case{

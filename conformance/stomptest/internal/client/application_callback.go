@@ -8,6 +8,8 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/generate"
+	"github.com/assay/assay/conformance/internal/concurrent/syncmap"
+	"github.com/assay/assay/conformance/internal/suite/casecontext"
 	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
@@ -36,6 +38,13 @@ var actions = map[string]struct {
 	"disconnect":  {"disconnects", ""}, // a client may leave without DISCONNECT
 }
 
+type refusedActionsKey struct{}
+
+// refusedActions are those that the testee cannot take in a callback. Each would leave its whole input undecided.
+func refusedActions(c *driver.T) *syncmap.Map {
+	return casecontext.Shared[syncmap.Map](c.Context(), refusedActionsKey{})
+}
+
 func drawCallback(c *driver.T, r *rand.Rand) callback {
 	possible := []string{"block", "send", "subscribe", "unsubscribe", "disconnect"}
 	if c.Has(driver.Throws) {
@@ -43,6 +52,13 @@ func drawCallback(c *driver.T, r *rand.Rand) callback {
 	}
 	if c.Has(driver.ChoiceOfAck) {
 		possible = append(possible, "ack")
+	}
+	isRefused := func(action string) bool {
+		_, refused := refusedActions(c).Load(action)
+		return refused
+	}
+	if accepted := slices.DeleteFunc(slices.Clone(possible), isRefused); len(accepted) > 0 {
+		possible = accepted
 	}
 	return callback{
 		Do: generate.OneOf(r, possible...), OnReceipt: c.Has(driver.ReceiptReactions) && r.IntN(4) == 0,
@@ -71,7 +87,7 @@ func (x callback) play(c *driver.T) {
 		c.Blocked("prerequisite", "the client loses these frames even if its callbacks do nothing")
 	}
 	p.Drain(wire.AnyFrame)
-	c.Do("react", driver.Fields{"on": x.event(), "then": x.order(c, first)})
+	x.install(c, first)
 	due := x.feed(own, other, "during")
 	switch x.Do {
 	case "disconnect":
@@ -93,6 +109,15 @@ func (x callback) play(c *driver.T) {
 	}
 	x.remaining(own, other).Deliver("afterwards")
 	x.goesOn(c, p, await(c, "afterwards"))
+}
+
+func (x callback) install(c *driver.T, earlier driver.Event) {
+	defer func() {
+		if c.Verdict() == conformance.Unsupported {
+			refusedActions(c).LoadOrStore(x.Do, nil)
+		}
+	}()
+	c.Do("react", driver.Fields{"on": x.event(), "then": x.order(c, earlier)})
 }
 
 func (x callback) event() string {

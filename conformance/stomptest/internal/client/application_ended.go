@@ -173,6 +173,8 @@ func (s endedSession) judge(c *driver.T, call string, r driver.Report, err error
 	switch hangs := driver.Hangs(err); {
 	case r.Panics || err != nil && !hangs:
 		b.Reason, b.Symptom.Headline, b.Symptom.Cause = "no call crashes after the connection has ended", "Crashes "+when, "crashes after the end"
+	case hangs && !mayWait && !c.Process.Unused():
+		c.Unsupported("%s does not return while the library waits for the answer to a connection of its own", call)
 	case hangs && !mayWait:
 		b.Reason, b.Symptom.Headline, b.Symptom.Cause = "no call hangs after the connection has ended", "Hangs "+when, "hangs after the end"
 		b.Timed = true

@@ -9,6 +9,7 @@ import (
 	"net"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -34,7 +35,9 @@ func TestApplicationsAreQuietOnTheReference(t *testing.T) {
 // A callbackClient is a minimal library with callbacks and one fault, and its testee. It never sends a heart-beat.
 type callbackClient struct {
 	fault, address string
-	mu             sync.Mutex // for the timer
+	mu             sync.Mutex // for the timer and for a reconnect of its own
+	subscribe      string
+	messages       atomic.Int64
 	conn           net.Conn
 	sessions       int
 	events         chan gotestee.Report
@@ -42,7 +45,7 @@ type callbackClient struct {
 	readers        sync.WaitGroup
 }
 
-func (c *callbackClient) read(conn net.Conn, session int) {
+func (c *callbackClient) read(ctx context.Context, conn net.Conn, session int) {
 	jammed := false
 	for r := bufio.NewReader(conn); ; {
 		frame, err := r.ReadString(0)
@@ -53,7 +56,7 @@ func (c *callbackClient) read(conn net.Conn, session int) {
 		if jammed || !strings.HasPrefix(head, "MESSAGE") {
 			continue
 		}
-		c.events <- gotestee.Report{"event": "message", "body": []byte(body)}
+		c.events <- gotestee.Report{"event": "message", "message": c.messages.Add(1), "body": []byte(body)}
 		if len(c.reactions) == 0 {
 			continue
 		}
@@ -68,6 +71,25 @@ func (c *callbackClient) read(conn net.Conn, session int) {
 	}
 	if session == 1 || c.fault != "tells of one end" {
 		c.events <- gotestee.Report{"event": "closed"}
+	}
+	if session == 1 && strings.HasPrefix(c.fault, "reconnects") {
+		c.carryOut(ctx, gotestee.Order{Do: "reconnect"})
+		c.write("")
+	}
+}
+
+// write sends a frame, or without one the latest SUBSCRIBE again.
+func (c *callbackClient) write(frame string) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if strings.HasPrefix(frame, "SUBSCRIBE") {
+		c.subscribe = frame
+	}
+	if frame == "" {
+		frame = c.subscribe
+	}
+	if c.sessions == 1 || c.fault != "reconnects without ACKs" || !strings.HasPrefix(frame, "ACK") {
+		fmt.Fprint(c.conn, frame)
 	}
 }
 
@@ -86,7 +108,7 @@ func (c *callbackClient) startTimer(ctx context.Context, limit time.Duration) {
 func (c *callbackClient) carryOut(ctx context.Context, o gotestee.Order) gotestee.Report {
 	switch o.Do {
 	case "hello":
-		return gotestee.Report{"can": strings.Fields("1.2 react throw reconnect retry closed-event beats unread")}
+		return gotestee.Report{"can": strings.Fields("1.2 react throw reconnect retry closed-event beats unread ack-mode")}
 	case "connect", "reconnect":
 		conn, err := network.DialContext(ctx, "tcp", c.address)
 		if err != nil {
@@ -98,15 +120,17 @@ func (c *callbackClient) carryOut(ctx context.Context, o gotestee.Order) goteste
 		c.conn, c.sessions = conn, session
 		c.mu.Unlock()
 		fmt.Fprintf(conn, "CONNECT\naccept-version:1.2\nhost:assay\nheart-beat:%d,%d\n\n\x00", beats[0], beats[1])
-		c.readers.Go(func() { c.read(conn, session) })
+		c.readers.Go(func() { c.read(ctx, conn, session) })
 		if o.Timeout > 0 && (c.fault == "keeps a timer" || c.fault == "limits its reads") {
 			c.startTimer(ctx, time.Duration(o.Timeout)*time.Millisecond)
 		}
 		return gotestee.Report{"timeout": o.Timeout > 0}
 	case "unsubscribe":
-		return gotestee.Report{"error": "not connected", "panics": c.fault == "panics", "hangs": c.fault == "hangs"}
+		return gotestee.Report{"error": "not connected", "panics": c.fault == "panics", "hangs": strings.HasSuffix(c.fault, "hangs")}
 	case "subscribe":
-		fmt.Fprintf(c.conn, "SUBSCRIBE\nid:%s\ndestination:%s\n\n\x00", o.ID, o.Destination)
+		c.write(fmt.Sprintf("SUBSCRIBE\nid:%s\ndestination:%s\nack:%s\n\n\x00", o.ID, o.Destination, o.Ack))
+	case "ack":
+		c.write(fmt.Sprintf("ACK\nid:a-%d\n\n\x00", o.Message))
 	case "react":
 		c.reactions <- o.Then.Do
 	case "receive":
@@ -165,6 +189,10 @@ func TestApplicationsFindTheFaultsThatTheyProvoke(t *testing.T) {
 		{"none", "retry", `{"end":"error"}`, conformance.Pass, ""},
 		{"keeps a timer", "retry", `{}`, conformance.Lax, "Loses its session when an earlier attempt to connect has failed"},
 		{"limits its reads", "retry", `{}`, conformance.Unsupported, ""},
+		{"none", "restored", `{}`, conformance.Unsupported, ""},
+		{"reconnects", "restored", `{"end":"reset"}`, conformance.Pass, ""},
+		{"reconnects without ACKs", "restored", `{}`, conformance.Lax, "Sends no ACK when the library has reconnected by itself"},
+		{"reconnects and hangs", "ended", `{"calls":["unsubscribe"]}`, conformance.Unsupported, ""},
 		{"none", "ended", `{"unread":16,"calls":["unsubscribe"]}`, conformance.Pass, ""},
 		{"panics", "ended", `{"unread":16,"calls":["unsubscribe"]}`, conformance.Lax, "Crashes in unsubscribe after the connection has ended"},
 		{"hangs", "ended", `{"calls":["unsubscribe"]}`, conformance.Lax, "Hangs in unsubscribe after the connection has ended"},
