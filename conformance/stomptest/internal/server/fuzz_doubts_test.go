@@ -136,6 +136,19 @@ func TestASessionGoesOnBehindADoubtfulFrame(t *testing.T) {
 	}
 }
 
+func TestAHeadlineNamesItsDoubtfulFrameAlthoughShrinkingIsCutShort(t *testing.T) {
+	testtier.Slow(t)
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		cfg := conformance.Config{Target: faulty(t, fault{apply: neverEndsTwin.answering()}), For: 1, Sessions: 200}
+		cfg.Selection.Only, cfg.Profile.Deadlines.Case = []string{"fuzz/doubts"}, conformance.Duration(3*time.Second)
+		defects := report.Join(nil, suitetest.Whole(t, Suite().Campaign(), cfg, time.Hour)).Summary().Targets[0].Defects
+		if len(defects) != 1 || !strings.Contains(defects[0].Headline, "a SUBSCRIBE has the id of an open subscription") {
+			t.Error(headlines(defects))
+		}
+	})
+}
+
 func TestAUsersFileIsPlayedOnTheModel(t *testing.T) {
 	t.Parallel()
 	const text = `model

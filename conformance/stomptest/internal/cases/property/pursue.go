@@ -173,8 +173,8 @@ func (x *search) pursue(o outcome) (reported bool) {
 		return false
 	}
 	var ofDoubts []triage.Condition
-	if !steady {
-		ofDoubts = x.doubtsNeeded(f)
+	if !steady || learnt.Unfinished {
+		ofDoubts = x.doubtsNeeded(f, steady)
 	}
 	found := counterexample{Steps: f.Input.Steps, Law: finding.Law, Base: finding.Base(), Racy: !steady, Timed: f.Timed}
 	if steady {
@@ -205,12 +205,14 @@ func (x *search) pursue(o outcome) (reported bool) {
 	return true
 }
 
-// doubtsNeeded returns the doubtful frame that came before a race, and without which the race was not seen. A headline without it would
-// blame the broker for what it does to a client that keeps the rules.
-func (x *search) doubtsNeeded(f *failure) []triage.Condition {
+// doubtsNeeded returns the doubtful frame that came before a failure of which no conditions are known, and without which the failure was
+// not seen. A headline without it would blame the broker for what it does to a client that keeps the rules.
+func (x *search) doubtsNeeded(f *failure, steady bool) []triage.Condition {
 	for _, doubt := range reduce.Doubts {
 		if doubt.In(f.Evidence.played) && f.Count(2*triage.RacyPlays, x.without(doubt, f.Input), true) == 0 {
-			doubt.When += " (not every time)"
+			if !steady {
+				doubt.When += " (not every time)"
+			}
 			return triage.Compare(triage.Fails, triage.Passes, doubt.Need)
 		}
 	}
