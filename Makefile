@@ -260,8 +260,8 @@ else
 endif
 
 .PHONY: fuzz-mutants
-fuzz-mutants: ## Fuzz SAMPLE (40) STOMP broker mutants for 30 s each, without the fixed cases, and see 80 % found
-	go test ./fuzz/mutants -run '^TestFuzzingFindsMutants$$' -results "$$(mktemp -d)" -sample $(or $(SAMPLE),40) -parallel 3 -v -count 1 -timeout 1h
+fuzz-mutants: ## Fuzz SAMPLE (40) STOMP broker mutants for 30 s each and one at a time, without the fixed cases, and see 80 % found
+	go test ./fuzz/mutants -run '^TestFuzzingFindsMutants$$' -results "$$(mktemp -d)" -sample $(or $(SAMPLE),40) -parallel 1 -v -count 1 -timeout 1h
 
 .PHONY: yardstick
 yardstick: ## Count the frozen mechanical mutants of the STOMP broker that test and 30 s of fuzz catch; ARGS="-open" takes the others
