@@ -319,12 +319,17 @@ func TestNoCaseUsesWhatIsDeclaredUnsupported(t *testing.T) {
 	}
 }
 
-var fuzzFor = flag.Duration("fuzz-for", 0, "how long each legal variant is fuzzed; 0: one round")
+var fuzzFor = flag.Duration("fuzz-for", 0, "how long each legal variant is fuzzed, on real time; 0: one round")
 
 func TestFuzzingAcquitsLegalVariants(t *testing.T) {
 	testtier.Long(t)
+	run := virtual.Run
+	if *fuzzFor > 0 {
+		// Virtual time stands still while no session waits, so a campaign with a time limit would not end.
+		run = func(t *testing.T, name string, f func(*testing.T)) { t.Run(name, f) }
+	}
 	for _, v := range legal {
-		virtual.Run(t, v.name, func(t *testing.T) {
+		run(t, v.name, func(t *testing.T) {
 			var s setup
 			v.apply(&s)
 			cfg := s.start(t)
