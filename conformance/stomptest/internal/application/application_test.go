@@ -350,7 +350,7 @@ func TestEachDifferenceIsFoundWithAndWithoutTheOriginalBroker(t *testing.T) {
 			if !holds(both[0]) {
 				t.Errorf("on its own broker: %+v\n%s", both[0], filesIn(dir))
 			}
-			for _, p := range append(both[1:], play(ctx, t, dir, target)...) {
+			for _, p := range append(both[1:], withoutIgnoredBehindAChange(play(ctx, t, dir, target)[0])) {
 				if len(p.Differences) != 1 || p.Unplayed != nil {
 					t.Fatalf("%+v\n%s", p, filesIn(dir))
 				}

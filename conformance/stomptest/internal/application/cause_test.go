@@ -58,7 +58,7 @@ func TestADifferenceDependsOnlyOnHeadersWithoutWhichItGoes(t *testing.T) {
 		virtual.Run(t, name, func(t *testing.T) {
 			ctx, origin, target := virtual.Context(t), brokerWith(t, "Old/1", orUnchanged(c.origin)), brokerWith(t, "New/1", orUnchanged(c.target))
 			_, dir := record(ctx, t, origin, c.app)
-			for i, p := range []result.Played{play(ctx, t, dir, origin, target)[1], play(ctx, t, dir, target)[0]} {
+			for i, p := range []result.Played{play(ctx, t, dir, origin, target)[1], withoutIgnoredBehindAChange(play(ctx, t, dir, target)[0])} {
 				if want := [][]string{c.controlled, c.alone}[i]; len(p.Differences) != 1 || !slices.Equal(p.Differences[0].Needs, want) {
 					t.Errorf("want a difference that depends on %q: %+v\n%s", want, p, filesIn(dir))
 				}

@@ -118,6 +118,15 @@ func holdsAsPlayed(p result.Played) bool {
 	return holds(p)
 }
 
+// withoutIgnoredBehindAChange drops the ignored headers that follow a changed message. Without the original broker, every header
+// of a feature counts as relied on, and the reference ignores most.
+func withoutIgnoredBehindAChange(p result.Played) result.Played {
+	if len(p.Differences) > 0 && p.Differences[0].Kind == result.DifferenceChanged {
+		p.Differences = slices.DeleteFunc(p.Differences, func(d result.Difference) bool { return d.Kind == result.DifferenceIgnored })
+	}
+	return p
+}
+
 type client struct {
 	w        *world
 	conn     network.Conn

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/defect/triage"
@@ -130,18 +131,21 @@ func (e *examiner) ignored(sc, held *scenario.Scenario) {
 	}
 }
 
-// hasShown reports whether the steps of a known difference have the spelling.
+// hasShown reports whether the steps of a known difference have the spelling. A changed message does not count: it has arrived, and its
+// steps have the spelling only so that it does.
 func (e *examiner) hasShown(entry *features.Entry) bool {
-	return slices.ContainsFunc(e.played.Differences, func(d result.Difference) bool { return containsAll(d.Uses, entry.Uses) })
+	return slices.ContainsFunc(e.played.Differences, func(d result.Difference) bool {
+		return d.Kind != result.DifferenceChanged && containsAll(d.Uses, entry.Uses)
+	})
 }
 
 // tryFeature returns nil if one of the spellings works, as in portable code, or if the broker does the same without any.
 func (e *examiner) tryFeature(sc, held *scenario.Scenario, used spellings) *result.Difference {
-	if slices.ContainsFunc(used.on(e.T.T), works) {
-		return nil
-	}
-	relied := e.reliedOn(used)
-	if relied == nil {
+	var relied spellings
+	var control sync.WaitGroup
+	control.Go(func() { relied = e.reliedOn(used) })
+	worksHere := slices.ContainsFunc(used.on(e.T.T), works)
+	if control.Wait(); worksHere || relied == nil {
 		return nil
 	}
 	entry := relied[0]

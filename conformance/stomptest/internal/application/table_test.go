@@ -120,6 +120,32 @@ func TestWhatTheTrafficDoesNotShowIsTried(t *testing.T) {
 	}
 }
 
+func TestAChangedMessageHidesNoIgnoredHeader(t *testing.T) {
+	renaming := func(_ *link, f *wire.Frame) bool {
+		if f.Command == "MESSAGE" && f.Get("subscription") != "1" {
+			f.Without("destination").With("destination", "/queue/renamed")
+		}
+		return true
+	}
+	// The original broker gives the application's subscription no message without its header, so that shrinking keeps it.
+	limiting := prefetching("prefetch-count")
+	insisting := func(l *link, f *wire.Frame) bool {
+		isJob := f.Command == "MESSAGE" && strings.HasPrefix(f.Get("subscription"), "/queue/jobs")
+		return (!isJob || l.notes["limited"] != "") && limiting(l, f)
+	}
+	virtual.Test(t, func(t *testing.T) {
+		ctx, origin := virtual.Context(t), brokerWith(t, "Old/1", insisting)
+		_, dir := record(ctx, t, origin, worksQuickly("ack", "client-individual", "prefetch-count", "1"))
+		var kinds []result.DifferenceKind
+		for _, d := range play(ctx, t, dir, origin, brokerWith(t, "New/1", renaming))[1].Differences {
+			kinds = append(kinds, d.Kind)
+		}
+		if !slices.Equal(kinds, []result.DifferenceKind{result.DifferenceChanged, result.DifferenceIgnored}) {
+			t.Errorf("got %v", kinds)
+		}
+	})
+}
+
 func TestAHeaderOfSubscribeThatNoFeatureIsAboutIsNamed(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		ctx, origin := virtual.Context(t), brokerWith(t, "Old/1", unchanged)
