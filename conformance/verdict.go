@@ -154,7 +154,7 @@ func (t *T) CannotTest(format string, args ...any) {
 	t.end(Unsupported, format, args...)
 }
 
-// NoOccasion ends the case as unsupported, because the target has not come into the state that the case waits for. It may in the next
+// NoOccasion ends the case as unsupported, because the target was not in the state that the case needs. It may be in the next
 // run, so a baseline keeps what it says of the case.
 func (t *T) NoOccasion(format string, args ...any) {
 	t.found.update(func(f *findings) { f.noOccasion = true })

@@ -195,7 +195,9 @@ func (b *Baseline) Contradicts(c result.CaseResult) bool {
 }
 
 // unknown reports whether a run says nothing about a case.
-func unknown(c result.CaseResult) bool { return c.Verdict == result.NotRun || c.OutOfTime || c.NoOccasion }
+func unknown(c result.CaseResult) bool {
+	return c.Verdict == result.NotRun || c.OutOfTime || c.NoOccasion
+}
 
 // withCrashKeysOf returns b with the keys that the cases have for its crashes.
 func (b *Baseline) withCrashKeysOf(cases []result.CaseResult) *Baseline {

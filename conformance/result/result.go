@@ -73,7 +73,7 @@ type CaseResult struct {
 	// Applies says that an unsupported case would apply to the target, and that Assay could not test it. It counts as undecided in the
 	// share of a report.
 	Applies bool `json:"applies,omitempty"`
-	// NoOccasion says that an unsupported case has waited for a state which the target did not come into. A baseline ignores such a result.
+	// NoOccasion says that an unsupported case needs a state which the target was not in. A baseline ignores such a result.
 	NoOccasion bool      `json:"no_occasion,omitempty"`
 	Findings   []Finding `json:"findings,omitempty"`
 	Notes      []Note    `json:"notes,omitempty"`
