@@ -288,7 +288,9 @@ func TestClientFaults(t *testing.T) {
 		requireHeadlines(t, b.Suite)
 	}
 	virtual.Test(t, func(t *testing.T) {
-		tiersize.GoesRed(t, 6, all, slices.DeleteFunc(Suite().Cases, func(c conformance.Case) bool { return records(c.ID) }))
+		// TestStandingHabits turns the cases about applications red, with clients of another design.
+		elsewhere := func(c conformance.Case) bool { return strings.HasPrefix(c.ID, "sse/client/application/") }
+		tiersize.GoesRed(t, 6, all, slices.DeleteFunc(Suite().Cases, func(c conformance.Case) bool { return records(c.ID) || elsewhere(c) }))
 	})
 }
 

@@ -655,7 +655,7 @@ func (f *faulty) flush() {
 			continue
 		}
 		f.shown, f.gave = e.ID, true
-		f.source.Event(e)
+		f.source.Lasting(func() sseclient.Event { return e })
 		if f.is("repeats events") {
 			f.source.Event(e)
 		}
