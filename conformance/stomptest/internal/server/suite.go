@@ -43,7 +43,7 @@ func withFeatures(features []*scenario.Scenario) (*conformance.Suite, error) {
 		SelfTest:     []string{"stomp/server/{negotiate,send,subscribe}/*"},
 		Probe:        probe.Whole,
 		Diagnose:     diagnosis.Diagnose,
-		Alive:        check.Alive,
+		Alive:        check.AliveWithRoom,
 		Responds:     check.Responds,
 		Greeting:     traits.Greeting,
 		Refusal:      probe.RefusalOfSession,

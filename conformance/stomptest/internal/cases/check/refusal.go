@@ -21,6 +21,9 @@ func (p *Conn) TakeRefusal() *Refusal {
 	if seen == nil {
 		return nil
 	}
+	if seen.Reply.Error != nil {
+		mayBeFull(p.T.Context()).Store(true)
+	}
 	b, loose := judge.Refused(seen)
 	return &Refusal{b, loose, p}
 }
