@@ -5,22 +5,25 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"github.com/assay/assay/conformance/generate"
 	"github.com/assay/assay/conformance/internal/suite/scenario"
 	"github.com/assay/assay/conformance/stomptest/internal/session"
 )
 
 // doubted returns a step that makes sense only where STOMP leaves its outcome open.
-func doubted(st Step, r *rand.Rand) Step {
+func doubted(op drawer, st Step, r *rand.Rand) Step {
 	st.Doubtful, st.Unordered = true, false
-	switch st.Frame.Command {
-	case "SEND":
-		st.Frame.Set("transaction", scenario.Literal(generate.OneOf(r, transactionIDs...)))
-		st.Doubtful = r.IntN(4) == 0 // it is doubtful almost anywhere, and would crowd out the others
-	case "ACK", "NACK":
-		st.Frame.Pick, st.Frame.Settles = 0, generate.OneOf(r, scenario.SettlesAgain, scenario.SettlesAgain, scenario.SettlesLate, scenario.SettlesUnknown)
+	if own, has := op.(doubtDrawer); has {
+		return own.drawDoubt(st, r)
 	}
 	return st
+}
+
+// NeedsOpen reports whether the id in a step, if it has one, has to be that of an open subscription or transaction.
+func NeedsOpen(st Step) bool {
+	if st.Doubtful {
+		return slices.ContainsFunc(AllDoubts, func(d Doubt) bool { return d.Has(st) && d.NamesOpen })
+	}
+	return !session.Opens(st)
 }
 
 // endingTwins ends each id that has had two SUBSCRIBEs with two UNSUBSCRIBEs. Messages behind each show what is left.

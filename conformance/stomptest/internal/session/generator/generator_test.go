@@ -47,6 +47,22 @@ func TestDrawnSessionsMakeSenseAndSurviveTheirText(t *testing.T) {
 	}
 }
 
+func TestEachDoubtIsDrawnAndNamed(t *testing.T) {
+	t.Parallel()
+	seen := map[string]bool{}
+	for _, st := range slices.Concat(drawn(everything("1.2", 2), 100)...) {
+		at := slices.IndexFunc(AllDoubts, func(d Doubt) bool { return d.Has(st) })
+		if at >= 0 {
+			seen[AllDoubts[at].Family] = true
+		} else if st.Doubtful {
+			t.Fatalf("no row of AllDoubts has %s", st)
+		}
+	}
+	if len(seen) != len(AllDoubts) {
+		t.Errorf("of %d doubts, only these were drawn: %v", len(AllDoubts), seen)
+	}
+}
+
 func TestSessionsKeepToWhatTheTargetCanDo(t *testing.T) {
 	t.Parallel()
 	for _, st := range slices.Concat(drawn(session.Abilities{Peers: 3, Version: "1.2"}, 20)...) {

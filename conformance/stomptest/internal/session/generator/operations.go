@@ -24,9 +24,14 @@ type changer interface {
 	apply(s *scene, c *connection, st Step)
 }
 
-// A doubter is an operation that has places where STOMP does not say what it does.
+// A doubter is an operation that has places where STOMP does not say what it does. Each of those is in [AllDoubts].
 type doubter interface {
 	isDoubtful(s *scene, c *connection, st Step) bool
+}
+
+// A doubtDrawer is a doubter whose doubtful steps differ from the others in more than their place.
+type doubtDrawer interface {
+	drawDoubt(st Step, r *rand.Rand) Step
 }
 
 type kind struct {
@@ -47,8 +52,11 @@ const (
 	opSetting = "setting"
 )
 
-// kinds has every operation. A new one that is drawn goes behind the others, and has no weight until a recipe gives it one.
-var kinds = []kind{
+// kinds has every operation.
+var kinds = slices.Concat(kindsOfInputs, otherKinds)
+
+// kindsOfInputs are those that the bytes of a saved input of go test -fuzz choose among. Any change would give those another meaning.
+var kindsOfInputs = []kind{
 	{"SEND", 30, send{}, []string{"destination", "transaction", "receipt", "content-type", "content-length", session.TagHeader, session.RepeatedHeader}},
 	{"SUBSCRIBE", 16, subscribe{}, []string{"id", "destination", "ack", "receipt"}},
 	{"ACK", 20, settle{"ACK"}, []string{"transaction", "receipt"}},
@@ -61,11 +69,69 @@ var kinds = []kind{
 	{"DISCONNECT", 3, disconnect{}, []string{"receipt"}},
 	{"CONNECT", 12, connect{}, nil},
 	{opWatch, 1, watch{}, nil},
+}
+
+// otherKinds is the place for a new one. A campaign draws those that have a weight.
+var otherKinds = []kind{
 	{opAwait, 0, await{}, nil},
 	{opChurn, 0, churn{}, []string{"destination"}},
 	{opVisit, 0, visit{}, []string{"destination"}},
 	{opDismiss, 0, dismiss{}, nil},
 	{opSetting, 0, setting{}, nil},
+}
+
+// A Doubt is a kind of frame whose outcome STOMP leaves open.
+type Doubt struct {
+	When     string   // in a headline
+	Family   string   // that groups the findings which need it
+	Implies  []string // the families that a headline with it need not name
+	commands []string
+	settles  string
+	// NamesOpen says that the id in the frame, if it has one, is that of an open subscription or transaction.
+	NamesOpen bool
+}
+
+// Has reports whether a step is such a frame.
+func (d Doubt) Has(st Step) bool {
+	return st.Doubtful && st.Sends(d.commands...) && st.Frame.Settles == d.settles
+}
+
+var settling = []string{"ACK", "NACK"}
+
+// AllDoubts has every kind, in the order in which a headline names them.
+var AllDoubts = []Doubt{
+	{
+		When: "a SUBSCRIBE has the id of an open subscription", Family: "id in use", Implies: []string{"unknown id"},
+		commands: []string{"SUBSCRIBE"}, NamesOpen: true,
+	},
+	{
+		When: "an UNSUBSCRIBE names no open subscription", Family: "unknown id", Implies: []string{"UNSUBSCRIBE"},
+		commands: []string{"UNSUBSCRIBE"},
+	},
+	{
+		When: "a BEGIN names an open transaction", Family: "second BEGIN", Implies: []string{"transaction"},
+		commands: []string{"BEGIN"}, NamesOpen: true,
+	},
+	{
+		When: "a COMMIT or ABORT names no open transaction", Family: "unknown transaction", Implies: []string{"transaction", "ABORT"},
+		commands: []string{"COMMIT", "ABORT"},
+	},
+	{
+		When: "a SEND names no open transaction", Family: "SEND outside a transaction", Implies: []string{"transaction"},
+		commands: []string{"SEND"},
+	},
+	{
+		When: "an ACK or NACK names a message that is already acknowledged", Family: "second ACK", Implies: []string{"ACK"},
+		commands: settling, settles: scenario.SettlesAgain, NamesOpen: true,
+	},
+	{
+		When: "an ACK or NACK follows the UNSUBSCRIBE of its subscription", Family: "late ACK", Implies: []string{"ACK", "UNSUBSCRIBE"},
+		commands: settling, settles: scenario.SettlesLate, NamesOpen: true,
+	},
+	{
+		When: "an ACK or NACK names no delivery", Family: "unknown ACK", Implies: []string{"ACK"},
+		commands: settling, settles: scenario.SettlesUnknown, NamesOpen: true,
+	},
 }
 
 var byAction = map[scenario.Action]string{
@@ -109,6 +175,12 @@ func (send) allowed(s *scene, _ *connection, st Step) bool { return s.reaches(st
 
 func (op send) isDoubtful(s *scene, c *connection, st Step) bool {
 	return s.Txs && session.ID(st) != "" && !c.hasBegun(st) && op.allowed(s, c, st)
+}
+
+func (send) drawDoubt(st Step, r *rand.Rand) Step {
+	st.Frame.Set("transaction", scenario.Literal(generate.OneOf(r, transactionIDs...)))
+	st.Doubtful = r.IntN(4) == 0 // it is doubtful almost anywhere, and would crowd out the others
+	return st
 }
 
 func (send) apply(s *scene, _ *connection, st Step) {
@@ -192,6 +264,11 @@ func (op settle) allowed(s *scene, c *connection, st Step) bool {
 
 func (op settle) isDoubtful(s *scene, c *connection, st Step) bool {
 	return s.Acks && (op.command == "ACK" || s.Nack) && st.Frame.Settles != "" && s.sent != nil && (!session.InTransaction(st) || c.hasBegun(st))
+}
+
+func (settle) drawDoubt(st Step, r *rand.Rand) Step {
+	st.Frame.Pick, st.Frame.Settles = 0, generate.OneOf(r, scenario.SettlesAgain, scenario.SettlesAgain, scenario.SettlesLate, scenario.SettlesUnknown)
+	return st
 }
 
 type begin struct{}

@@ -28,6 +28,7 @@ var Whole = Recipe{anyHabit: true, campaign: func(w *swarm, r *rand.Rand) {
 		w.beginsFirst, w.transacted = true, 1
 	}
 	w.doubts = sometimes(r, 8) / 4
+	w.weigh(otherKinds, r)
 }}
 
 // Over uses all of so many connections.

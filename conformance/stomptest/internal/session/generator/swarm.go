@@ -35,11 +35,7 @@ const queue, otherQueue, topic = session.Queue, session.OtherQueue, session.Topi
 // plainSwarm draws which frames a session has, and leaves their texts, counts and sizes plain.
 func plainSwarm(a session.Abilities, r *rand.Rand) *swarm {
 	w := &swarm{Abilities: a, length: 4 + r.IntN(20), weights: map[string]int{}, transacted: 0.3 + 0.7*r.Float64(), bare: sometimes(r, 3)}
-	for _, k := range kinds {
-		if basic := k.name == "SEND" || k.name == "SUBSCRIBE" || k.name == "CONNECT"; k.weight > 0 && (basic || r.IntN(5) < 3) {
-			w.weights[k.name] = k.weight << r.IntN(3)
-		}
-	}
+	w.weigh(kindsOfInputs, r)
 	if w.finishes = r.IntN(4) > 0; w.weights["BEGIN"] > 0 && r.IntN(2) == 0 {
 		w.weights["BEGIN"] *= 4 // so that most of the session is in a transaction
 	}
@@ -57,6 +53,15 @@ func plainSwarm(a session.Abilities, r *rand.Rand) *swarm {
 		w.modes = []string{"auto"}
 	}
 	return w
+}
+
+// weigh gives most of some operations a weight.
+func (w *swarm) weigh(some []kind, r *rand.Rand) {
+	for _, k := range some {
+		if basic := k.name == "SEND" || k.name == "SUBSCRIBE" || k.name == "CONNECT"; k.weight > 0 && (basic || r.IntN(5) < 3) {
+			w.weights[k.name] = k.weight << r.IntN(3)
+		}
+	}
 }
 
 // largeBodies are the bounds of a session with large messages. Many brokers refuse more than 1 MiB, which ends the session before it
@@ -194,7 +199,7 @@ func (w *swarm) draw(s *scene, op drawer, r *rand.Rand) Step {
 	}
 	st.Unordered = mayAskReceipt(st) && !st.Sends("UNSUBSCRIBE") && r.Float64() < w.bare
 	if with(w.doubts, r) {
-		return doubted(st, r)
+		return doubted(op, st, r)
 	}
 	return st
 }

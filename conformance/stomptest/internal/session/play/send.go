@@ -8,16 +8,15 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/connection/codec"
 	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
 	"github.com/assay/assay/conformance/stomptest/internal/session"
+	"github.com/assay/assay/conformance/stomptest/internal/session/generator"
 	"github.com/assay/assay/conformance/stomptest/internal/session/oracle"
 )
 
 // send plays a step that is a frame.
 func (p *Player) send(st Step) {
 	c, h := session.Conn(st), handleOf(st)
-	// A doubtful SUBSCRIBE or BEGIN is one with an id in use, and a doubtful ACK is in an open transaction if it is in any.
-	needsOpen := h.id != "" && !session.Opens(st) && (!st.Doubtful || st.Sends("SUBSCRIBE", "BEGIN", "ACK", "NACK"))
 	switch {
-	case needsOpen && !p.ids.isOpen(h):
+	case h.id != "" && generator.NeedsOpen(st) && !p.ids.isOpen(h): // it has ended with a connection that was refused
 	case st.Sends("SEND"):
 		frames := make([]*wire.Frame, st.Again+1)
 		for i := range frames {
@@ -148,7 +147,7 @@ func (p *Player) settle(st Step) {
 		p.write(st, nil, p.inTransaction(st, p.peers[c].AckFrame(st.Frame.Command, never)))
 		return
 	}
-	if st.Doubtful {
+	if st.Frame.Settles != "" {
 		p.settleOne(st, p.Judge.Doubtful(c, st.Frame.Settles))
 		return
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/connection/setting"
 	"github.com/assay/assay/conformance/stomptest/internal/judge/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/session"
+	"github.com/assay/assay/conformance/stomptest/internal/session/generator"
 )
 
 // A Feature is something that a session may have and a failure may need. The same features name a finding, keep later sessions clear of
@@ -106,23 +107,11 @@ var Plain = slices.Concat(Doubts, spellings(), operations())
 // Doubts has a feature for each kind of doubtful frame.
 var Doubts = doubts()
 
-const twinFamily = "id in use"
-
-func doubts() []Feature {
-	doubt := func(when, family, settles string, commands ...string) Feature {
-		has := func(st Step) bool { return st.Doubtful && st.Sends(commands...) && st.Frame.Settles == settles }
-		return grouping(ofFrames(when, family, "", has, session.Drop))
+func doubts() (all []Feature) {
+	for _, d := range generator.AllDoubts {
+		all = append(all, grouping(ofFrames(d.When, d.Family, "", d.Has, session.Drop)))
 	}
-	return []Feature{
-		doubt("a SUBSCRIBE has the id of an open subscription", twinFamily, "", "SUBSCRIBE"),
-		doubt("an UNSUBSCRIBE names no open subscription", "unknown id", "", "UNSUBSCRIBE"),
-		doubt("a BEGIN names an open transaction", "second BEGIN", "", "BEGIN"),
-		doubt("a COMMIT or ABORT names no open transaction", "unknown transaction", "", "COMMIT", "ABORT"),
-		doubt("a SEND names no open transaction", "SEND outside a transaction", "", "SEND"),
-		doubt("an ACK or NACK names a message that is already acknowledged", "second ACK", scenario.SettlesAgain, "ACK", "NACK"),
-		doubt("an ACK or NACK follows the UNSUBSCRIBE of its subscription", "late ACK", scenario.SettlesLate, "ACK", "NACK"),
-		doubt("an ACK or NACK names no delivery", "unknown ACK", scenario.SettlesUnknown, "ACK", "NACK"),
-	}
+	return all
 }
 
 func spellings() (all []Feature) {
@@ -260,8 +249,11 @@ var implied = map[string][]string{
 	"media type": {"content-type"}, "unconfirmed": {"UNSUBSCRIBE"}, "overflow": {"leaving"}, "silence": {"leaving"}, "refusal": {"leaving"},
 	"ABORT": {"transaction"}, "NACK": {"ACK", "not auto"}, "ACK": {"not auto"}, "ack mode": {"not auto"}, "by destination": {"UNSUBSCRIBE"},
 	"cut": {"leaving"}, "reset": {"leaving"},
-	twinFamily: {"unknown id"}, "unknown id": {"UNSUBSCRIBE"}, "second BEGIN": {"transaction"}, "unknown transaction": {"transaction", "ABORT"},
-	"SEND outside a transaction": {"transaction"}, "second ACK": {"ACK"}, "late ACK": {"ACK", "UNSUBSCRIBE"}, "unknown ACK": {"ACK"},
+}
+
+func implies(f, other Feature) bool {
+	byDoubt := func(d generator.Doubt) bool { return d.Family == f.Family && slices.Contains(d.Implies, other.Family) }
+	return slices.Contains(implied[f.Family], other.Family) || slices.ContainsFunc(generator.AllDoubts, byDoubt)
 }
 
 // WorthNaming leaves out the needs that another need, or the finding itself, implies.
@@ -269,7 +261,7 @@ func WorthNaming(needs []Feature, found conformance.Finding) (named []triage.Nee
 	law, lost := found.Law, found.Base() == monitor.Lost.Headline
 	telling := slices.ContainsFunc(needs, func(f Feature) bool { return !f.Weak && !f.OfSteps })
 	for i, f := range needs {
-		said := slices.ContainsFunc(needs, func(o Feature) bool { return slices.Contains(implied[o.Family], f.Family) }) ||
+		said := slices.ContainsFunc(needs, func(o Feature) bool { return implies(o, f) }) ||
 			slices.ContainsFunc(needs[:i], func(o Feature) bool { return o.When == f.When || f.Weak && o.Family == f.Family })
 		ofTheLaw := f.OfSteps && !lost && slices.ContainsFunc(f.Laws, func(prefix string) bool { return strings.HasPrefix(law, prefix) })
 		said = said || f.OfSteps && slices.Contains(strings.Fields(found.Subject), f.Family)
