@@ -106,6 +106,18 @@ func hung(expected, seen string) *conformance.Break {
 	}
 }
 
+// awaitHabits demands each message, and the frames that the habits make of it.
+func (s *burst) awaitHabits(habits []habit) *conformance.Break {
+	b := s.awaitMessages()
+	if b == nil && s.refusal == "" {
+		b = s.awaitFrames(habits)
+	}
+	if b == nil && s.refusal != "" {
+		s.Client.Unsupported("the library refuses a call from its callback, as it may: %s", s.refusal)
+	}
+	return b
+}
+
 // awaitMessages demands that the application gets each message once.
 func (s *burst) awaitMessages() *conformance.Break {
 	c := s.Client

@@ -184,11 +184,23 @@ func (x routine) try(c *driver.T) *conformance.Break {
 			mode = "client"
 		}
 	}
-	s := &burst{Subscription: c.SubscribeAs(p, "own", mode), count: bursts[x.Burst], size: bodySizes[x.Body]}
+	sub := c.SubscribeAs(p, "own", mode)
 	x.install(c)
 	if x.Leaves != "" || slices.Contains(x.Habits, "forward") {
 		c.Unmonitored(p) // the application goes on after it has left, or gives a SEND the headers of a MESSAGE
 	}
+	// Once a connection is ending, any call may fail. Only an earlier message shows that the habits do anything.
+	if x.Leaves != "" || x.End != "" {
+		first := &burst{Subscription: sub, count: 1}
+		first.write()
+		if b := first.awaitHabits(x.habits()); b != nil {
+			c.Unsupported("the habits fail even with one message, which other cases judge: %s", b.Seen)
+		}
+	}
+	if x.Leaves != "" {
+		c.Do("react", driver.Fields{"on": "message", "then": driver.Fields{"do": x.Leaves, "id": "own", "wait": c.Timing().Reply.Milliseconds() / 2}})
+	}
+	s := &burst{Subscription: sub, count: bursts[x.Burst], size: bodySizes[x.Body]}
 	s.write()
 	switch x.End {
 	case "reset":
@@ -205,14 +217,7 @@ func (x routine) try(c *driver.T) *conformance.Break {
 	case x.End != "":
 		return s.awaitEnd()
 	}
-	b := s.awaitMessages()
-	if b == nil && s.refusal == "" {
-		b = s.awaitFrames(x.habits())
-	}
-	if b == nil && s.refusal != "" {
-		c.Unsupported("the library refuses a call from its callback, as it may: %s", s.refusal)
-	}
-	return b
+	return s.awaitHabits(x.habits())
 }
 
 func (x routine) install(c *driver.T) {
@@ -225,8 +230,5 @@ func (x routine) install(c *driver.T) {
 	}
 	if each != nil {
 		c.Do("habit", driver.Fields{"each": each})
-	}
-	if x.Leaves != "" {
-		c.Do("react", driver.Fields{"on": "message", "then": driver.Fields{"do": x.Leaves, "id": "own", "wait": wait / 2}})
 	}
 }
