@@ -209,12 +209,18 @@ func (x *search) pursue(o outcome) (reported bool) {
 // not seen. A headline without it would blame the broker for what it does to a client that keeps the rules.
 func (x *search) doubtsNeeded(f *failure, steady bool) []triage.Condition {
 	for _, doubt := range reduce.Doubts {
-		if doubt.In(f.Evidence.played) && f.Count(2*triage.RacyPlays, x.without(doubt, f.Input), true) == 0 {
-			if !steady {
-				doubt.When += " (not every time)"
-			}
-			return triage.Compare(triage.Fails, triage.Passes, doubt.Need)
+		control := x.without(doubt, f.Input)
+		if !doubt.In(f.Evidence.played) || f.Count(2*triage.RacyPlays, control, true) > 0 {
+			continue
 		}
+		if !steady {
+			doubt.When += " (not every time)"
+		}
+		// Plays that have not failed may all have been undecided.
+		if earned := f.Contrast(control, doubt.Need); earned != nil {
+			return earned
+		}
+		return triage.Select(nil, []triage.Need{doubt.Need})
 	}
 	return nil
 }

@@ -2,6 +2,7 @@ package reduce
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/assay/assay/conformance/internal/defect/shrink"
 	"github.com/assay/assay/conformance/internal/defect/triage"
@@ -18,13 +19,14 @@ type count struct {
 }
 
 var (
-	messages = count{"%d messages are sent", "several messages", session.Sends("SEND")}
-	counts   = []count{
+	messages  = count{"%d messages are sent", "several messages", session.Sends("SEND")}
+	settlings = count{"%d messages are acknowledged", "several ACKs", session.Sends("ACK", "NACK")}
+	counts    = []count{
 		messages,
 		{"%d subscriptions are made", "several subscriptions", session.Sends("SUBSCRIBE")},
 		{"%d other connections subscribe", "several visitors", session.IsVisit},
 		{"%d transactions are begun", "several transactions", session.Sends("BEGIN")},
-		{"%d messages are acknowledged", "several ACKs", session.Sends("ACK", "NACK")},
+		settlings,
 	}
 )
 
@@ -141,6 +143,9 @@ func (r run) amounts() (needs []Feature) {
 		needs = append(needs, f)
 	}
 	for _, c := range counts {
+		if c.family == settlings.family && slices.ContainsFunc(r.steps(), session.Sends("NACK")) {
+			c.when = "%d ACK or NACK frames are sent" // they may all be about one message
+		}
 		if n := Count(r.steps(), c.has); n > 1 {
 			needs = append(needs, c.atLeast(n))
 		}
