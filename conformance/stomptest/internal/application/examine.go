@@ -53,11 +53,17 @@ func (e *examiner) answer(sc *scenario.Scenario) {
 	}
 	e.seat.origin.keep(nil)
 	playable := e.playable(sc)
+	looksBeyond := playable != nil && !e.played.Origin
+	var ahead sync.WaitGroup
+	if looksBeyond {
+		ahead.Go(func() { e.tryAhead(playable) })
+	}
 	held := e.examine(playable)
 	e.seat.trusted.keep(held)
-	if playable != nil && !e.played.Origin {
+	if looksBeyond {
 		e.lookBeyond(playable, held)
 	}
+	ahead.Wait()
 	if held != nil {
 		e.played.NotAdded = e.notAdded(sc)
 		e.played.Messages = len(slices.DeleteFunc(slices.Clone(held.Steps), func(st scenario.Step) bool { return !st.AwaitsMessage() }))

@@ -111,19 +111,35 @@ func optionsIn(sc *scenario.Scenario, entry *features.Entry) (at scenario.Step, 
 	return at, nil
 }
 
+// askedFor returns the spellings of each feature that a recording asks for with a header, in the order of the features' names.
+func (e *examiner) askedFor(sc *scenario.Scenario) []spellings {
+	used := slices.SortedFunc(maps.Values(e.spellingsIn(sc)), func(a, b spellings) int { return strings.Compare(a[0].Scenario.Name, b[0].Scenario.Name) })
+	return slices.DeleteFunc(used, func(some spellings) bool {
+		return slices.ContainsFunc(some, func(entry *features.Entry) bool {
+			_, written := optionsIn(sc, entry)
+			return written == nil
+		})
+	})
+}
+
+// tryAhead tries those spellings here and on the original broker while the recording is played. Each takes seconds of waiting, and a run
+// remembers its outcome for [examiner.ignored].
+func (e *examiner) tryAhead(sc *scenario.Scenario) {
+	asked := spellings(slices.Concat(e.askedFor(sc)...))
+	var here sync.WaitGroup
+	here.Go(func() { asked.on(e.T.T) })
+	if origins := e.board.origins(e.Context(), e.seat); origins != nil {
+		asked.on(origins[0].origin.await(e.Context()))
+	}
+	here.Wait()
+}
+
 // ignored notes each feature that the application asks for with a header, and does not get from this broker. held is the part of the
 // recording that holds here, with the edits that it needs.
 func (e *examiner) ignored(sc, held *scenario.Scenario) {
-	used := e.spellingsIn(sc)
-	maps.DeleteFunc(used, func(_ *scenario.Scenario, some spellings) bool {
-		return slices.ContainsFunc(some, func(entry *features.Entry) bool {
-			_, written := optionsIn(sc, entry)
-			return written == nil || e.hasShown(entry)
-		})
-	})
-	asked := slices.SortedFunc(maps.Keys(used), func(a, b *scenario.Scenario) int { return strings.Compare(a.Name, b.Name) })
+	asked := slices.DeleteFunc(e.askedFor(sc), func(some spellings) bool { return slices.ContainsFunc(some, e.hasShown) })
 	found := make([]*result.Difference, len(asked))
-	triage.SideBySide(len(asked), atOnce, func(i int) { found[i] = e.tryFeature(sc, held, used[asked[i]]) })
+	triage.SideBySide(len(asked), atOnce, func(i int) { found[i] = e.tryFeature(sc, held, asked[i]) })
 	for _, d := range found {
 		if d != nil {
 			e.played.Differences = append(e.played.Differences, *d)
