@@ -197,141 +197,146 @@ func holdsReceipts(l *link, f *wire.Frame) bool {
 	return true
 }
 
-var moves = map[string]struct {
+type move struct {
 	app            app
 	origin, target edit
 	headline       string
 	steps          int
 	instead        string
-}{
-	"refused name": {
-		app: listens("/topic/chat/room", nil, nil),
-		target: on("SUBSCRIBE", func(f *wire.Frame) bool { return strings.Count(f.Get("destination"), "/") > 2 },
-			func(l *link, _ *wire.Frame) bool { return l.refuse() }),
-		headline: `^Refuses a SUBSCRIBE to /topic/chat/room\d+$`, steps: 1, instead: `^destination:/topic/chat.room\d+ in SUBSCRIBE and SEND$`,
-	},
-	"stops after one": {
-		app: listens("/queue/jobs", []string{"ack", "auto", "activemq.prefetchSize", "1"}, times(5, "tenant", "x")...),
-		target: func(l *link, f *wire.Frame) bool {
-			if f.Get("activemq.prefetchSize") != "" {
-				l.notes["credit"] = "one"
-			}
-			stopped := f.Command == "MESSAGE" && l.notes["credit"] == "used"
-			if f.Command == "MESSAGE" && l.notes["credit"] == "one" {
-				l.notes["credit"] = "used"
-			}
-			return !stopped
+}
+
+// moves makes them anew, since some of their brokers keep state.
+func moves() map[string]move {
+	return map[string]move{
+		"refused name": {
+			app: listens("/topic/chat/room", nil, nil),
+			target: on("SUBSCRIBE", func(f *wire.Frame) bool { return strings.Count(f.Get("destination"), "/") > 2 },
+				func(l *link, _ *wire.Frame) bool { return l.refuse() }),
+			headline: `^Refuses a SUBSCRIBE to /topic/chat/room\d+$`, steps: 1, instead: `^destination:/topic/chat.room\d+ in SUBSCRIBE and SEND$`,
 		},
-		headline: `^Does not deliver the next message to /queue/jobs\d+, after 1 message$`, steps: 5, instead: `^SUBSCRIBE without activemq.prefetchSize$`,
-	},
-	"ignored selector": {
-		app:    listens("/queue/paint", []string{"selector", "colour = 'red'"}, []string{"colour", "red"}, []string{"colour", "blue"}),
-		origin: selecting, headline: `that the application did not get$`, steps: 5,
-	},
-	"NACK drops": {
-		app: retries, target: on("NACK", always, func(_ *link, f *wire.Frame) bool { f.Command = "ACK"; return true }),
-		headline: `again after its NACK$`, steps: 5,
-	},
-	"a queue's name that copies": {
-		app: broadcasts("/queue/positions"), origin: copying(),
-		headline: `to fewer of its subscribers$`, steps: 5, instead: `^destination:/topic/positions\d+ in SUBSCRIBE and SEND$`,
-	},
-	"no broadcast": {
-		app: broadcasts("/topic/news"),
-		target: func(_ *link, f *wire.Frame) bool {
-			if d := f.Get("destination"); strings.HasPrefix(d, "/topic/news") {
-				f.Without("destination").With("destination", "/queue/"+d[len("/topic/"):])
-			} else if f.Command == "MESSAGE" && strings.HasPrefix(d, "/queue/news") {
-				f.Without("destination").With("destination", "/topic/"+d[len("/queue/"):])
-			}
-			return true
+		"stops after one": {
+			app: listens("/queue/jobs", []string{"ack", "auto", "activemq.prefetchSize", "1"}, times(5, "tenant", "x")...),
+			target: func(l *link, f *wire.Frame) bool {
+				if f.Get("activemq.prefetchSize") != "" {
+					l.notes["credit"] = "one"
+				}
+				stopped := f.Command == "MESSAGE" && l.notes["credit"] == "used"
+				if f.Command == "MESSAGE" && l.notes["credit"] == "one" {
+					l.notes["credit"] = "used"
+				}
+				return !stopped
+			},
+			headline: `^Does not deliver the next message to /queue/jobs\d+, after 1 message$`, steps: 5, instead: `^SUBSCRIBE without activemq.prefetchSize$`,
 		},
-		headline: `to fewer of its subscribers$`, steps: 5,
-	},
-	"another spelling of expiry": {
-		app: comesLate(3*time.Second, nil, []string{"expiration", "500"}, nil), origin: expiring("expiration"), target: expiring("expires"),
-		headline: `^Delivers an earlier message`, steps: 6, instead: `^expires:\{now\+500ms\} in SEND, in place of expiration$`,
-	},
-	"dropped header": {
-		app:      listens("/queue/jobs", nil, []string{"tenant", "acme", "trace", "1"}),
-		target:   on("MESSAGE", always, func(_ *link, f *wire.Frame) bool { f.Without("tenant"); return true }),
-		headline: `^Drops the header tenant of a message`, steps: 3,
-	},
-	"dropped header that a broker defines": {
-		app:      listens("/queue/jobs", nil, []string{"persistent", "true", "priority", "7"}),
-		target:   on("MESSAGE", always, func(_ *link, f *wire.Frame) bool { f.Without("persistent").Without("priority"); return true }),
-		headline: `^Drops the headers persistent and priority of a message`, steps: 3,
-	},
-	"changed destination": {
-		app: func(w *world) string {
-			a := w.connect()
-			a.subscribe(w.name("/queue/jobs"))
-			a.subscribe(w.name("/queue/orders"))
-			w.connect().send(w.name("/queue/jobs"), "job")
-			return a.bodies()
+		"ignored selector": {
+			app:    listens("/queue/paint", []string{"selector", "colour = 'red'"}, []string{"colour", "red"}, []string{"colour", "blue"}),
+			origin: selecting, headline: `that the application did not get$`, steps: 5,
 		},
-		target:   on("MESSAGE", always, renames),
-		headline: `^Changes the header destination of a message`, steps: 3,
-	},
-	"the address as host": {
-		app: func(w *world) string {
-			w.host = "127.0.0.1"
-			return listens("/queue/jobs", nil, nil)(w)
+		"NACK drops": {
+			app: retries, target: on("NACK", always, func(_ *link, f *wire.Frame) bool { f.Command = "ACK"; return true }),
+			headline: `again after its NACK$`, steps: 5,
 		},
-		target:   on("CONNECT", func(f *wire.Frame) bool { return f.Get("host") != "h" }, func(l *link, _ *wire.Frame) bool { return l.refuse() }),
-		headline: `^Refuses CONNECT$`, steps: 1, instead: `^host:h in CONNECT$`,
-	},
-	"leaves at once": {
-		app:      leavesAtOnce,
-		target:   on("MESSAGE", having("again"), func(*link, *wire.Frame) bool { return false }),
-		headline: `^Does not deliver a message`, steps: 3,
-	},
-	"an exclusive consumer": {
-		app: competes(times(8)...), origin: exclusive(),
-		headline: `to another of its consumers$`, steps: 8,
-	},
-	"message groups": {
-		app: competes(slices.Concat(times(3, "JMSXGroupID", "x"), times(3, "JMSXGroupID", "y"))...), origin: grouping(),
-		headline: `to another of its consumers$`, steps: 8,
-	},
-	"receipts at the COMMIT": {
-		app: transacts(true), target: holdsReceipts,
-		headline: `^Holds back the RECEIPT for a SEND to \S+ until its transaction is committed$`, steps: 4,
-	},
-	"changed body": {
-		app:      listens("/queue/jobs", nil, nil),
-		target:   on("MESSAGE", always, func(_ *link, f *wire.Frame) bool { f.Without("content-length").Carrying("other"); return true }),
-		headline: `^Changes the body`, steps: 3,
-	},
-	"second copy": {
-		app: listens("/queue/jobs", nil, nil, nil), target: on("MESSAGE", always, func(l *link, f *wire.Frame) bool { l.toClient(f); return true }),
-		headline: `once more than the application got it$`, steps: 6,
-	},
-	"reversed backlog": {
-		app: comesLate(0, nil, nil, nil),
-		target: on("MESSAGE", always, func(l *link, f *wire.Frame) bool {
-			if l.notes["held"] != "" {
+		"a queue's name that copies": {
+			app: broadcasts("/queue/positions"), origin: copying(),
+			headline: `to fewer of its subscribers$`, steps: 5, instead: `^destination:/topic/positions\d+ in SUBSCRIBE and SEND$`,
+		},
+		"no broadcast": {
+			app: broadcasts("/topic/news"),
+			target: func(_ *link, f *wire.Frame) bool {
+				if d := f.Get("destination"); strings.HasPrefix(d, "/topic/news") {
+					f.Without("destination").With("destination", "/queue/"+d[len("/topic/"):])
+				} else if f.Command == "MESSAGE" && strings.HasPrefix(d, "/queue/news") {
+					f.Without("destination").With("destination", "/topic/"+d[len("/queue/"):])
+				}
 				return true
-			}
-			l.notes["held"] = "yes"
-			time.AfterFunc(10*time.Millisecond, func() { l.toClient(f) })
-			return false
-		}),
-		headline: `in another order$`, steps: 5,
-	},
-	"no receipt": {
-		app: listens("/queue/jobs", nil, []string{"quiet", "yes"}), target: on("SEND", having("quiet"), func(_ *link, f *wire.Frame) bool { f.Without("receipt"); return true }),
-		headline: `^Sends no RECEIPT for a SEND`, steps: 3,
-	},
-	"no delay": {
-		app: listens("/queue/jobs", nil, []string{"AMQ_SCHEDULED_DELAY", "800"}),
-		origin: on("SEND", having("AMQ_SCHEDULED_DELAY"), func(l *link, f *wire.Frame) bool {
-			l.swallow(f)
-			time.AfterFunc(800*time.Millisecond, func() { _, _ = l.server.Write(f.Without("receipt").Encode("1.2")) })
-			return false
-		}),
-		headline: `without its delay$`, steps: 3,
-	},
+			},
+			headline: `to fewer of its subscribers$`, steps: 5,
+		},
+		"another spelling of expiry": {
+			app: comesLate(3*time.Second, nil, []string{"expiration", "500"}, nil), origin: expiring("expiration"), target: expiring("expires"),
+			headline: `^Delivers an earlier message`, steps: 6, instead: `^expires:\{now\+500ms\} in SEND, in place of expiration$`,
+		},
+		"dropped header": {
+			app:      listens("/queue/jobs", nil, []string{"tenant", "acme", "trace", "1"}),
+			target:   on("MESSAGE", always, func(_ *link, f *wire.Frame) bool { f.Without("tenant"); return true }),
+			headline: `^Drops the header tenant of a message`, steps: 3,
+		},
+		"dropped header that a broker defines": {
+			app:      listens("/queue/jobs", nil, []string{"persistent", "true", "priority", "7"}),
+			target:   on("MESSAGE", always, func(_ *link, f *wire.Frame) bool { f.Without("persistent").Without("priority"); return true }),
+			headline: `^Drops the headers persistent and priority of a message`, steps: 3,
+		},
+		"changed destination": {
+			app: func(w *world) string {
+				a := w.connect()
+				a.subscribe(w.name("/queue/jobs"))
+				a.subscribe(w.name("/queue/orders"))
+				w.connect().send(w.name("/queue/jobs"), "job")
+				return a.bodies()
+			},
+			target:   on("MESSAGE", always, renames),
+			headline: `^Changes the header destination of a message`, steps: 3,
+		},
+		"the address as host": {
+			app: func(w *world) string {
+				w.host = "127.0.0.1"
+				return listens("/queue/jobs", nil, nil)(w)
+			},
+			target:   on("CONNECT", func(f *wire.Frame) bool { return f.Get("host") != "h" }, func(l *link, _ *wire.Frame) bool { return l.refuse() }),
+			headline: `^Refuses CONNECT$`, steps: 1, instead: `^host:h in CONNECT$`,
+		},
+		"leaves at once": {
+			app:      leavesAtOnce,
+			target:   on("MESSAGE", having("again"), func(*link, *wire.Frame) bool { return false }),
+			headline: `^Does not deliver a message`, steps: 3,
+		},
+		"an exclusive consumer": {
+			app: competes(times(8)...), origin: exclusive(),
+			headline: `to another of its consumers$`, steps: 8,
+		},
+		"message groups": {
+			app: competes(slices.Concat(times(3, "JMSXGroupID", "x"), times(3, "JMSXGroupID", "y"))...), origin: grouping(),
+			headline: `to another of its consumers$`, steps: 8,
+		},
+		"receipts at the COMMIT": {
+			app: transacts(true), target: holdsReceipts,
+			headline: `^Holds back the RECEIPT for a SEND to \S+ until its transaction is committed$`, steps: 4,
+		},
+		"changed body": {
+			app:      listens("/queue/jobs", nil, nil),
+			target:   on("MESSAGE", always, func(_ *link, f *wire.Frame) bool { f.Without("content-length").Carrying("other"); return true }),
+			headline: `^Changes the body`, steps: 3,
+		},
+		"second copy": {
+			app: listens("/queue/jobs", nil, nil, nil), target: on("MESSAGE", always, func(l *link, f *wire.Frame) bool { l.toClient(f); return true }),
+			headline: `once more than the application got it$`, steps: 6,
+		},
+		"reversed backlog": {
+			app: comesLate(0, nil, nil, nil),
+			target: on("MESSAGE", always, func(l *link, f *wire.Frame) bool {
+				if l.notes["held"] != "" {
+					return true
+				}
+				l.notes["held"] = "yes"
+				time.AfterFunc(10*time.Millisecond, func() { l.toClient(f) })
+				return false
+			}),
+			headline: `in another order$`, steps: 5,
+		},
+		"no receipt": {
+			app: listens("/queue/jobs", nil, []string{"quiet", "yes"}), target: on("SEND", having("quiet"), func(_ *link, f *wire.Frame) bool { f.Without("receipt"); return true }),
+			headline: `^Sends no RECEIPT for a SEND`, steps: 3,
+		},
+		"no delay": {
+			app: listens("/queue/jobs", nil, []string{"AMQ_SCHEDULED_DELAY", "800"}),
+			origin: on("SEND", having("AMQ_SCHEDULED_DELAY"), func(l *link, f *wire.Frame) bool {
+				l.swallow(f)
+				time.AfterFunc(800*time.Millisecond, func() { _, _ = l.server.Write(f.Without("receipt").Encode("1.2")) })
+				return false
+			}),
+			headline: `without its delay$`, steps: 3,
+		},
+	}
 }
 
 func orUnchanged(change edit) edit {
@@ -342,7 +347,7 @@ func orUnchanged(change edit) edit {
 }
 
 func TestEachDifferenceIsFoundWithAndWithoutTheOriginalBroker(t *testing.T) {
-	for name, m := range moves {
+	for name, m := range moves() {
 		virtual.Run(t, name, func(t *testing.T) {
 			ctx, origin, target := virtual.Context(t), brokerWith(t, "Old/1", orUnchanged(m.origin)), brokerWith(t, "New/1", orUnchanged(m.target))
 			_, dir := record(ctx, t, origin, m.app)
@@ -367,7 +372,7 @@ func TestEachDifferenceIsFoundWithAndWithoutTheOriginalBroker(t *testing.T) {
 func TestARecordingIsACheckBeforeAnUpgrade(t *testing.T) {
 	testtier.Slow(t)
 	virtual.Test(t, func(t *testing.T) {
-		m, origin := moves["NACK drops"], brokerWith(t, "Old/1", unchanged)
+		m, origin := moves()["NACK drops"], brokerWith(t, "Old/1", unchanged)
 		_, dir := record(virtual.Context(t), t, origin, m.app)
 		suite, err := server.WithScenarios(dir)
 		if err != nil {
@@ -388,7 +393,7 @@ func TestARecordingIsACheckBeforeAnUpgrade(t *testing.T) {
 func TestWhatFailsOnTheOriginalBrokerAccusesNoOther(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		ctx := virtual.Context(t)
-		_, dir := record(ctx, t, brokerWith(t, "Old/1", selecting), moves["ignored selector"].app)
+		_, dir := record(ctx, t, brokerWith(t, "Old/1", selecting), moves()["ignored selector"].app)
 		both := play(ctx, t, dir, brokerWith(t, "Old/1", unchanged), brokerWith(t, "New/1", unchanged))
 		if len(both[0].Differences) != 1 || both[0].Differences[0].Doubt == "" || both[1].Differences != nil || both[1].Unplayed == nil {
 			t.Errorf("%+v", both)

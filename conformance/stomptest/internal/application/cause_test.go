@@ -47,11 +47,11 @@ func TestADifferenceDependsOnlyOnHeadersWithoutWhichItGoes(t *testing.T) {
 		origin, target    edit
 		controlled, alone []string
 	}{
-		"every message twice":   {app: listens("/queue/jobs", prefetching, []string{"persistent", "true"}), target: moves["second copy"].target},
+		"every message twice":   {app: listens("/queue/jobs", prefetching, []string{"persistent", "true"}), target: moves()["second copy"].target},
 		"no dead letters":       {app: retriesLater, origin: deadLettering, controlled: []string{"x-dead-letter-routing-key:work0"}},
 		"stripped dead letters": {app: retriesLater, origin: deadLettering, target: stripsDeadLetters},
 		"stops after one": {
-			app: listens("/queue/jobs", prefetching, times(3, "persistent", "true")...), target: moves["stops after one"].target,
+			app: listens("/queue/jobs", prefetching, times(3, "persistent", "true")...), target: moves()["stops after one"].target,
 			controlled: []string{"activemq.prefetchSize:1"}, alone: []string{"activemq.prefetchSize:1"},
 		},
 	} {
