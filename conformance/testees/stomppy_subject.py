@@ -73,7 +73,7 @@ class Subject(stomp.ConnectionListener):
     def connect(self, o, options, kind):
         more = {} if o["version"] == "1.0" else {"vhost": "assay", "heartbeats": tuple(o.get("beats", (0, 0)))}
         self.conn = (kind or getattr(stomp, CLASSES[o["version"]]))([ADDRESS], reconnect_attempts_max=1, **options, **more)
-        self.conn.set_listener("testee", self)
+        self.conn.set_listener("", self)  # as in its README; listeners are called in the order of their names
         self.credentials = o.get("login"), o.get("passcode")
         return self.open_session(o["wait"])
 
