@@ -1118,7 +1118,7 @@
   title: "A client object that is connected again should work like a new one"
   statement: "If a library connects one client object again, for its user or by itself, each later session should open, deliver messages, send ACKs and report its end as the first did."
   source: "decision; background: STOMP 1.1/1.2 spec: Connecting"
-  check: "The session ends by a close, a reset, an ERROR, half a frame or a disconnect. The testee connects the same object again, inside or outside the callback that reports the end, up to three times. Or the first attempt fails, and the next session is held past the time limit of the first. A subscription that the library restores by itself gets a message, and its ACK."
+  check: "The session ends by a close, a reset, an ERROR, half a frame or a disconnect. The testee connects the same object again, inside or outside the callback that reports the end, up to three times. Or the first attempt fails, and the next session is held past the time limit of the first. A subscription that the library restores by itself gets a message, and its ACK. A later session that has negotiated heart-beats is held to them under STOMP-HEARTBEAT-005."
   notes: "STOMP says nothing of a library's API, hence SHOULD. An application that reconnects when it is told of the end stays offline for good if it is not told."
 # ---- NEGOTIATE
 - id: STOMP-NEGOTIATE-001

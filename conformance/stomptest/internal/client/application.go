@@ -28,6 +28,10 @@ func applicationGenerators() []conformance.Case {
 			Laws: []string{reuseLaw}, Needs: conformance.Needs{Options: []string{driver.Reconnects, driver.ClosedEvents}},
 		}, 3, drawReuse),
 		scenarios(conformance.Case{
+			ID: "stomp/client/fuzz/reuse-with-heart-beats", Title: "a client object that is connected anew sends its heart-beats again",
+			Laws: []string{sendsBeatsLaw, reuseLaw}, Needs: conformance.Needs{Options: []string{driver.Reconnects, driver.ClosedEvents, traits.HeartBeats}},
+		}, 1, drawBeatingReuse),
+		scenarios(conformance.Case{
 			ID: "stomp/client/fuzz/retry", Title: "an attempt to connect that has failed does no harm to the next",
 			Laws: []string{reuseLaw}, Needs: conformance.Needs{Options: []string{driver.Retries}},
 		}, 1, drawRetry),
@@ -40,7 +44,7 @@ func applicationGenerators() []conformance.Case {
 		}, 4, drawEnded),
 		scenarios(conformance.Case{
 			ID: "stomp/client/fuzz/heart-beats", Title: "a client sends its heart-beats whatever the broker sends meanwhile",
-			Laws: []string{"STOMP-HEARTBEAT-005"}, Needs: conformance.Needs{Options: []string{traits.HeartBeats}},
+			Laws: []string{sendsBeatsLaw}, Needs: conformance.Needs{Options: []string{traits.HeartBeats}},
 		}, 1, drawBusyBroker),
 	}
 }

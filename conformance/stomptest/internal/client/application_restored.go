@@ -28,7 +28,7 @@ func (x restoration) play(c *driver.T) {
 		c.Blocked("prerequisite", "a plain session has no %s: %s", lacks, seen)
 	}
 	for range 1 + int(x.Repeats) {
-		reuse{End: x.End}.end(s)
+		reuse{End: x.End}.end(c, s.Conn)
 		s = restored(s)
 		lacks, seen := roundTrip(s, "restored")
 		c.Step()

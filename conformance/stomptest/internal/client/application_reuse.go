@@ -36,17 +36,7 @@ func (x reuse) play(c *driver.T) {
 		c.Blocked("prerequisite", "the client shows no message in its first session")
 	}
 	for round := range 1 + int(x.Repeats) {
-		if x.InCallback {
-			c.Do("react", driver.Fields{"on": "closed", "then": driver.Fields{"do": "reconnect", "wait": c.Timing().Reply.Milliseconds()}})
-		}
-		x.end(s)
-		if got := await(c, "closed"); len(got.missing) > 0 && x.End != "disconnect" {
-			if round == 0 {
-				c.Blocked("prerequisite", "the client does not report the end of its first session")
-			}
-			x.fails(c, "close", "Does not report the end of the connection", "the application is told when the broker closes this connection too", got.last.String())
-		}
-		p := x.reconnect(c)
+		p := x.nextSession(c, s.Conn, round)
 		body := fmt.Sprint("again-", round+1)
 		s = x.subscribe(c, p, body)
 		s.Deliver(body)
@@ -57,8 +47,22 @@ func (x reuse) play(c *driver.T) {
 	}
 }
 
-func (x reuse) end(s *driver.Subscription) {
-	c, p := s.Client, s.Conn
+// nextSession ends the session on p, and returns that with which the application goes on. connected are further headers of its CONNECTED.
+func (x reuse) nextSession(c *driver.T, p *check.Conn, round int, connected ...string) *check.Conn {
+	if x.InCallback {
+		c.Do("react", driver.Fields{"on": "closed", "then": driver.Fields{"do": "reconnect", "wait": c.Timing().Reply.Milliseconds()}})
+	}
+	x.end(c, p)
+	if got := await(c, "closed"); len(got.missing) > 0 && x.End != "disconnect" {
+		if round == 0 {
+			c.Blocked("prerequisite", "the client does not report the end of its first session")
+		}
+		x.fails(c, "close", "Does not report the end of the connection", "the application is told when the broker closes this connection too", got.last.String())
+	}
+	return x.reconnect(c, connected...)
+}
+
+func (x reuse) end(c *driver.T, p *check.Conn) {
 	switch x.End {
 	case "reset":
 		p.Reset()
@@ -76,7 +80,7 @@ func (x reuse) end(s *driver.Subscription) {
 }
 
 // reconnect answers the next CONNECT, and waits until the application knows of its session.
-func (x reuse) reconnect(c *driver.T) *check.Conn {
+func (x reuse) reconnect(c *driver.T, connected ...string) *check.Conn {
 	const headline, expected = "Opens no session", "a new session"
 	var order *driver.Order
 	if !x.InCallback {
@@ -88,7 +92,7 @@ func (x reuse) reconnect(c *driver.T) *check.Conn {
 		}
 		order = c.Order("reconnect", nil)
 	}
-	p := c.AnswerReconnect()
+	p := c.AnswerReconnect(connected...)
 	var failure string
 	if order == nil {
 		got := awaitPastEnds(c, reacted)
@@ -131,12 +135,18 @@ func awaitPastEnds(c *driver.T, name string) (got awaited) {
 	return got
 }
 
-func (x reuse) fails(c *driver.T, subject, headline, expected, seen string) {
-	const condition = "the same client object is connected again"
+// reused is the condition of each finding.
+const reused = "the same client object is connected again"
+
+func (x reuse) note(c *driver.T) {
 	c.Note("application", "connects again after each end (%s); inside the callback: %v", cmp.Or(x.End, "close"), x.InCallback)
+}
+
+func (x reuse) fails(c *driver.T, subject, headline, expected, seen string) {
+	x.note(c)
 	c.Step()
 	c.Stopped(conformance.Break{
 		Law: reuseLaw, Reason: "a reused client object works like a new one: " + subject, Expected: expected, Seen: seen, Timed: true,
-		Symptom: driver.Misbehaves(conformance.SymptomMissing, subject+" after reuse", headline).If(condition),
+		Symptom: driver.Misbehaves(conformance.SymptomMissing, subject+" after reuse", headline).If(reused),
 	})
 }

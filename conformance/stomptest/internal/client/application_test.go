@@ -32,7 +32,7 @@ func TestApplicationsAreQuietOnTheReference(t *testing.T) {
 	})
 }
 
-// A callbackClient is a minimal library with callbacks and one fault, and its testee. It never sends a heart-beat.
+// A callbackClient is a minimal library with callbacks and one fault, and its testee. It sends heart-beats only if its fault begins with "beats".
 type callbackClient struct {
 	fault, address string
 	mu             sync.Mutex // for the timer and for a reconnect of its own
@@ -40,6 +40,7 @@ type callbackClient struct {
 	messages       atomic.Int64
 	conn           net.Conn
 	sessions       int
+	beats          []int64
 	events         chan gotestee.Report
 	reactions      chan string
 	readers        sync.WaitGroup
@@ -105,6 +106,12 @@ func (c *callbackClient) startTimer(ctx context.Context, limit time.Duration) {
 	context.AfterFunc(ctx, func() { timer.Stop() })
 }
 
+func sendBeats(conn net.Conn, interval time.Duration) {
+	for err := error(nil); err == nil; _, err = conn.Write([]byte("\n")) {
+		time.Sleep(interval)
+	}
+}
+
 func (c *callbackClient) carryOut(ctx context.Context, o gotestee.Order) gotestee.Report {
 	switch o.Do {
 	case "hello":
@@ -115,12 +122,18 @@ func (c *callbackClient) carryOut(ctx context.Context, o gotestee.Order) goteste
 			return gotestee.Report{"error": err.Error()}
 		}
 		context.AfterFunc(ctx, func() { _ = conn.Close() })
-		beats, session := append(o.Beats, 0, 0), c.sessions+1
+		if o.Do == "connect" || c.fault == "beats, and forgets its settings" {
+			c.beats = o.Beats
+		}
+		beats, session := append(c.beats, 0, 0), c.sessions+1
 		c.mu.Lock()
 		c.conn, c.sessions = conn, session
 		c.mu.Unlock()
 		fmt.Fprintf(conn, "CONNECT\naccept-version:1.2\nhost:assay\nheart-beat:%d,%d\n\n\x00", beats[0], beats[1])
 		c.readers.Go(func() { c.read(ctx, conn, session) })
+		if c.fault == "beats" || strings.HasPrefix(c.fault, "beats") && session == 1 {
+			c.readers.Go(func() { sendBeats(conn, time.Duration(beats[0])*time.Millisecond) })
+		}
 		if o.Timeout > 0 && (c.fault == "keeps a timer" || c.fault == "limits its reads") {
 			c.startTimer(ctx, time.Duration(o.Timeout)*time.Millisecond)
 		}
@@ -186,6 +199,10 @@ func TestApplicationsFindTheFaultsThatTheyProvoke(t *testing.T) {
 		{"ignores the call", "callbacks", `{"do":"send"}`, conformance.Lax, "Sends no SEND when a callback sends"},
 		{"none", "reuse", `{"repeats":2,"end":"half a frame"}`, conformance.Pass, ""},
 		{"tells of one end", "reuse", `{"repeats":1}`, conformance.Lax, "Does not report the end of the connection"},
+		{"beats", "reuse-with-heart-beats", `{"repeats":1}`, conformance.Pass, ""},
+		{"beats in one session", "reuse-with-heart-beats", `{}`, conformance.Fail, "when the same client object is connected again"},
+		{"beats, and forgets its settings", "reuse-with-heart-beats", `{}`, conformance.Unsupported, ""},
+		{"never beats", "reuse-with-heart-beats", `{}`, conformance.Unsupported, ""},
 		{"none", "retry", `{"end":"error"}`, conformance.Pass, ""},
 		{"keeps a timer", "retry", `{}`, conformance.Lax, "Loses its session when an earlier attempt to connect has failed"},
 		{"limits its reads", "retry", `{}`, conformance.Unsupported, ""},

@@ -55,7 +55,8 @@ func (c *T) addSubject(p *check.Conn) {
 }
 
 // AnswerReconnect accepts the session that the client opens after its last one has ended. It returns nil if no CONNECT comes.
-func (c *T) AnswerReconnect() *check.Conn {
+// connected are names and values of headers for CONNECTED.
+func (c *T) AnswerReconnect(connected ...string) *check.Conn {
 	conn, err := c.Process.Accept(fmt.Sprintf("subject-%d", len(c.Subjects)+1))
 	if err != nil {
 		return nil
@@ -68,7 +69,7 @@ func (c *T) AnswerReconnect() *check.Conn {
 		return nil
 	}
 	p.Receipts = true
-	p.Send(ConnectedFrame(p, connect))
+	p.Send(ConnectedFrame(p, connect, connected...))
 	return p
 }
 
