@@ -65,7 +65,7 @@ func told(res result.CaseResult) string {
 	if i := slices.IndexFunc(res.Findings, func(f result.Finding) bool { return f.Verdict == res.Verdict }); i >= 0 {
 		return cmp.Or(res.Findings[i].Headline, res.Reason)
 	}
-	return res.Reason
+	return cmp.Or(res.Reason, "that attempt has found no fault")
 }
 
 // DeathMayCause reports whether the death of a process is enough to explain a symptom: something has ended or stayed away.

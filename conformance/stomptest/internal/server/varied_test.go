@@ -73,7 +73,9 @@ func unwrittenFaults() []fault {
 				}
 			})
 		})},
-		{"numeric-ids", "^The subscription header of a MESSAGE is not .* when a subscription id (is a number with a leading zero|looks like a number|is \"\\+1\")", on("SUBSCRIBE", func(_ *link, f *passing) {
+		// Two spellings of one number become one id, of which the broker refuses the second.
+		{"numeric-ids", "^The subscription header of a MESSAGE is not .* when a subscription id (is a number with a leading zero|looks like a number|is \"\\+1\")" +
+			"|^Answers a valid SUBSCRIBE with ERROR when a subscription id is much like another$", on("SUBSCRIBE", func(_ *link, f *passing) {
 			if n, err := strconv.Atoi(f.Get("id")); err == nil && n >= 0 {
 				f.set("id", strconv.Itoa(n))
 			}
