@@ -32,7 +32,14 @@ var LastHeaderWins = conformance.Symptom{
 }
 
 // CompareBody classifies the difference between a body as it was sent and as it arrived. The symptom is zero if there is none.
-func CompareBody(sent, got string) conformance.Symptom { return CompareText(Bodies, sent, got) }
+func CompareBody(sent, got string) conformance.Symptom {
+	s := CompareText(Bodies, sent, got)
+	// A value with line feeds that are not escaped ends the headers early.
+	if before, found := strings.CutSuffix(got, "\n\n"+sent); found && sent != "" && strings.Contains(before[strings.LastIndexByte(before, '\n')+1:], ":") {
+		s.Headline = "Puts header lines at the start of bodies"
+	}
+	return s
+}
 
 // CompareHeader classifies what became of a header in a frame that was read by the rules of version. The symptom is zero if the
 // header is there as it was sent. got.Raw may be empty. beside are the other headers that were sent with it, none of which

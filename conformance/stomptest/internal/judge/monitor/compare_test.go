@@ -18,6 +18,7 @@ func TestDifferencesAreNamed(t *testing.T) {
 		{"größe", "gr??e", "Corrupts non-ASCII characters in bodies"},
 		{"abcd", "ab", "Truncates bodies"},
 		{"abcd", "dcba", "Changes bodies"},
+		{"hello", "rest of an id\nredelivered:false\n\nhello", "Puts header lines at the start of bodies"},
 	} {
 		if got := CompareBody(c[0], c[1]).Headline; got != c[2] {
 			t.Errorf("body %q as %q: got %q, want %q", c[0], c[1], got, c[2])
