@@ -30,21 +30,22 @@ func TakenByDeparted(s *wire.Client, leave func(*wire.Conn)) (taken int, ok bool
 	if !subscribes(consumer) {
 		return 0, false
 	}
-	round := func(name string, within time.Duration) (missing int) {
+	round := func(name string, within time.Duration, gets func(wire.Match, time.Duration) *wire.Frame) (missing int) {
 		bodies := wire.NumberedBodies(name, turns)
 		producer.Deliver(queue, bodies...)
 		deadline := time.Now().Add(within)
 		for _, body := range bodies {
-			if consumer.Await(wire.HasBody(body), max(time.Millisecond, time.Until(deadline))).Frame == nil {
+			if gets(wire.HasBody(body), max(time.Millisecond, time.Until(deadline))) == nil {
 				missing++
 			}
 		}
 		return missing
 	}
-	if round("early", s.Timing().Close) == 0 {
+	// These may rightly go to the consumer that has left, so that none of them is an answer that is owed.
+	if round("early", s.Timing().Close, consumer.Watch) == 0 {
 		return 0, true
 	}
-	taken = round("late", s.Patience())
+	taken = round("late", s.Patience(), func(m wire.Match, within time.Duration) *wire.Frame { return consumer.Await(m, within).Frame })
 	return taken, consumer.Refusal() == "" && producer.Refusal() == ""
 }
 

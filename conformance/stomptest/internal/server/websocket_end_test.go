@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/coder/websocket"
 
@@ -39,4 +40,19 @@ func TestEachAbnormalEndOfAWebSocketIsTried(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestMessagesThatAResetTakesBeforeItIsNoticedAreNoLoss(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		target := behindWebSocket(t, func(_ *websocket.Conn, _ []byte, err error) bool {
+			if err != nil {
+				time.Sleep(time.Second) // the behaviour under test
+			}
+			return err == nil
+		})
+		if got := suitetest.One(t, Suite(), conformance.Config{Target: target}, "stomp/server/disconnect/reset-ends-subscriptions"); got.Verdict != conformance.Pass {
+			t.Error(suitetest.Told(got))
+		}
+	})
 }
