@@ -4,11 +4,13 @@ import (
 	"context"
 	"math/rand/v2"
 	"os"
+	"regexp"
 	"testing"
 	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/lab"
+	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
 	"github.com/assay/assay/spec/testtier"
 )
@@ -84,8 +86,19 @@ func TestLabGeneratedApplicationsHoldWhereTheyWereRecorded(t *testing.T) {
 	for seed := range testtier.Seeds(30, 300) {
 		origin := seed % uint64(len(brokers))
 		_, dir := record(t.Context(), t, brokers[origin], generated(rand.New(rand.NewPCG(seed, 0)), []string{"/topic/news", "/topic/news", "topic.news"}[origin]))
-		if p := play(t.Context(), t, dir, brokers[origin])[0]; !holds(p) {
+		switch p := play(t.Context(), t, dir, brokers[origin])[0]; {
+		case labBrokers[origin] == "rabbitmq4" && dropsTopicSenderAtTimes(p):
+			t.Logf("seed %d meets a known defect: %s", seed, p.Differences[0].Headline)
+		case !holds(p):
 			t.Errorf("seed %d on %s: %+v\n%s", seed, labBrokers[origin], p, filesIn(dir))
 		}
 	}
 }
+
+// dropsTopicSenderAtTimes reports whether the only difference is a race of RabbitMQ that lab/reports/findings.md lists: it ends the
+// connection of a sender to a topic whose subscriber is leaving.
+func dropsTopicSenderAtTimes(p result.Played) bool {
+	return len(p.Differences) == 1 && topicSenderDropped.MatchString(p.Differences[0].Headline)
+}
+
+var topicSenderDropped = regexp.MustCompile(`^Closes the connection after a SEND to /topic/\S+ in some sessions$`)
