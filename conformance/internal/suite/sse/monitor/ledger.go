@@ -278,12 +278,15 @@ func onPath(s conformance.Symptom, right, wrong view) conformance.Symptom {
 		place = eventdiff.OnlyLive
 	}
 	s = eventdiff.At(place, s)
-	s.When, s.Cause = "", "changes "+place.String()
+	s.When, s.Cause = "", pathCause+place.String()
 	return s
 }
 
+// pathCause begins the cause of a change on one path. Other changes may have a cause too, such as trimming.
+const pathCause = "changes "
+
 // OnOnePath reports whether a symptom of a ledger is that of a change which other deliveries do not have.
-func OnOnePath(s conformance.Symptom) bool { return s.Cause != "" }
+func OnOnePath(s conformance.Symptom) bool { return strings.HasPrefix(s.Cause, pathCause) }
 
 // unwrap returns the string of an application's JSON that holds the mark of a publication, or else the data.
 func (l *Ledger) unwrap(n int, data string) string {
