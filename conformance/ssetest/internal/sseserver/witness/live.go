@@ -40,11 +40,15 @@ func (w *witness) follow(s *feed.Reader) (live bool) {
 	return false
 }
 
+// mostStreams bounds the rounds on a server that answers at once. Each stream of a case is compared with all events behind it.
+const mostStreams = 2000
+
 // rounds counts to the usual number. The repeat that is to confirm a finding goes on for as long as it may, since the fault may be a race.
 func rounds(t *check.T, usual int) iter.Seq[int] {
 	found := t.Sighted() || t.Memory().SharesIDs.Load() && casecontext.CaseOf(t.Context()).ID == "sse/server/"+EveryIDOfABurst
 	return func(yield func(int) bool) {
-		for i := 0; (i < usual || found && time.Since(t.Began) < t.Allowance()) && yield(i); i++ {
+		mayGoOn := func() bool { return found && time.Since(t.Began) < t.Allowance() && len(t.Streams) < mostStreams }
+		for i := 0; (i < usual || mayGoOn()) && yield(i); i++ {
 		}
 	}
 }
