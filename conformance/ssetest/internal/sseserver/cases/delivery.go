@@ -62,6 +62,7 @@ func burst(t *check.T) {
 			t.Chose(judge.LawDelivery, "a server may end a stream that falls behind", "the stream ended during the burst")
 			return
 		}
+		s.MissedWord(word)
 		t.Undelivered(conformance.Break{
 			Law: judge.LawDelivery, Reason: judge.InOrder, Expected: fmt.Sprint(count, " events"), Seen: fmt.Sprint(n, ", then a later event"), Timed: true,
 			Symptom: eventdiff.Lost(),
