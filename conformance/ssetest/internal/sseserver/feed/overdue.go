@@ -47,7 +47,9 @@ func (f *Feed) TakeOverdue(other *Feed) {
 func (s *Reader) MissedNext() { s.missed(s.Newest+1, false) }
 
 // MissedWord notes that the stream has waited in vain for one more event with a word, which has no number.
-func (s *Reader) MissedWord(word string) { s.Feed.overdue.request, s.Feed.overdue.word = s.Stream, word }
+func (s *Reader) MissedWord(word string) {
+	s.Feed.overdue.request, s.Feed.overdue.word = s.Stream, word
+}
 
 // missed notes that the stream has waited in vain for event n, or unless exact for a later one.
 func (s *Reader) missed(n int, exact bool) {
