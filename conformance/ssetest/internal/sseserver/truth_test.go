@@ -1,6 +1,7 @@
 package sseserver
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"math/rand/v2"
@@ -45,7 +46,7 @@ func (p *planted) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	p.open.Add(1)
-	defer p.open.Add(-1)
+	context.AfterFunc(r.Context(), func() { p.open.Add(-1) }) // the handler outlives a closed stream by a moment
 	blocks := func(texts []string, after, missed int) (all []string) {
 		for i, text := range texts[after:] {
 			if n := after + i + 1; p.loses == nil || !p.loses(moment{text, n, int(p.open.Load()), missed}) {
