@@ -216,8 +216,11 @@ func TestExecTargetIsOneWordToAShell(t *testing.T) {
 func TestATesteeThatCrashesOnceFails(t *testing.T) {
 	var played atomic.Bool
 	race := does("race", func(t *T) {
-		c, err := t.Testee().Accept("a")
-		if err != nil || played.Swap(true) {
+		c, err := t.Testee().AcceptWithin("a", startPatience)
+		if err != nil {
+			t.Inconclusive("%v", err)
+		}
+		if played.Swap(true) {
 			return
 		}
 		_, _ = c.Write([]byte("x"))

@@ -67,10 +67,12 @@ func explainCrash(l *judge.Ledger, s *wire.Client, f conformance.Finding) explan
 	}
 	var least *judge.Ledger
 	var leastPlay *play
+	var cutShort bool
 	m := shrinkerOf(sc)
 	m.Deadline = time.Now().Add(s.Timing().Case)
 	m.Play = func(sc *scenario.Scenario) triage.Outcome {
 		if !s.CanRevive() {
+			cutShort = true
 			return triage.Passes
 		}
 		x, played := playAll(s.T, sc)
@@ -84,7 +86,7 @@ func explainCrash(l *judge.Ledger, s *wire.Client, f conformance.Finding) explan
 		return explanation{Explanation: conformance.Explanation{Symptom: cmp.Or(onlySuspect(l, f.Symptom), f.Symptom)}}
 	}
 	m.DropGroups(singly(func(st scenario.Step) bool { return !st.Sends("CONNECT") }))
-	if f.Crash != "" && !s.CanRevive() {
+	if f.Crash != "" && cutShort {
 		return explanation{Explanation: conformance.Explanation{Symptom: f.Symptom}}
 	}
 	m.Simplify(func(st *scenario.Step) {
