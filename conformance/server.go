@@ -52,7 +52,8 @@ func (s *server) canRevive() bool {
 
 func (s *server) killed() bool {
 	health := &s.env.health
-	alive, why := health.Survives(s.ctx, time.Now().Add(s.diesAfter))
+	// A busy process may still answer one check between the fatal frame and its end.
+	alive, why := health.Survives(s.ctx, time.Now().Add(max(s.diesAfter, s.env.timing.Quiet/10)))
 	if !alive {
 		health.MarkDead(s.ctx, why)
 	}
