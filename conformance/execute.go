@@ -46,9 +46,10 @@ func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
 	}()
 	t.awaitEnd(done, cancel)
 	reused := t.children.reused()
-	t.trials.late.stop("")
 	late := t.listenOn(fault != nil)
 	connected := late != nil || t.release(fault != nil)
+	late = cmp.Or(late, t.adoptedWait(fault != nil))
+	t.trials.late.stopAllBut(late)
 	fault = cmp.Or(fault, t.trials.fault.Load())
 	res := t.result(fault)
 	res.Listening = late != nil
@@ -63,8 +64,7 @@ func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
 
 // listenOn keeps the connections of a case that has missed an answer open. It returns nil if it leaves them to release.
 func (t *T) listenOn(faulted bool) *lateWait {
-	restsOnSilence := t.Verdict().Deviation() || t.pace.unanswered.Load()
-	if !t.pace.listens || t.pace.disturbs || t.pace.arrives == nil || !restsOnSilence || faulted || t.ctx.Err() != nil {
+	if faulted || t.pace.arrives == nil || !t.mayListenOn() {
 		return nil
 	}
 	if t.env.suite.Clients || t.children.adapted != nil || t.connections.countOpen() >= manyConnections {
@@ -75,6 +75,19 @@ func (t *T) listenOn(faulted bool) *lateWait {
 		t.connections.closeAllBut(nil)
 		t.connections.closeListeners()
 	})
+}
+
+// adoptedWait returns the wait of the trial whose findings the case has taken, if that is to go on.
+func (t *T) adoptedWait(faulted bool) *lateWait {
+	if faulted || !t.mayListenOn() {
+		return nil
+	}
+	return t.trials.adopted.Load()
+}
+
+func (t *T) mayListenOn() bool {
+	restsOnSilence := t.Verdict().Deviation() || t.pace.unanswered.Load()
+	return restsOnSilence && t.pace.listens && !t.pace.disturbs && t.ctx.Err() == nil
 }
 
 // release closes the connections of a case that has ended, and ends its processes or passes them on. It reports whether the case has

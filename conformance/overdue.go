@@ -81,10 +81,18 @@ func (all *lateWaits) count() int {
 
 // stop ends the waits of the case with that id, or all of them if id is empty.
 func (all *lateWaits) stop(id string) {
+	all.stopIf(func(_ *lateWait, of string) bool { return id == "" || id == of })
+}
+
+func (all *lateWaits) stopAllBut(kept *lateWait) {
+	all.stopIf(func(w *lateWait, _ string) bool { return w != kept })
+}
+
+func (all *lateWaits) stopIf(ends func(w *lateWait, id string) bool) {
 	all.mu.Lock()
 	defer all.mu.Unlock()
-	for w, of := range all.byID {
-		if id == "" || id == of {
+	for w, id := range all.byID {
+		if ends(w, id) {
 			w.stop()
 			delete(all.byID, w)
 		}

@@ -10,6 +10,7 @@ import (
 type trials struct {
 	fault    atomic.Pointer[FaultError]
 	late     lateWaits
+	adopted  atomic.Pointer[lateWait] // that of the trial whose findings the case has taken; nil: it does not listen on
 	timedOut atomic.Bool              // a doubt of the case is then put down to that
 	output   atomic.Pointer[[]string] // of a process that kept one from being judged
 }
@@ -54,7 +55,8 @@ func (t *T) try(ctx context.Context, in Instance) CaseResult {
 	return res
 }
 
-// Adopt adds findings from a [T.Try] to the case, and replaces the case's transcript with that trial's.
+// Adopt adds findings from a [T.Try] to the case, and replaces the case's transcript with that trial's. An answer that the trial still
+// listens for becomes one that the case has missed.
 func (t *T) Adopt(trial CaseResult, findings ...Finding) {
 	for _, f := range findings {
 		t.Step()
@@ -63,4 +65,5 @@ func (t *T) Adopt(trial CaseResult, findings ...Finding) {
 	t.shown.explain, t.shown.output = originOf(trial).explain, strings.Join(trial.Output, "\n")
 	t.shown.crash = originOf(trial).crash
 	t.record.Replace(trial.Transcript)
+	t.trials.adopted.Store(originOf(trial).late)
 }

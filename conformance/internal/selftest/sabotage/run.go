@@ -103,8 +103,14 @@ func (r *Run) ForgiveEndedBy(optional func(Unit) bool) {
 // Check fails the test for each breach of the rules. calm is the same run without a fault, and bound is how long this one may take.
 func (r *Run) Check(t testing.TB, calm *Run, bound time.Duration) {
 	t.Helper()
-	for _, breach := range r.Breaches(calm, bound) {
+	breaches := r.Breaches(calm, bound)
+	for _, breach := range breaches {
 		t.Errorf("%v: %s", r.Fault, breach)
+	}
+	for _, c := range r.Cases {
+		if unit, missed := r.missed[c.ID]; missed && breaches != nil {
+			t.Logf("%s has missed %.200q, and is %s after %d attempts: %s %v", c.ID, unit.Bytes, c.Verdict, c.Attempts, c.Reason, c.Notes)
+		}
 	}
 }
 
@@ -123,7 +129,7 @@ func (r *Run) Breaches(calm *Run, bound time.Duration) (breaches []string) {
 		add("the run exits with 0")
 	case writesBaseline && r.Fault.Kind.isTotal():
 		add("a baseline is written of a target that has stopped working")
-	case writesBaseline && !slices.ContainsFunc(r.Cases, hasFinding):
+	case writesBaseline && !slices.ContainsFunc(r.Cases, hasFinding) && !(r.losesOften() && r.listsEachMissAsBlocked()):
 		add("a baseline is written that lists no finding")
 	}
 	for _, c := range r.Cases {
@@ -144,6 +150,14 @@ func (r *Run) Breaches(calm *Run, bound time.Duration) (breaches []string) {
 
 // losesOften reports whether the same message may be lost in every repeat. Nothing tells that from a target's choice not to deliver it.
 func (r *Run) losesOften() bool { return r.Fault.Kind == Drop && r.Fault.Every <= 20 }
+
+// listsEachMissAsBlocked reports whether no case that has missed a unit claims to have tested anything.
+func (r *Run) listsEachMissAsBlocked() bool {
+	return !slices.ContainsFunc(r.Cases, func(c conformance.CaseResult) bool {
+		_, missed := r.missed[c.ID]
+		return missed && c.Verdict != conformance.Blocked
+	})
+}
 
 func hasFinding(c conformance.CaseResult) bool {
 	return c.Verdict.Deviation() && slices.ContainsFunc(c.Findings, func(f conformance.Finding) bool { return f.Verdict.Deviation() })

@@ -162,6 +162,9 @@ func comeBack(s *check.T, q string, due ...string) map[string]bool {
 		}
 		m := b.Watch(wire.Is("MESSAGE"), wait)
 		if m == nil {
+			if isAwaited {
+				b.Missed(func(f *wire.Frame) bool { return slices.Contains(due, string(f.Body)) })
+			}
 			if isAwaited && len(out) > 0 {
 				requireStillServed(s, b, q)
 			}

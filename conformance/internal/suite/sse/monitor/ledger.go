@@ -33,6 +33,9 @@ type Ledger struct {
 	Several bool
 	// Unordered says that the order of deliveries is not judged.
 	Unordered bool
+	// Unconfirmed, if not nil, reports whether the request for a publication was not seen to work. The server may still carry it out after
+	// later ones, so it has no place in their order.
+	Unconfirmed func(n int) bool
 
 	published map[int]traffic.Publication
 	newest    int
@@ -127,7 +130,7 @@ func (l *Ledger) findings(streams []*Stream) (all []Finding) {
 	for _, s := range streams {
 		v := l.view(s)
 		views = append(views, v)
-		if f, found := v.disorder(l.Unordered); found {
+		if f, found := l.disorder(v); found {
 			all = append(all, f)
 		}
 	}
@@ -143,12 +146,10 @@ func (l *Ledger) findings(streams []*Stream) (all []Finding) {
 }
 
 // disorder finds events that came twice or out of order. Whether one is lost depends on more than the stream shows.
-func (v view) disorder(unordered bool) (f Finding, found bool) {
+func (l *Ledger) disorder(v view) (f Finding, found bool) {
 	// What was published while the stream was being opened may come from both a history and the live feed.
 	got := slices.DeleteFunc(slices.Clone(v.order), func(n int) bool { return n <= v.publishedBefore })
-	if unordered {
-		slices.Sort(got)
-	}
+	got = l.judgedOrder(got)
 	want := slices.Compact(slices.Sorted(slices.Values(got)))
 	if slices.Equal(want, got) {
 		return f, false
@@ -162,6 +163,25 @@ func (v view) disorder(unordered bool) (f Finding, found bool) {
 		b.Symptom = eventdiff.Resumed(nil, nil, Numbered(want), Numbered(got))
 	}
 	return v.finding(b, got[i]), true
+}
+
+// judgedOrder returns the deliveries with those that have no order moved to their places.
+func (l *Ledger) judgedOrder(got []int) (judged []int) {
+	var free []int
+	for _, n := range got {
+		if l.Unordered || l.Unconfirmed != nil && l.Unconfirmed(n) {
+			free = append(free, n)
+		}
+	}
+	slices.Sort(free)
+	rest := free
+	for _, n := range got {
+		if _, isFree := slices.BinarySearch(free, n); !isFree {
+			before, _ := slices.BinarySearch(rest, n)
+			judged, rest = append(append(judged, rest[:before]...), n), rest[before:]
+		}
+	}
+	return append(judged, rest...)
 }
 
 func (v view) finding(b conformance.Break, n int) Finding {

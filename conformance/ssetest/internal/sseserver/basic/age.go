@@ -76,7 +76,7 @@ func Held(t *check.T, b Exchange) {
 // try plays a basic exchange in the session of the feed, since a session has an age of its own.
 func try(t *check.T, b Exchange) (trial conformance.CaseResult, found *conformance.Finding) {
 	trial = t.Case().Try(check.RunControl(func(c *check.T) {
-		c.Unmonitored, c.Heavy = true, true
+		c.Unmonitored, c.Heavy, c.StandsForCase = true, true, true
 		c.JoinSession(t.Feed)
 		b.play(c)
 	}))

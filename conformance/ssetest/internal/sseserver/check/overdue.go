@@ -34,7 +34,7 @@ func (t *T) verifyLeftOpen() {
 // request, or a pause, or a loss. A repeat shows the first, and the connection itself tells the other two apart.
 func (t *T) ReportOverdue() {
 	st, word := t.Overdue()
-	if st == nil || t.IsControl {
+	if st == nil || t.IsControl && !t.StandsForCase {
 		return
 	}
 	for _, other := range t.Streams {

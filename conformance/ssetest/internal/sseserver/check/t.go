@@ -22,6 +22,8 @@ type T struct {
 
 	// IsControl says that this is an experiment for the sake of another case. It plays no experiments of its own, and is not varied.
 	IsControl bool
+	// StandsForCase says that the case adopts what this control finds, so that an event which it misses is one that the case has missed.
+	StandsForCase bool
 	// Attaches says that the runner does not ask the case for a script.
 	Attaches bool
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/defect/triage"
+	"github.com/assay/assay/conformance/internal/suite/casecontext"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/basic"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/check"
 )
@@ -53,8 +54,8 @@ type experiment struct {
 func (d *diagnosis) control(run func(*check.T)) (e experiment) {
 	// A case that runs out of time loses its finding.
 	if time.Since(d.Began) > d.Timing().Case/2 {
-		if d.paused {
-			d.OutOfTime("the server stood still, which left no time to find the cause of a deviation")
+		if d.paused || casecontext.PaceOf(d.Context()).Stalled(d.Began) >= d.Timing().Reply {
+			d.OutOfTime("the server or Assay stood still, which left no time to find the cause of a deviation")
 		}
 		return e
 	}

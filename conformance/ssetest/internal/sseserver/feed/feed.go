@@ -62,6 +62,8 @@ type Marks struct {
 	// Bare says that the data is the published text alone, Several that a publication makes several events, and Unordered that their
 	// order is not judged.
 	Bare, Several, Unordered bool
+	// Unconfirmed reports whether the request for a publication was not seen to work.
+	Unconfirmed func(n int) bool
 }
 
 // New opens a session, and returns its feed.
@@ -99,6 +101,7 @@ func newIn(w *wire.T, session *wire.Session) *Feed {
 // Marks returns those of the feed.
 func (f *Feed) Marks() Marks {
 	m := Marks{Numbers: f.numbersIn, Bare: f.Known.Bare, Several: f.HTTP().Publish.Events > 1, Unordered: !f.OrderIsJudged()}
+	m.Unconfirmed = func(n int) bool { return f.Refused[n] }
 	if f.HTTP().SendsBase64() {
 		m.Decode = Decoded
 	}

@@ -15,7 +15,9 @@ type Watch struct {
 // NewWatch returns one for [feed.Feed.Sink].
 func NewWatch(marks feed.Marks) *Watch {
 	m := monitor.New(monitor.Config{})
-	ledger := &monitor.Ledger{Numbers: marks.Numbers, Decode: marks.Decode, Bare: marks.Bare, Several: marks.Several, Unordered: marks.Unordered}
+	ledger := &monitor.Ledger{
+		Numbers: marks.Numbers, Decode: marks.Decode, Bare: marks.Bare, Several: marks.Several, Unordered: marks.Unordered, Unconfirmed: marks.Unconfirmed,
+	}
 	return &Watch{Monitor: m, ledger: m.Keep(ledger)}
 }
 

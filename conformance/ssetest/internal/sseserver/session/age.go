@@ -66,9 +66,11 @@ func ReplayingAge(cases []conformance.Case) []conformance.Case {
 
 func basicsAgain(t *session) {
 	t.Resumes = true
+	defer casecontext.PaceOf(t.Context()).ListenAfterTrials()()
 	trials := basic.SuspectAge(t.T)
-	// A run of a few cases has not made the server old enough.
-	if len(trials) == 0 && t.currentAge() < 2*basic.LeastAge && t.CanAfford(feed.Cost{Events: 2 * basic.LeastAge}) {
+	// A run of a few cases has not made the server old enough, or a pause has kept the exchanges from holding at its start.
+	tooRecent := len(trials) == 0 && (t.currentAge() < 2*basic.LeastAge || basic.HasHeld(t.T, basic.Delivery))
+	if tooRecent && t.CanAfford(feed.Cost{Events: 2 * basic.LeastAge}) {
 		t.grow(basic.LeastAge, time.Now().Add(t.Timing().Case/2))
 		trials = basic.SuspectAge(t.T)
 	}

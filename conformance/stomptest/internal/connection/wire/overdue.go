@@ -14,6 +14,7 @@ import (
 type overdueAnswer struct {
 	conn    *Conn
 	match   Match
+	noted   time.Time
 	came    bool // after all
 	decides bool // whether the target has taken some bytes
 }
@@ -22,21 +23,24 @@ func (p *Conn) noteOverdue(match Match, waited time.Duration) {
 	// No heart-beat goes out during a wait, and a target owes no answer to a client that it may have given up.
 	mayBeGivenUp := p.Promise > 0 && p.LongestSilence() > p.Promise
 	if s := p.Client; p.traffic != nil && waited >= s.Timing().Reply && !mayBeGivenUp {
-		s.overdue = append(s.overdue, overdueAnswer{conn: p, match: match})
+		s.overdue = append(s.overdue, overdueAnswer{conn: p, match: match, noted: time.Now()})
 		casecontext.ServerOf(s.Context()).Overdue()
 	}
 }
 
 // ExpectLate is for a case that has waited in vain without [Conn.Await]. Any frame that the connection still brings counts as its answer.
 func (p *Conn) ExpectLate() {
-	p.noteOverdue(func(f *Frame) bool { return !isAside(f) }, p.Client.Timing().Reply)
+	p.Missed(func(f *Frame) bool { return !isAside(f) })
 }
 
-// CloseAtEnd is [Conn.Close] where nothing depends on the close, as at the end of a case. The socket of a client that has missed an
-// answer is left to the runner, which listens on.
+// Missed is [Conn.ExpectLate] for a case that knows which frame has not come.
+func (p *Conn) Missed(match Match) { p.noteOverdue(match, p.Client.Timing().Reply) }
+
+// CloseAtEnd is [Conn.Close] where nothing depends on the close, as at the end of a case. A socket is left to the runner, which listens
+// on, if it was open when the client missed an answer.
 func (p *Conn) CloseAtEnd() {
 	p.leaving(record.Entry{})
-	if p.Client.overdue == nil {
+	if !slices.ContainsFunc(p.Client.overdue, func(o overdueAnswer) bool { return o.conn == p || p.Opened.Before(o.noted) }) {
 		p.Socket.Close()
 	}
 }
