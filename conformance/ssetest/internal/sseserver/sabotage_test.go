@@ -163,16 +163,21 @@ func sabotageOnce(t *testing.T, r *rand.Rand, kind sabotage.Kind, suite *conform
 	if cfg.For > 0 && (kind == sabotage.Drop || kind == sabotage.Freeze) {
 		run.OnlyAwaited(calm, time.Hour)
 	}
+	// If every other event is dropped, two streams have none in common, as with workers that each have a feed. One of them may get none at
+	// all, and each attempt then waits for the end of an outage.
+	starves, patience := !publishes && kind == sabotage.Drop && run.Fault.Every == 2, 90*time.Second
+	if starves {
+		patience *= 3
+	}
 	run.Forgive(func(c conformance.CaseResult, missed sabotage.Unit) bool {
-		// If every other event is dropped, the witness and a second stream have none in common, as with workers that each have a feed.
-		apart := !publishes && kind == sabotage.Drop && run.Fault.Every == 2 && c.Verdict == conformance.Unsupported
+		apart := starves && (c.Verdict == conformance.Unsupported || c.OutOfTime)
 		// Nobody reads the streams that are only there to leave. The case is repeated if another one stands still.
 		unread := kind == sabotage.Freeze && path.Base(c.ID) == "together" && c.Attempts == 1
 		// A server may hold up a request to publish, so an answer that stays away once says nothing of its streams.
 		heldUp := kind == sabotage.Freeze && bytes.Contains(missed.Bytes, []byte("Content-Length:"))
 		return apart || unread || heldUp
 	})
-	run.Check(t, calm, calm.Took+90*time.Second)
+	run.Check(t, calm, calm.Took+patience)
 }
 
 func TestSabotagedRuns(t *testing.T) {

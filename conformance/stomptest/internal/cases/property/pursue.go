@@ -144,7 +144,7 @@ func (x *search) pursue(o outcome) (reported bool) {
 		release(nil, false)
 		return false
 	}
-	if doubtful {
+	if doubtful || !steady && f.Timed && x.isCertain(finding, seen) {
 		finding.Timed = false // no repeat may put it down to a pause
 	}
 	if x.once && len(learnt.Needs) == 0 {
