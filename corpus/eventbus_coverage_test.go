@@ -73,6 +73,7 @@ var notInAStream = map[string]string{
 	"SSE-WHATWG-039":     "speaks of the state of a source",
 	"SSE-WHATWG-040":     "speaks of what an application keeps",
 	"SSE-WHATWG-041":     "speaks of a library's threads",
+	"SSE-WHATWG-042":     "speaks of a library's threads",
 	"EVENTBUS-LIMIT-004": "speaks of many streams",
 	"EVENTBUS-LIMIT-005": "speaks of many streams",
 	"EVENTBUS-CLOSE-004": "speaks of a daemon",

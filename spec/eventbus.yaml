@@ -2211,6 +2211,19 @@
   source: 'decision; background: The Go Memory Model'
   check: 'An adapter in Go is built with the race detector. No report has both of its accesses in the library.'
   notes: 'The standard says nothing of threads, hence SHOULD. A race with the adapter''s own code is recorded as info.'
+- id: SSE-WHATWG-042
+  role: sse-client
+  level: SHOULD
+  basis: assay
+  versions: [seed, later, bounded]
+  since: seed
+  title: 'A closed client leaves no thread behind'
+  statement: 'Once its user has closed it, a library ends the threads of that client.'
+  source: 'decision; background: HTML standard: 9.2.9 Garbage collection'
+  check: 'Close three clients each on an idle stream, before the response, while events are coming and after the end of the
+    stream. No function of the library gains two goroutines that Go''s collector proves can never run again.'
+  notes: 'The standard says nothing of threads, hence SHOULD. A goroutine that waits for a timer, a socket or something still
+    in use is not counted.'
 - id: SSE-STREAM-001
   role: stream-server
   level: MUST

@@ -2368,6 +2368,16 @@
   statement: "A feature that keeps state goes on working when its owner, another subscriber or a sender leaves, in whatever way. An UNSUBSCRIBE without the headers that a vendor documents for deleting a subscription only detaches from it."
   source: "decision; background: STOMP 1.0/1.1/1.2 spec: DISCONNECT, UNSUBSCRIBE"
   check: "In a campaign, play each feature that works with each way of leaving, and compare a failure with the next plainer ways."
+- id: STOMP-DISCONNECT-011
+  role: client
+  versions: ["1.0", "1.1", "1.2"]
+  level: SHOULD
+  basis: assay
+  title: "A client that has disconnected should leave no thread behind"
+  statement: "Once its application has disconnected, a library should end the threads of that session, however the session has ended."
+  source: "decision; background: STOMP 1.0/1.1/1.2 spec: DISCONNECT"
+  check: "Three sessions each end by a disconnect, by a close and by an ERROR, and the application reads every message and disconnects. No function of the library gains two goroutines that Go's collector proves can never run again."
+  notes: "STOMP says nothing of a library's threads, hence SHOULD. A goroutine that waits for a timer, a socket or something still in use is not counted."
 # ---- CLIENT
 - id: STOMP-CLIENT-001
   role: reference-client

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/adapter"
+	"github.com/assay/assay/conformance/internal/process/stuck"
 )
 
 // Options that a library may do without; hello lists them as absent, with the reason.
@@ -76,7 +77,7 @@ var errNothingOpen = errors.New("no source is open")
 // Adapter returns the adapter of a library.
 func Adapter(lib Library) adapter.Adapter {
 	return func(ctx context.Context, r io.Reader, w io.Writer) error {
-		d := &driver{lib: lib}
+		d := &driver{lib: lib, goroutines: stuck.NewTracker()}
 		defer d.shut()
 		return adapter.Serve(ctx, r, w, d.handle)
 	}
@@ -97,6 +98,8 @@ type driver struct {
 	source *Source
 	stop   context.CancelFunc
 	done   chan struct{}
+
+	goroutines stuck.Tracker
 }
 
 func (d *driver) handle(ctx context.Context, request *adapter.Request) (any, error) {
@@ -124,6 +127,8 @@ func (d *driver) handle(ctx context.Context, request *adapter.Request) (any, err
 		return d.recall()
 	case "reopen":
 		return nil, d.reopen(context.WithoutCancel(ctx))
+	case "stuck":
+		return d.stuck()
 	case "shut":
 		d.shut()
 		return nil, nil
@@ -157,7 +162,7 @@ func (d *driver) start(ctx context.Context, run func(context.Context) error) {
 	ctx, stop := context.WithCancel(ctx)
 	done := make(chan struct{})
 	d.stop, d.done = stop, done
-	go func() {
+	go d.goroutines.Do(ctx, func(ctx context.Context) {
 		defer close(done)
 		err := run(ctx)
 		if err != nil && ctx.Err() == nil {
@@ -165,7 +170,15 @@ func (d *driver) start(ctx context.Context, run func(context.Context) error) {
 		}
 		source.Watch(nil)
 		source.State(Closed)
-	}()
+	})
+}
+
+func (d *driver) stuck() (any, error) {
+	if d.lib.Relayed {
+		return nil, &adapter.UnsupportedError{Op: "stuck", Reason: "the library runs in another process"}
+	}
+	stacks, err := d.goroutines.Stacks()
+	return map[string][]stuck.Stack{"stacks": stacks}, err
 }
 
 // shut closes the client and waits until it has ended. What it had received can still be collected.

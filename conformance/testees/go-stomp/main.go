@@ -18,7 +18,7 @@ import (
 var can = []string{
 	"receipt", "nack", "transaction", "transaction-ack", "beats", "binary", "headers", "unsubscribe-receipt",
 	"disconnect-receipt", "ack-mode", "error-event", "closed-event", "choose-version", "choose-id", "1.0", "1.1", "1.2",
-	"unread", "react", "habit", "forward",
+	"unread", "react", "habit", "forward", "stuck",
 }
 
 func main() {

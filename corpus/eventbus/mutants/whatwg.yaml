@@ -499,3 +499,11 @@
   find: 'm.Data = bytes.Clone(m.Data)'
   replace: 'm.Data = bytes.TrimPrefix(m.Data, nil)'
   breaks: [SSE-WHATWG-040]
+
+- name: whatwg-each-client-leaves-a-goroutine
+  file: impl/eventbus/sse/client.go
+  find: 'if err := c.read(ctx, false, on); err != nil {'
+  replace: |-
+    go func() { <-ctx.Done(); make(chan error) <- ctx.Err() }()
+    		if err := c.read(ctx, false, on); err != nil {
+  breaks: [SSE-WHATWG-042]

@@ -156,3 +156,9 @@
     	}
     	c.shutDown(severed)
   breaks: [STOMP-ERROR-013]
+
+- name: client-end-each-session-leaves-a-goroutine
+  file: impl/stomp/client/dial.go
+  find: 'go c.write()'
+  replace: 'go func() { c.write(); make(chan struct{}) <- struct{}{} }()'
+  breaks: [STOMP-DISCONNECT-011]

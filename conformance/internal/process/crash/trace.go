@@ -56,6 +56,11 @@ var (
 // InGoLibrary reports whether a function, named as on a stack, belongs to Go's runtime or standard library.
 func InGoLibrary(function string) bool { return goStandard.MatchString(function) }
 
+// InGoProgram reports whether a function belongs to a testee or an adapter, and not to its library. Their kits are in Assay's own module.
+func InGoProgram(function string) bool {
+	return strings.HasPrefix(function, "main.") || strings.HasPrefix(function, "github.com/assay/assay/conformance/")
+}
+
 func goTrace(lines []string) *trace {
 	at, header := lastMatch(lines, goHeader)
 	end, _ := lastMatch(lines, goFile)

@@ -20,8 +20,6 @@ type Report struct {
 var (
 	oneReport = regexp.MustCompile(`(?s)WARNING: DATA RACE\n(.*?)\n={18}\n`)
 	call      = regexp.MustCompile(`(?m)^  (\S+)\(\)$`)
-	// The kits for testees and adapters are in Assay's own module.
-	ofProgram = regexp.MustCompile(`^(main\.|github\.com/assay/assay/conformance/)`)
 )
 
 // parse leaves out a report that a kill has cut short, or for which the detector has lost the earlier stack.
@@ -39,7 +37,7 @@ func parse(log string) (reports []Report) {
 		slices.Sort(names)
 		reports = append(reports, Report{
 			Key:       strings.Join(slices.Compact(names), " and "),
-			InLibrary: !slices.ContainsFunc(functions, ofProgram.MatchString),
+			InLibrary: !slices.ContainsFunc(functions, crash.InGoProgram),
 			Output:    slices.Concat(top(stacks[0]), top(stacks[1])),
 		})
 	}

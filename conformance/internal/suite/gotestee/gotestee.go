@@ -14,6 +14,8 @@ import (
 	"iter"
 	"time"
 	"unicode/utf16"
+
+	"github.com/assay/assay/conformance/internal/process/stuck"
 )
 
 // A Subject is the connection that is judged. Each method carries out the order of its name within ctx.
@@ -101,7 +103,7 @@ const grace = time.Second
 // Serve carries out orders until they end or one cannot be read or answered. The end of the control connection,
 // which is an error of orders or none, is no error of Serve.
 func (t Testee) Serve(ctx context.Context, orders iter.Seq2[[]byte, error], tell func(report []byte) error) error {
-	s := session{testee: t, events: newEvents()}
+	s := session{testee: t, events: newEvents(), goroutines: stuck.NewTracker()}
 	defer func() {
 		if s.subject != nil {
 			s.subject.Close()
@@ -132,6 +134,8 @@ type session struct {
 	subject Subject
 	events  *Events
 	before  Subject // what a connect replaces
+
+	goroutines stuck.Tracker
 }
 
 // within carries an order out, and reports that it did not return when a library has no limit for the call.
@@ -139,7 +143,7 @@ func (s *session) within(ctx context.Context, o Order) Report {
 	limit := time.Duration(max(o.Wait, 1)) * time.Millisecond
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
-	if o.Do == "receive" || o.Do == "hello" {
+	if o.Do == "receive" || o.Do == "hello" || o.Do == "stuck" {
 		return s.carryOut(ctx, o) // it asks nothing of the library
 	}
 	if o.Do == "connect" {
@@ -147,7 +151,7 @@ func (s *session) within(ctx context.Context, o Order) Report {
 		s.subject = s.testee.New(s.events)
 	}
 	now, done := *s, make(chan Report, 1)
-	go func() { done <- now.carryOut(ctx, o) }()
+	go s.goroutines.Do(ctx, func(ctx context.Context) { done <- now.carryOut(ctx, o) })
 	select {
 	case r := <-done:
 		return r
@@ -198,6 +202,9 @@ func (s *session) try(ctx context.Context, o Order, r Report) (err error) {
 	case o.Do == "receive":
 		s.events.next(ctx, r)
 		return nil
+	case o.Do == "stuck":
+		r["stacks"], err = s.goroutines.Stacks()
+		return err
 	case s.subject == nil:
 		return errors.New("not connected")
 	}

@@ -19,7 +19,7 @@ import (
 var can = []string{
 	"receipt", "nack", "transaction", "transaction-ack", "beats", "binary", "headers", "unsubscribe-receipt",
 	"disconnect-receipt", "ack-mode", "error-event", "closed-event", "choose-version", "choose-id", "1.0", "1.1", "1.2",
-	"react", "react-receipt", "unread", "wait", "habit", "forward",
+	"react", "react-receipt", "unread", "wait", "habit", "forward", "stuck",
 }
 
 var every = []frame.Version{frame.V10, frame.V11, frame.V12}

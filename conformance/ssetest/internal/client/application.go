@@ -52,6 +52,7 @@ func applicationCases() []conformance.Case {
 			application{Do: sseclient.Keep, burst: burst{Behind: 17, Padding: 5000}}),
 		fixed("resumes", "a callback can close the client, and open another with the id of its event",
 			application{Do: sseclient.Resume, burst: burst{Behind: 17, Packed: true}}),
+		leftoversCase(),
 	}
 }
 

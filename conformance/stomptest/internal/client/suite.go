@@ -25,6 +25,7 @@ func Suite() *conformance.Suite {
 		clientTransactionCases(),
 		clientReceiptCases(),
 		clientDisconnectCases(),
+		leftoversCases(),
 		clientDecodeCases(),
 		clientChunkCases(),
 		clientHeartBeatCases(),

@@ -14,6 +14,7 @@ import (
 	"unicode/utf16"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/process/stuck"
 	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
 	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
 )
@@ -52,6 +53,7 @@ type Report struct {
 	Size        int               `json:"size"`
 	SHA256      string            `json:"sha256"`
 	Reason      string            `json:"reason"`
+	Stacks      []stuck.Stack     `json:"stacks"`
 }
 
 // A Lost error says that an order has come to no end: the call hangs, or the testee has ended.

@@ -86,6 +86,7 @@ const (
 	Waits               = "wait"
 	Habits              = "habit"
 	Forwards            = "forward"
+	ListsStuck          = "stuck"
 )
 
 // optionNames maps the names of hello to options of this package where they differ.
@@ -100,7 +101,7 @@ var Options = []string{
 }
 
 // OptionalOrders are the capabilities that a testee has for an order beyond the basic ones.
-var OptionalOrders = []string{Reactions, ReceiptReactions, Throws, Reconnects, Retries, LeavesUnread, Waits, Habits, Forwards}
+var OptionalOrders = []string{Reactions, ReceiptReactions, Throws, Reconnects, Retries, LeavesUnread, Waits, Habits, Forwards, ListsStuck}
 
 // A CaseFunc is what a case runs.
 type CaseFunc = func(context.Context, *conformance.T)

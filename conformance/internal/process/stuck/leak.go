@@ -1,0 +1,65 @@
+package stuck
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/assay/assay/conformance/internal/process/crash"
+	"github.com/assay/assay/conformance/result"
+)
+
+// Clients is how many a case closes in each way. A library may leave one goroutine behind once, and the adapter may still hold the last
+// client, so that the collector proves nothing about it.
+const Clients = 3
+
+// A Leak is a function of the library in which the goroutines of several closed clients are stuck.
+type Leak struct {
+	Function string
+	Count    int
+	// Position is that of the statement at which one of them waits.
+	Position string
+}
+
+// Between returns the leaks that have grown between two looks at a process.
+func Between(before, after []Stack) (leaks []Leak) {
+	earlier, now := byFunction(before), byFunction(after)
+	for _, function := range slices.Sorted(maps.Keys(now)) {
+		leak := now[function]
+		if leak.Count -= earlier[function].Count; leak.Count >= Clients-1 {
+			leaks = append(leaks, leak)
+		}
+	}
+	return leaks
+}
+
+// byFunction leaves out the goroutines that run code of the program around the library, since that program may be at fault.
+func byFunction(stacks []Stack) map[string]Leak {
+	leaks := map[string]Leak{}
+	for _, s := range stacks {
+		innermost := slices.IndexFunc(s.Calls, func(call string) bool { return !crash.InGoLibrary(call) })
+		if innermost < 0 || slices.ContainsFunc(s.Calls, crash.InGoProgram) {
+			continue
+		}
+		function, position, _ := strings.Cut(s.Calls[innermost], " ")
+		function = crash.ShortGoName(function)
+		leaks[function] = Leak{Function: function, Count: leaks[function].Count + s.Count, Position: position}
+	}
+	return leaks
+}
+
+// Symptom returns that of a finding.
+func (l Leak) Symptom() result.Symptom {
+	return result.Symptom{
+		Kind: result.SymptomUnexpected, Subject: "goroutine in " + l.Function, Consequence: result.Misbehaves,
+		Headline: "Leaks a goroutine in " + l.Function,
+	}
+}
+
+// Seen describes the leak. closed says how the clients were closed.
+func (l Leak) Seen(closed string) string {
+	return fmt.Sprintf("%d wait for ever at %s, after %d clients were closed %s", l.Count, fileOf(l.Position), Clients, closed)
+}
+
+func fileOf(position string) string { return position[strings.LastIndexAny(position, `/\`)+1:] }
