@@ -1698,6 +1698,10 @@
   hash: 4c62609e2be9
   law: SSE-WHATWG-010
   by: case sse/client/parse/prompt-cr
+- mutant: whatwg-each-client-leaves-a-goroutine
+  hash: 9e5d5eada310
+  law: SSE-WHATWG-042
+  by: case sse/client/application/leaves-nothing
 - mutant: whatwg-empty-data-is-none
   hash: cd91619f5605
   law: SSE-WHATWG-013

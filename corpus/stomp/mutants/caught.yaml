@@ -138,6 +138,10 @@
   hash: 2ba8123a44f6
   law: STOMP-ERROR-005
   by: case stomp/client/own/disconnect/does-not-hang-for-the-last-frame
+- mutant: client-end-each-session-leaves-a-goroutine
+  hash: 93f4a3742019
+  law: STOMP-DISCONNECT-011
+  by: case stomp/client/disconnect/leaves-nothing
 - mutant: client-end-failed-write-is-ignored
   hash: a25f94b31a2d
   law: STOMP-CLIENT-004
