@@ -2376,7 +2376,7 @@
   title: "A client that has disconnected should leave no thread behind"
   statement: "Once its application has disconnected, a library should end the threads of that session, however the session has ended."
   source: "decision; background: STOMP 1.0/1.1/1.2 spec: DISCONNECT"
-  check: "Three sessions each end by a disconnect, by a close and by an ERROR, and the application reads every message and disconnects. No function of the library gains two goroutines that Go's collector proves can never run again."
+  check: "Five sessions each end by a disconnect, by a close and by an ERROR, and the application reads every message and disconnects. No function of the library gains two goroutines that Go's collector proves can never run again."
   notes: "STOMP says nothing of a library's threads, hence SHOULD. A goroutine that waits for a timer, a socket or something still in use is not counted."
 # ---- CLIENT
 - id: STOMP-CLIENT-001

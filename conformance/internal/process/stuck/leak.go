@@ -3,6 +3,7 @@ package stuck
 import (
 	"fmt"
 	"maps"
+	"path"
 	"slices"
 	"strings"
 
@@ -10,9 +11,12 @@ import (
 	"github.com/assay/assay/conformance/result"
 )
 
-// Clients is how many a case closes in each way. A library may leave one goroutine behind once, and the adapter may still hold the last
-// client, so that the collector proves nothing about it.
-const Clients = 3
+// Clients is how many a case closes in each way. A leak may be a race, and the adapter may still hold the last client, so that the
+// collector proves nothing about it.
+const Clients = 5
+
+// leastLeaked tells a leak from a goroutine that a library leaves behind once.
+const leastLeaked = 2
 
 // A Leak is a function of the library in which the goroutines of several closed clients are stuck.
 type Leak struct {
@@ -27,7 +31,7 @@ func Between(before, after []Stack) (leaks []Leak) {
 	earlier, now := byFunction(before), byFunction(after)
 	for _, function := range slices.Sorted(maps.Keys(now)) {
 		leak := now[function]
-		if leak.Count -= earlier[function].Count; leak.Count >= Clients-1 {
+		if leak.Count -= earlier[function].Count; leak.Count >= leastLeaked {
 			leaks = append(leaks, leak)
 		}
 	}
@@ -49,17 +53,18 @@ func byFunction(stacks []Stack) map[string]Leak {
 	return leaks
 }
 
-// Symptom returns that of a finding.
-func (l Leak) Symptom() result.Symptom {
+// Expected is that of a finding.
+const Expected = "no goroutine that can never run again"
+
+// Seen is that of a finding. It names the file with its folder, which is that of the library.
+func (l Leak) Seen() string {
+	return fmt.Sprintf("%d more of them at %s", l.Count, path.Join(path.Base(path.Dir(l.Position)), path.Base(l.Position)))
+}
+
+// Symptom returns that of a finding. closed says when or how the clients were closed.
+func (l Leak) Symptom(closed string) result.Symptom {
 	return result.Symptom{
 		Kind: result.SymptomUnexpected, Subject: "goroutine in " + l.Function, Consequence: result.Misbehaves,
-		Headline: "Leaks a goroutine in " + l.Function,
+		Headline: "Leaks a goroutine in " + l.Function, Effect: "seen with clients that were closed " + closed,
 	}
 }
-
-// Seen describes the leak. closed says how the clients were closed.
-func (l Leak) Seen(closed string) string {
-	return fmt.Sprintf("%d wait for ever at %s, after %d clients were closed %s", l.Count, fileOf(l.Position), Clients, closed)
-}
-
-func fileOf(position string) string { return position[strings.LastIndexAny(position, `/\`)+1:] }

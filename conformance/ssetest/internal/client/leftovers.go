@@ -5,59 +5,63 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/adapters/sseclient"
 	"github.com/assay/assay/conformance/internal/process/stuck"
 )
 
 const lawLeftovers = "SSE-WHATWG-042"
 
-// closings are the moments at which an application closes its client, the plainest first.
+// closings are the moments at which an application closes its client, the plainest first. Each follows a first event.
 var closings = []struct {
 	when  string
 	reach func(*source)
 }{
-	{"on an idle stream", func(s *source) { s.delivers("") }},
-	{"before the response", func(*source) {}},
-	{"while events were coming", func(s *source) { s.delivers(strings.Repeat("data: more\n\n", 100)) }},
-	{"after the stream had ended", func(s *source) {
-		s.delivers("")
-		s.request.end()
-	}},
+	{"on an idle stream", func(*source) {}},
+	{"while the application was behind with its events", (*source).fallBehind},
+	{"after the stream had ended", func(s *source) { s.request.end() }},
 }
 
-// delivers begins a stream, waits for its first event and sends more.
-func (s *source) delivers(more string) {
-	s.request.stream()
-	if _, complete := s.toBarrier(); !complete {
-		s.c.Blocked("prerequisite", "a plain event is not delivered; the client is %s", s.condition())
-	}
-	if more != "" {
-		s.request.send(more)
-	}
+// fallBehind has a slow application take the first event of a burst, so that the library is left waiting to hand over the others.
+func (s *source) fallBehind() {
+	const burst, slowMS = 200, 20
+	s.c.call("react", sseclient.Reaction{On: sseclient.OnEvent, Do: sseclient.Block, MS: slowMS}, nil)
+	s.request.send(strings.Repeat("data: more\n\n", burst))
+	s.until(func() bool { return s.reacted })
 }
 
 func leftoversCase() conformance.Case {
-	return clientCase("application/leaves-nothing", "a closed client leaves no goroutine behind", []string{lawLeftovers}, func(c *client) {
+	const title = "a closed client leaves no goroutine that can never run again"
+	return clientCase("application/leaves-nothing", title, []string{lawLeftovers}, func(c *client) {
 		before := c.stuckStacks()
 		for _, closing := range closings {
 			for range stuck.Clients {
-				s := c.open()
-				s.followed = nil // a closed client owes no event
-				s.first()
-				closing.reach(s)
-				s.shut()
+				c.openAndClose(closing.reach)
 			}
 			time.Sleep(c.Timing().Quiet / 3) // a goroutine counts only once it has begun to wait
 			after := c.stuckStacks()
 			c.Step()
 			for _, leak := range stuck.Between(before, after) {
 				c.Stopped(conformance.Break{
-					Law: lawLeftovers, Reason: "a closed client ends what it has started", Expected: "no goroutine that can never run again",
-					Seen: leak.Seen(closing.when), Symptom: leak.Symptom(),
+					Law: lawLeftovers, Reason: "a closed client ends what it has started", Expected: stuck.Expected, Seen: leak.Seen(),
+					Symptom: leak.Symptom(closing.when),
 				})
 			}
 			before = after
 		}
 	})
+}
+
+func (c *client) openAndClose(reach func(*source)) {
+	s := c.open()
+	s.followed = nil // a closed client owes no event
+	s.first().stream()
+	if _, complete := s.toBarrier(); !complete {
+		c.Blocked("prerequisite", "a plain event is not delivered; the client is %s", s.condition())
+	}
+	reach(s)
+	// Some libraries close only once their read returns, which other cases judge.
+	defer time.AfterFunc(c.Timing().Quiet, s.request.conn.HangUp).Stop()
+	s.shut()
 }
 
 // stuckStacks ends the case if the adapter cannot tell.

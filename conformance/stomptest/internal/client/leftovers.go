@@ -42,7 +42,7 @@ func disconnectsAfter(c *driver.T, p *check.Conn) {
 
 func leftoversCases() []conformance.Case {
 	return []conformance.Case{{
-		ID: "stomp/client/disconnect/leaves-nothing", Title: "a client that has disconnected leaves no goroutine behind",
+		ID: "stomp/client/disconnect/leaves-nothing", Title: "a client that has disconnected leaves no goroutine that can never run again",
 		Laws: []string{leftoversLaw}, Needs: conformance.Needs{Options: []string{driver.ListsStuck}},
 		Run: driver.Run(func(c *driver.T) {
 			before := stuckStacks(c)
@@ -64,7 +64,7 @@ func leftoversCases() []conformance.Case {
 				for _, leak := range stuck.Between(before, after) {
 					c.Stopped(conformance.Break{
 						Law: leftoversLaw, Reason: "a client that has disconnected ends what it has started",
-						Expected: "no goroutine that can never run again", Seen: leak.Seen(farewell.when), Symptom: leak.Symptom(),
+						Expected: stuck.Expected, Seen: leak.Seen(), Symptom: leak.Symptom(farewell.when),
 					})
 				}
 				before = after
