@@ -117,6 +117,18 @@ func TestFloors(t *testing.T) {
 	}
 }
 
+// A user's adapter stops building if its kit needs a module that its go.sum does not list.
+func TestTheKitForAdaptersNeedsNoFurtherModule(t *testing.T) {
+	all := packages(t)
+	kit := all[slices.IndexFunc(all, func(p listed) bool { return p.ImportPath == module+"conformance/adapters/sseclient" })]
+	for _, dep := range kit.Deps {
+		host, _, _ := strings.Cut(dep, "/")
+		if strings.Contains(host, ".") && !strings.HasPrefix(dep, module) && !strings.HasPrefix(dep, "github.com/goccy/go-yaml") {
+			t.Errorf("%s depends on %s", kit.ImportPath, dep)
+		}
+	}
+}
+
 // The folders of conformance/internal that package conformance is built from know no case. The others serve the suites.
 func TestFoldersBelowTheRunner(t *testing.T) {
 	below := []string{"concurrent", "text", "files", "connection", "process", "runner"}

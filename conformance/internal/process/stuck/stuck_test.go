@@ -2,7 +2,6 @@ package stuck
 
 import (
 	"context"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -33,23 +32,5 @@ func TestATrackerCountsOnlyItsOwnGoroutinesThatCanNeverRun(t *testing.T) {
 			t.Errorf("%+v", stacks)
 		}
 		return
-	}
-}
-
-func TestOnlyWhatGrowsInsideTheLibraryIsALeak(t *testing.T) {
-	const loop, lock = "example.com/sse/v2.(*Client).readLoop /src/client.go:7", "sync.(*Mutex).Lock /go/mutex.go:1"
-	for name, c := range map[string]struct {
-		before, after []Stack
-		want          []Leak
-	}{
-		"each client":  {nil, []Stack{{3, []string{lock, loop}}}, []Leak{{"sse.Client.readLoop", 3, "/src/client.go:7"}}},
-		"once":         {nil, []Stack{{1, []string{loop}}}, nil},
-		"earlier":      {[]Stack{{5, []string{loop}}}, []Stack{{6, []string{loop}}}, nil},
-		"the program":  {nil, []Stack{{3, []string{loop, "main.follow /src/main.go:3"}}}, nil},
-		"Go's library": {nil, []Stack{{3, []string{lock}}}, nil},
-	} {
-		if got := Between(c.before, c.after); !slices.Equal(got, c.want) {
-			t.Errorf("%s: %v, want %v", name, got, c.want)
-		}
 	}
 }

@@ -1,5 +1,6 @@
 // Package stuck finds the goroutines that a closed client has left behind. It counts only those of which Go's collector has proved that
-// they can never run again, so that no verdict rests on how long Assay has waited.
+// they can never run again, so that no verdict rests on how long Assay has waited. Users' adapters link it, so it imports only the
+// standard library.
 package stuck
 
 import (

@@ -7,6 +7,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
 	"github.com/assay/assay/conformance/internal/process/stuck"
+	"github.com/assay/assay/conformance/internal/suite/leftover"
 )
 
 const lawLeftovers = "SSE-WHATWG-042"
@@ -34,15 +35,15 @@ func leftoversCase() conformance.Case {
 	return clientCase("application/leaves-nothing", title, []string{lawLeftovers}, func(c *client) {
 		before := c.stuckStacks()
 		for _, closing := range closings {
-			for range stuck.Clients {
+			for range leftover.Clients {
 				c.openAndClose(closing.reach)
 			}
 			time.Sleep(c.Timing().Quiet / 3) // a goroutine counts only once it has begun to wait
 			after := c.stuckStacks()
 			c.Step()
-			for _, leak := range stuck.Between(before, after) {
+			for _, leak := range leftover.Between(before, after) {
 				c.Stopped(conformance.Break{
-					Law: lawLeftovers, Reason: "a closed client ends what it has started", Expected: stuck.Expected, Seen: leak.Seen(),
+					Law: lawLeftovers, Reason: "a closed client ends what it has started", Expected: leftover.Expected, Seen: leak.Seen(),
 					Symptom: leak.Symptom(closing.when),
 				})
 			}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/process/stuck"
+	"github.com/assay/assay/conformance/internal/suite/leftover"
 	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
@@ -47,7 +48,7 @@ func leftoversCases() []conformance.Case {
 		Run: driver.Run(func(c *driver.T) {
 			before := stuckStacks(c)
 			for _, farewell := range farewells {
-				for range stuck.Clients {
+				for range leftover.Clients {
 					s := c.Listening()
 					s.Deliver("first")
 					if len(await(c, "first").missing) > 0 {
@@ -61,10 +62,10 @@ func leftoversCases() []conformance.Case {
 				time.Sleep(c.Timing().Quiet / 3) // a goroutine counts only once it has begun to wait
 				after := stuckStacks(c)
 				c.Step()
-				for _, leak := range stuck.Between(before, after) {
+				for _, leak := range leftover.Between(before, after) {
 					c.Stopped(conformance.Break{
 						Law: leftoversLaw, Reason: "a client that has disconnected ends what it has started",
-						Expected: stuck.Expected, Seen: leak.Seen(), Symptom: leak.Symptom(farewell.when),
+						Expected: leftover.Expected, Seen: leak.Seen(), Symptom: leak.Symptom(farewell.when),
 					})
 				}
 				before = after

@@ -1,4 +1,5 @@
-package stuck
+// Package leftover judges the goroutines that closed clients have left, for the client suites of all protocols.
+package leftover
 
 import (
 	"fmt"
@@ -8,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance/internal/process/crash"
+	"github.com/assay/assay/conformance/internal/process/stuck"
 	"github.com/assay/assay/conformance/result"
 )
 
@@ -27,7 +29,7 @@ type Leak struct {
 }
 
 // Between returns the leaks that have grown between two looks at a process.
-func Between(before, after []Stack) (leaks []Leak) {
+func Between(before, after []stuck.Stack) (leaks []Leak) {
 	earlier, now := byFunction(before), byFunction(after)
 	for _, function := range slices.Sorted(maps.Keys(now)) {
 		leak := now[function]
@@ -39,7 +41,7 @@ func Between(before, after []Stack) (leaks []Leak) {
 }
 
 // byFunction leaves out the goroutines that run code of the program around the library, since that program may be at fault.
-func byFunction(stacks []Stack) map[string]Leak {
+func byFunction(stacks []stuck.Stack) map[string]Leak {
 	leaks := map[string]Leak{}
 	for _, s := range stacks {
 		innermost := slices.IndexFunc(s.Calls, func(call string) bool { return !crash.InGoLibrary(call) })
