@@ -86,11 +86,13 @@ func probeWitness(f *feed.Feed, first *feed.Reader, began time.Time, caps *confo
 		cannotTry("with %s, the feed is too slow or too irregular to compare two streams in time; %s", feed.Rate(f.Known.PerEvent), feed.RaiseCase(needed))
 	case perSecond > maxEventRate || perSecond*f.Known.Own.Size > maxOctetRate:
 		cannotTry("%s, of %d bytes each, is more than Assay compares", feed.Rate(f.Known.PerEvent), f.Known.Own.Size)
-	case !findIdentity(f, first, second, events):
-		lacks("each stream gets values of its own, or values that repeat, so streams cannot be compared")
-	default:
+	case findIdentity(f, first, second, events):
 		f.Known.Own.Interval = judge.MedianGap(slices.Concat(lead, compared))
 		noteFeed(f, events, caps)
+	case len(compared) < judge.MostCompared && time.Since(compared[len(compared)-1]) > f.Timing().Reply+3*judge.MedianGap(lead):
+		cannotTry("the feed has stopped while two streams were compared")
+	default:
+		lacks("each stream gets values of its own, or values that repeat, so streams cannot be compared")
 	}
 }
 
