@@ -64,7 +64,7 @@ func ackCases() []conformance.Case {
 				b.Subscribe("b", control, "auto")
 				beside.Abandon()
 				a.Abandon()
-				if b.Watch(wire.HasBody("control"), s.Timing().Reply) == nil {
+				if b.WatchRedelivery(wire.HasBody("control"), s.Timing().Reply) == nil {
 					requirePromptRedelivery(s)
 					s.Unsupported("the target does not redeliver, so that a lost message cannot be told from a settled one")
 				}
@@ -163,7 +163,7 @@ func comeBack(s *check.T, q string, due ...string) map[string]bool {
 		m := b.Watch(wire.Is("MESSAGE"), wait)
 		if m == nil {
 			if isAwaited {
-				b.Missed(func(f *wire.Frame) bool { return slices.Contains(due, string(f.Body)) })
+				b.MissedRedelivery(func(f *wire.Frame) bool { return slices.Contains(due, string(f.Body)) })
 			}
 			if isAwaited && len(out) > 0 {
 				requireStillServed(s, b, q)

@@ -112,7 +112,7 @@ func redelivers(mode string) func(*check.T) {
 		if !s.Has(traits.Redelivery) || !s.Has(traits.Queues) || !s.Has(traits.Acks) {
 			s.Unsupported("the target redelivers nothing, so a settled message cannot be told from an unsettled one")
 		}
-		if abandoned(s, mode).Watch(wire.HasBody("m1"), 2*s.Timing().Reply) == nil {
+		if abandoned(s, mode).WatchRedelivery(wire.HasBody("m1"), 2*s.Timing().Reply) == nil {
 			requirePromptRedelivery(s)
 			s.Inconclusive("a control message without ACK in %s mode was not redelivered in time, so the effect of an ACK cannot be seen", mode)
 		}

@@ -60,8 +60,8 @@ func nackCases() []conformance.Case {
 					return // the NACK gave it to another client, which is the broker's choice for each message
 				}
 				p.Abandon()
-				next := func() *wire.Frame { return other.Watch(wire.Is("MESSAGE"), 2*s.Timing().Reply) }
-				if m := next(); m != nil && string(m.Body) == "m1" && next() == nil {
+				message, wait := wire.Is("MESSAGE"), 2*s.Timing().Reply
+				if m := other.Watch(message, wait); m != nil && string(m.Body) == "m1" && other.WatchRedelivery(message, wait) == nil {
 					s.Broken(conformance.Break{
 						Law: "STOMP-NACK-002", Reason: "a NACK in client mode covers the messages before the one it names: they are gone when it is gone",
 						Expected: "m1 gone like m2", Seen: "m1 still in the queue", Timed: true, Symptom: monitor.NackCoversLess,

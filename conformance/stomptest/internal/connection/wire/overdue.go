@@ -12,11 +12,12 @@ import (
 
 // An overdueAnswer is one for which a wait of a whole reply deadline has run out.
 type overdueAnswer struct {
-	conn    *Conn
-	match   Match
-	noted   time.Time
-	came    bool // after all
-	decides bool // whether the target has taken some bytes
+	conn     *Conn
+	match    Match
+	noted    time.Time
+	came     bool // after all
+	decides  bool // whether the target has taken some bytes
+	optional bool // a correct target need not send it
 }
 
 func (p *Conn) noteOverdue(match Match, waited time.Duration) {
@@ -30,11 +31,25 @@ func (p *Conn) noteOverdue(match Match, waited time.Duration) {
 
 // ExpectLate is for a case that has waited in vain without [Conn.Await]. Any frame that the connection still brings counts as its answer.
 func (p *Conn) ExpectLate() {
-	p.Missed(func(f *Frame) bool { return !isAside(f) })
+	p.noteOverdue(func(f *Frame) bool { return !isAside(f) }, p.Client.Timing().Reply)
 }
 
-// Missed is [Conn.ExpectLate] for a case that knows which frame has not come.
-func (p *Conn) Missed(match Match) { p.noteOverdue(match, p.Client.Timing().Reply) }
+// MissedRedelivery is [Conn.ExpectLate] for a message that the probe's target has redelivered, and that STOMP lets it keep back.
+func (p *Conn) MissedRedelivery(match Match) {
+	s, noted := p.Client, len(p.Client.overdue)
+	if p.noteOverdue(match, s.Timing().Reply); len(s.overdue) > noted {
+		s.overdue[noted].optional = true
+	}
+}
+
+// WatchRedelivery is [Conn.Watch] for such a message.
+func (p *Conn) WatchRedelivery(match Match, within time.Duration) *Frame {
+	f := p.Watch(match, within)
+	if f == nil {
+		p.MissedRedelivery(match)
+	}
+	return f
+}
 
 // CloseAtEnd is [Conn.Close] where nothing depends on the close, as at the end of a case. A socket is left to the runner, which listens
 // on, if it was open when the client missed an answer.
@@ -65,6 +80,11 @@ func (s *Client) ReportOverdue() {
 		return
 	}
 	pace := casecontext.PaceOf(s.Context())
+	// An optional answer that stays away in the repeat too is the target's choice, and a baseline may list the doubt that it leaves.
+	owed := slices.ContainsFunc(s.overdue, func(o overdueAnswer) bool { return !o.optional })
+	if !owed && pace.Patient() && s.Verdict() == conformance.Inconclusive {
+		return
+	}
 	if !s.Verdict().Deviation() {
 		pace.Unanswered()
 	}
