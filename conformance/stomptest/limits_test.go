@@ -171,7 +171,8 @@ func TestMeasuredLimitsAreTheClients(t *testing.T) {
 	testtier.Slow(t)
 	has := small.with("transactions", 0).with("queue-bytes", 0).with("waiters", 0)
 	want := has.with("uncounted-body", has["body"]).with("send-text", has["send-body"])
-	for _, c := range bounded(t, ClientFeatures(), "**", nil, has, "", "").Cases {
+	// A bisection ends after a few reply deadlines, and has to reach the exact limit on a busy machine too.
+	for _, c := range bounded(t, ClientFeatures(), "**", nil, has, "", "deadlines: {reply: 5s}\n").Cases {
 		if c.Support == nil {
 			t.Errorf("%s: %s", c.ID, c.Reason)
 			continue
