@@ -2219,7 +2219,7 @@
   since: seed
   title: 'A closed client leaves no thread behind'
   statement: 'Once its user has closed it, a library ends the threads of that client.'
-  source: 'decision; background: HTML standard: 9.2.9 Garbage collection'
+  source: 'decision; background: the profile goroutineleak of Go'
   check: 'Close five clients each on an idle stream, while the application is behind with a burst, and after the end of the
     stream. No function of the library gains two goroutines that Go''s collector proves can never run again.'
   notes: 'The standard says nothing of threads, hence SHOULD. A goroutine that waits for a timer, a socket or something still

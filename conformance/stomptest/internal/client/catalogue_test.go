@@ -21,7 +21,7 @@ func TestClientCatalogue(t *testing.T) {
 	for i, name := range options {
 		options[i] = driver.OptionOf(name)
 	}
-	options = append(options, driver.LeavesUnread, driver.Waits, driver.Habits, driver.Forwards)
+	options = append(options, driver.LeavesUnread, driver.Waits, driver.Habits, driver.Forwards, driver.ListsStuck)
 	for field := range reflect.TypeFor[clientlimits.Limits]().Fields() {
 		options = append(options, "limits."+field.Tag.Get("yaml"))
 	}

@@ -102,7 +102,10 @@ func TestEveryDocumentedOptionHasAnEffect(t *testing.T) {
 	if got := documented(t, "testee.md", "## Capabilities"); !slices.Equal(got, slices.Sorted(slices.Values(driver.Options))) {
 		t.Errorf("testee.md has %v, and hello may list %v", got, driver.Options)
 	}
-	orders := slices.Concat(documented(t, "testee.md", "## Optional orders"), documented(t, "testee.md", "## Habits"), documented(t, "testee.md", "## Orders for limits"))
+	var orders []string
+	for _, heading := range []string{"## Optional orders", "## Habits", "## Orders for limits", "## Threads that are left"} {
+		orders = append(orders, documented(t, "testee.md", heading)...)
+	}
 	if slices.Sort(orders); !slices.Equal(orders, slices.Sorted(slices.Values(driver.OptionalOrders))) {
 		t.Errorf("testee.md has %v, and hello may list %v", orders, driver.OptionalOrders)
 	}
