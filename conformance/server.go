@@ -47,12 +47,11 @@ func (s *server) Survival() (survived func() bool) {
 }
 
 func (s *server) canRevive() bool {
-	return s.expendable && s.env.health.Dead() == "" && (s.triggerKnown || s.env.health.Triggers.AllowsExperiment(s.soughtCrash))
+	return s.expendable && s.env.health.Dead() == "" && (s.triggerKnown || s.env.health.Triggers.Left(s.soughtCrash) > 0)
 }
 
 func (s *server) killed() bool {
 	health := &s.env.health
-	health.Triggers.Experimented()
 	// A busy process may still answer one check between the fatal frame and its end.
 	alive, why := health.Survives(s.ctx, time.Now().Add(max(s.diesAfter, s.env.timing.Quiet/10)))
 	if !alive {

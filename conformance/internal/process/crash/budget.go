@@ -8,10 +8,6 @@ import (
 // leastBudget lets a run of a few cases restart its target at all.
 const leastBudget = 5 * time.Second
 
-// leastExperiments is what reducing one case takes. A run gets them on any machine, so that what it says of its first crash does not depend
-// on how long the target takes to die and to start.
-const leastExperiments = 16
-
 // A Budget holds the search for the triggers of crashes to a third of a run, since a crash is reported without its trigger too. It is
 // safe for concurrent use, and its zero value has no limit.
 type Budget struct {
@@ -22,23 +18,6 @@ type Budget struct {
 	searches int
 	since    time.Time // when the first of them began
 	spent    time.Duration
-
-	experiments int
-}
-
-// Experimented counts one that was meant to crash the target.
-func (b *Budget) Experimented() {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	b.experiments++
-}
-
-// AllowsExperiment reports whether one more may look for the trigger of a crash.
-func (b *Budget) AllowsExperiment(key string) bool {
-	b.mu.Lock()
-	few := b.experiments < leastExperiments
-	b.mu.Unlock()
-	return few || b.Left(key) > 0
 }
 
 // Spend counts the time until done is called. Calls may nest and overlap.

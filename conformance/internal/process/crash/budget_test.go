@@ -6,30 +6,31 @@ import (
 	"time"
 )
 
-// experimentsAfter returns how many experiments of some length a search may play that begins after so much of a run.
-func experimentsAfter(t *testing.T, run, each time.Duration) (played int) {
+// restartsWithin returns how often a search that begins after so much of a run may restart a target that takes so long to start.
+func restartsWithin(t *testing.T, run, start time.Duration) (restarts int) {
 	synctest.Test(t, func(*testing.T) {
 		b := Budget{Began: time.Now()}
 		time.Sleep(run)
+		b.Restarted(start)
 		defer b.Spend()()
-		for ; b.AllowsExperiment("a key"); played++ {
-			time.Sleep(each)
-			b.Experimented()
+		for ; b.Left("a key") > 0; restarts++ {
+			time.Sleep(start)
+			b.Restarted(start)
 		}
 	})
-	return played
+	return restarts
 }
 
-func TestASlowTargetDoesNotUseUpTheSearchOfAShortRun(t *testing.T) {
-	for _, each := range []time.Duration{time.Second, time.Minute} {
-		if played := experimentsAfter(t, time.Second, each); played != leastExperiments {
-			t.Errorf("%d experiments of %v", played, each)
+func TestASlowStartDoesNotUseUpTheSearchOfAShortRun(t *testing.T) {
+	for _, start := range []time.Duration{5 * time.Second, time.Minute} {
+		if restarts := restartsWithin(t, time.Second, start); restarts != leastRestarts+1 {
+			t.Errorf("a start of %v: %d restarts", start, restarts)
 		}
 	}
 }
 
 func TestTheSearchTakesAThirdOfALongRun(t *testing.T) {
-	if played := experimentsAfter(t, 200*time.Second, time.Second); played != 100 {
-		t.Errorf("%d experiments of a second, after 200 s", played)
+	if restarts := restartsWithin(t, 200*time.Second, time.Second); restarts != 100 {
+		t.Errorf("%d restarts of a second, after 200 s", restarts)
 	}
 }
