@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/suite/casecontext"
 	"github.com/assay/assay/conformance/internal/suite/scenario"
 	"github.com/assay/assay/conformance/stomptest/internal/connection/codec"
 	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
@@ -53,7 +54,9 @@ func experiment(t *conformance.T, sc *scenario.Scenario, c judge.Class, wait tim
 
 // playAll plays a scenario to its end, or as far as the target lets it.
 func playAll(t *conformance.T, sc *scenario.Scenario) (x *play, l *judge.Ledger) {
-	t.Try(func(_ context.Context, t *conformance.T) {
+	t.Try(func(ctx context.Context, t *conformance.T) {
+		// A second play after a stall would meet the target that the first has killed, and its record would lack the fatal frame.
+		casecontext.PaceOf(ctx).Unrepeatable()
 		x = newPlay(t, sc, t.Timing().Quiet)
 		defer func() { l = x.ledger() }()
 		x.takeSteps()
