@@ -5,8 +5,12 @@ import (
 	"time"
 )
 
-// leastBudget lets a run of a few cases restart its target at all.
-const leastBudget = 5 * time.Second
+// A run of a few cases has leastBudget, and the time of leastRestarts. So what it says of a crash does not depend on how long the target
+// takes to start.
+const (
+	leastBudget   = 5 * time.Second
+	leastRestarts = 8
+)
 
 // A Budget holds the search for the triggers of crashes to a third of a run, since a crash is reported without its trigger too. It is
 // safe for concurrent use, and its zero value has no limit.
@@ -18,6 +22,14 @@ type Budget struct {
 	searches int
 	since    time.Time // when the first of them began
 	spent    time.Duration
+	restart  time.Duration // the longest so far
+}
+
+// Restarted notes how long it has taken to restart the target.
+func (b *Budget) Restarted(took time.Duration) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.restart = max(b.restart, took)
 }
 
 // Spend counts the time until done is called. Calls may nest and overlap.
@@ -47,5 +59,5 @@ func (b *Budget) Left(key string) time.Duration {
 	if b.searches > 0 {
 		spent += time.Since(b.since)
 	}
-	return max(leastBudget, b.Planned/2, (time.Since(b.Began)-spent)/2) - spent
+	return max(leastBudget+leastRestarts*b.restart, b.Planned/2, (time.Since(b.Began)-spent)/2) - spent
 }

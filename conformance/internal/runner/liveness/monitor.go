@@ -307,9 +307,11 @@ func (m *Monitor) markDead(ctx context.Context, why string) {
 
 func (m *Monitor) restart(ctx context.Context) error {
 	m.restarts++
+	began := time.Now()
 	if err := m.Restart(ctx); err != nil {
 		return err
 	}
+	m.Triggers.Restarted(time.Since(began))
 	m.Started()
 	return nil
 }
