@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/connection/neterr"
 	"github.com/assay/assay/conformance/internal/runner/confirm"
 	"github.com/assay/assay/conformance/internal/runner/stall"
 )
@@ -32,7 +33,14 @@ func (e *environment) play(ctx context.Context, a attempt) (res CaseResult, faul
 	err := stall.Repeat(timing.Quiet, func(scale float64, tolerated time.Duration) time.Duration {
 		originOf(res).late.stop() // of the play that is void
 		a.timing = outlasting(timing, scale)
+		void := res
 		res, fault = e.share(ctx, a)
+		// A target that refuses the new play may have died of the void one, which alone has the fatal frame. Its verdict is still repeated.
+		if fault == nil && res.Unreached && neterr.Refused(res.DialError) && confirm.Suspicious(void) && !void.Unreached {
+			res = void
+			res.Listening = false
+			return 0
+		}
 		// A stall adds to a measured delay, however long the windows are.
 		if slices.ContainsFunc(res.Findings, func(f Finding) bool { return f.Timed && f.Kind == SymptomDelayed }) {
 			tolerated = time.Duration(float64(tolerated) / scale)
