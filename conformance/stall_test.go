@@ -72,3 +72,29 @@ func TestStallsWithoutEndGiveNoVerdict(t *testing.T) {
 		}
 	})
 }
+
+func TestAStallDoesNotLoseTheExchangeThatKilledTheTarget(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		const address, law = "127.0.0.1:7000", "STOMP-FRAME-001"
+		listener, err := network.Listen(virtual.TargetContext(t), address)
+		if err != nil {
+			t.Fatal(err)
+		}
+		fatal := conformance.Case{ID: "stomp/test/fatal", Laws: []string{law}, Run: func(ctx context.Context, t *conformance.T) {
+			c := t.Dial("a")
+			_, _ = c.Write([]byte("poison"))
+			time.Sleep(10 * time.Millisecond)
+			_ = listener.Close()
+			if got, _ := c.Next(ctx, time.Now().Add(t.Timing().Reply)); len(got.Data) == 0 {
+				t.Stopped(conformance.Break{Law: law, Reason: "it answers", Timed: true})
+			}
+		}}
+		virtual.Inject(t, virtual.Pause{Of: virtual.Assay, Connection: 1, After: time.Millisecond, Length: 700 * time.Millisecond})
+		suite := &conformance.Suite{Name: "stomp", Protocol: "stomp", Schemes: []string{"tcp"}, Cases: []conformance.Case{fatal}}
+		suite.Death, suite.Alive = "STOMP-DISCONNECT-004", func(_ context.Context, t *conformance.T) { t.Dial("check") }
+		c := suitetest.One(t, suite, conformance.Config{Target: suitetest.Target(t, "tcp://"+address)}, fatal.ID)
+		if told := suitetest.Told(c); !strings.Contains(told, "poison") {
+			t.Error(told)
+		}
+	})
+}
