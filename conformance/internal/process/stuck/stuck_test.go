@@ -2,6 +2,7 @@ package stuck
 
 import (
 	"context"
+	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -20,17 +21,23 @@ func TestATrackerCountsOnlyItsOwnGoroutinesThatCanNeverRun(t *testing.T) {
 			go waitOn(make(chan struct{}))
 		}
 	})
-	for ; ; time.Sleep(time.Millisecond) {
-		stacks, err := tracker.Stacks()
-		if err != nil {
-			t.Fatal(err)
-		}
-		if len(stacks) == 0 || stacks[0].Count < 2 {
-			continue // they have not begun to wait
-		}
-		if len(stacks) != 1 || stacks[0].Count != 2 || !strings.Contains(stacks[0].Calls[0], "stuck.waitOn /") {
-			t.Errorf("%+v", stacks)
-		}
-		return
+	stacks, err := tracker.Stacks()
+	if err != nil || len(stacks) != 1 || stacks[0].Count != 2 || !strings.Contains(stacks[0].Calls[0], "stuck.waitOn /") {
+		t.Errorf("%+v, %v", stacks, err)
+	}
+}
+
+func TestAGoroutineThatIsStillOnItsWayIsWaitedFor(t *testing.T) {
+	tracker := NewTracker()
+	tracker.Do(t.Context(), func(context.Context) {
+		go func() {
+			for began := time.Now(); time.Since(began) < 100*time.Millisecond; {
+				runtime.Gosched()
+			}
+			waitOn(make(chan struct{}))
+		}()
+	})
+	if stacks, err := tracker.Stacks(); err != nil || len(stacks) != 1 {
+		t.Errorf("%+v, %v", stacks, err)
 	}
 }

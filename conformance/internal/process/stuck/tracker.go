@@ -6,10 +6,12 @@ package stuck
 import (
 	"context"
 	"fmt"
+	"regexp"
 	"runtime/pprof"
 	"strconv"
 	"strings"
 	"sync/atomic"
+	"time"
 )
 
 // A Stack is a place at which goroutines wait for ever. It is part of the contracts of testees and adapters.
@@ -22,7 +24,8 @@ type Stack struct {
 // A Tracker tells the goroutines of one testee or adapter from the others of its process.
 type Tracker struct{ id string }
 
-const label = "assay-client"
+// label has only letters, which a goroutine's header shows without quotes.
+const label = "assayclient"
 
 var trackers atomic.Int64
 
@@ -36,6 +39,9 @@ func (t Tracker) Do(ctx context.Context, f func(context.Context)) {
 
 // Stacks returns where the tracker's goroutines are stuck. It runs a collection, and is never nil without an error.
 func (t Tracker) Stacks() ([]Stack, error) {
+	if err := t.awaitRest(); err != nil {
+		return nil, err
+	}
 	var profile strings.Builder
 	if err := pprof.Lookup("goroutineleak").WriteTo(&profile, 1); err != nil {
 		return nil, fmt.Errorf("the profile of leaked goroutines: %w", err)
@@ -48,6 +54,23 @@ func (t Tracker) Stacks() ([]Stack, error) {
 		}
 	}
 	return stacks, nil
+}
+
+// awaitRest waits until none of the tracker's goroutines has work to do, since one counts as stuck only once it has begun to wait. It
+// gives up on a goroutine that keeps computing.
+func (t Tracker) awaitRest() error {
+	const longest, pause = time.Second, 5 * time.Millisecond
+	busy := regexp.MustCompile(`(?m)^goroutine \d+ \[(runnable|running|preempted|GC assist).*[{ ]` + label + `: ` + t.id + `[,}]`)
+	for deadline := time.Now().Add(longest); time.Now().Before(deadline); time.Sleep(pause) {
+		var all strings.Builder
+		if err := pprof.Lookup("goroutine").WriteTo(&all, 2); err != nil {
+			return fmt.Errorf("the profile of goroutines: %w", err)
+		}
+		if !busy.MatchString(all.String()) {
+			break
+		}
+	}
+	return nil
 }
 
 // readStack reads a record of the profile: a line that begins with the count, one of labels, and one for each call.

@@ -7,66 +7,102 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"time"
 
+	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/process/crash"
 	"github.com/assay/assay/conformance/internal/process/stuck"
-	"github.com/assay/assay/conformance/result"
 )
 
-// Clients is how many a case closes in each way. A leak may be a race, and the adapter may still hold the last client, so that the
-// collector proves nothing about it.
-const Clients = 5
+// clients is how many are closed in each way. A leak may be a race, and the adapter may still hold the last client, so that the collector
+// proves nothing about it.
+const clients = 5
 
 // leastLeaked tells a leak from a goroutine that a library leaves behind once.
 const leastLeaked = 2
 
-// A Leak is a function of the library in which the goroutines of several closed clients are stuck.
-type Leak struct {
-	Function string
-	Count    int
-	// Position is that of the statement at which one of them waits.
-	Position string
+// A Way is one in which an application finishes with a client.
+type Way struct {
+	// When follows "clients that were closed" in a finding.
+	When string
+	// Use opens one client and closes it.
+	Use func()
 }
 
-// Between returns the leaks that have grown between two looks at a process.
-func Between(before, after []stuck.Stack) (leaks []Leak) {
+// A Case is that of a suite, which may report a finding in its own way.
+type Case interface {
+	Timing() conformance.Timing
+	Step() int
+	Broken(conformance.Break)
+}
+
+// Judge closes clients in each way, and reports each function that leaks once, under the first way that shows it.
+func Judge(t Case, law string, look func() []stuck.Stack, ways ...Way) {
+	reported, before := map[string]bool{}, look()
+	for _, way := range ways {
+		for range clients {
+			way.Use()
+		}
+		time.Sleep(t.Timing().Quiet / 3) // a library may wind down on a timer, or once it has read the end of its socket
+		after := look()
+		t.Step()
+		for _, l := range between(before, after) {
+			if !reported[l.function] {
+				reported[l.function] = true
+				t.Broken(l.breaks(law, way))
+			}
+		}
+		before = after
+	}
+}
+
+// A leak is a function of the library in which the goroutines of several closed clients are stuck.
+type leak struct {
+	function string
+	count    int
+	position string // of the statement at which one of them waits
+}
+
+// between returns the leaks that have grown between two looks at a process.
+func between(before, after []stuck.Stack) (leaks []leak) {
 	earlier, now := byFunction(before), byFunction(after)
 	for _, function := range slices.Sorted(maps.Keys(now)) {
-		leak := now[function]
-		if leak.Count -= earlier[function].Count; leak.Count >= leastLeaked {
-			leaks = append(leaks, leak)
+		l := now[function]
+		if l.count -= earlier[function].count; l.count >= leastLeaked {
+			leaks = append(leaks, l)
 		}
 	}
 	return leaks
 }
 
 // byFunction leaves out the goroutines that run code of the program around the library, since that program may be at fault.
-func byFunction(stacks []stuck.Stack) map[string]Leak {
-	leaks := map[string]Leak{}
+func byFunction(stacks []stuck.Stack) map[string]leak {
+	leaks := map[string]leak{}
 	for _, s := range stacks {
 		innermost := slices.IndexFunc(s.Calls, func(call string) bool { return !crash.InGoLibrary(call) })
-		if innermost < 0 || slices.ContainsFunc(s.Calls, crash.InGoProgram) {
+		if innermost < 0 || slices.ContainsFunc(s.Calls, inProgram) {
 			continue
 		}
 		function, position, _ := strings.Cut(s.Calls[innermost], " ")
 		function = crash.ShortGoName(function)
-		leaks[function] = Leak{Function: function, Count: leaks[function].Count + s.Count, Position: position}
+		leaks[function] = leak{function: function, count: leaks[function].count + s.Count, position: position}
 	}
 	return leaks
 }
 
-// Expected is that of a finding.
-const Expected = "no goroutine that can never run again"
-
-// Seen is that of a finding. It names the file with its folder, which is that of the library.
-func (l Leak) Seen() string {
-	return fmt.Sprintf("%d more of them at %s", l.Count, path.Join(path.Base(path.Dir(l.Position)), path.Base(l.Position)))
+// inProgram also knows the program of a go test, which may share the library's package.
+func inProgram(call string) bool {
+	return crash.InGoProgram(call) || strings.Contains(call, "_test.go:")
 }
 
-// Symptom returns that of a finding. closed says when or how the clients were closed.
-func (l Leak) Symptom(closed string) result.Symptom {
-	return result.Symptom{
-		Kind: result.SymptomUnexpected, Subject: "goroutine in " + l.Function, Consequence: result.Misbehaves,
-		Headline: "Leaks a goroutine in " + l.Function, Effect: "seen with clients that were closed " + closed,
+// breaks names the file with its folder, which is that of the library.
+func (l leak) breaks(law string, way Way) conformance.Break {
+	return conformance.Break{
+		Law: law, Reason: "a closed client ends what it has started", Expected: "no goroutine that can never run again",
+		Seen: fmt.Sprintf("%d more of them at %s", l.count, path.Join(path.Base(path.Dir(l.position)), path.Base(l.position))),
+		Symptom: conformance.Symptom{
+			Kind: conformance.SymptomUnexpected, Subject: "goroutine in " + l.function, Consequence: conformance.Misbehaves,
+			Headline: "Leaks a goroutine in " + l.function, Effect: "seen with clients that were closed " + way.When,
+		},
 	}
 }

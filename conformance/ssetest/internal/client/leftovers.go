@@ -12,16 +12,6 @@ import (
 
 const lawLeftovers = "SSE-WHATWG-042"
 
-// closings are the moments at which an application closes its client, the plainest first. Each follows a first event.
-var closings = []struct {
-	when  string
-	reach func(*source)
-}{
-	{"on an idle stream", func(*source) {}},
-	{"while the application was behind with its events", (*source).fallBehind},
-	{"after the stream had ended", func(s *source) { s.request.end() }},
-}
-
 // fallBehind has a slow application take the first event of a burst, so that the library is left waiting to hand over the others.
 func (s *source) fallBehind() {
 	const burst, slowMS = 200, 20
@@ -33,25 +23,18 @@ func (s *source) fallBehind() {
 func leftoversCase() conformance.Case {
 	const title = "a closed client leaves no goroutine that can never run again"
 	return clientCase("application/leaves-nothing", title, []string{lawLeftovers}, func(c *client) {
-		before := c.stuckStacks()
-		for _, closing := range closings {
-			for range leftover.Clients {
-				c.openAndClose(closing.reach)
-			}
-			time.Sleep(c.Timing().Quiet / 3) // a goroutine counts only once it has begun to wait
-			after := c.stuckStacks()
-			c.Step()
-			for _, leak := range leftover.Between(before, after) {
-				c.Stopped(conformance.Break{
-					Law: lawLeftovers, Reason: "a closed client ends what it has started", Expected: leftover.Expected, Seen: leak.Seen(),
-					Symptom: leak.Symptom(closing.when),
-				})
-			}
-			before = after
+		closed := func(when string, reach func(*source)) leftover.Way {
+			return leftover.Way{When: when, Use: func() { c.openAndClose(reach) }}
 		}
+		leftover.Judge(c, lawLeftovers, c.stuckStacks,
+			closed("on an idle stream", func(*source) {}),
+			closed("while the application was behind with its events", (*source).fallBehind),
+			closed("after the stream had ended", func(s *source) { s.request.end() }),
+		)
 	})
 }
 
+// openAndClose calls reach after a first event.
 func (c *client) openAndClose(reach func(*source)) {
 	s := c.open()
 	s.followed = nil // a closed client owes no event
