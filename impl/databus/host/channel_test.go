@@ -332,11 +332,16 @@ func listens(t *testing.T, dir, id string) net.Listener {
 	if err := os.MkdirAll(where, 0o700); err != nil {
 		t.Fatal(err)
 	}
-	l, err := net.Listen("unix", filepath.Join(where, id))
+	// A channel removes a socket that it finds between bind and listen, as that of a dead process.
+	hidden := filepath.Join(where, "."+id)
+	l, err := net.Listen("unix", hidden)
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = l.Close() })
+	if err := os.Rename(hidden, filepath.Join(where, id)); err != nil {
+		t.Fatal(err)
+	}
 	return l
 }
 
