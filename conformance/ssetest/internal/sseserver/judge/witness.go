@@ -59,11 +59,15 @@ func HasStandIn(w feed.Witnessed, s feed.Record, n int) bool {
 	}
 	// A replay that the witness has seen whole should have no unknown event at all.
 	anywhere := s.Query.After != "" && s.After >= w.First && !w.Entry(n).OfType.Private
+	upTo := len(w.Entries)
+	if n <= s.Published {
+		upTo = min(upTo, s.Published) // a replay may give an event a new id, which the witness then lacks
+	}
 	unknown := false
 	for _, e := range s.Events {
 		switch number := max(numbers[e], w.Number(e)); {
 		case number == 0:
-			unknown = unknown || !w.IsForeign(e) && w.Keys[w.Key(e)] == 0 && !w.MissedByWitness(e)
+			unknown = unknown || !w.IsForeign(e) && w.Keys[w.Key(e)] == 0 && !w.MissedByWitness(e, upTo)
 		case unknown && (anywhere || number > n):
 			return true
 		case number > n && !anywhere:
