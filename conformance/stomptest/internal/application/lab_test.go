@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"regexp"
+	"slices"
 	"testing"
 	"time"
 
@@ -96,9 +97,17 @@ func TestLabGeneratedApplicationsHoldWhereTheyWereRecorded(t *testing.T) {
 }
 
 // dropsTopicSenderAtTimes reports whether the only difference is a race of RabbitMQ that lab/reports/findings.md lists: it ends the
-// connection of a sender to a topic whose subscriber is leaving.
+// connection of a sender to a topic whose subscriber is leaving. In a transaction that happens at the COMMIT.
 func dropsTopicSenderAtTimes(p result.Played) bool {
-	return len(p.Differences) == 1 && topicSenderDropped.MatchString(p.Differences[0].Headline)
+	if len(p.Differences) != 1 {
+		return false
+	}
+	d := p.Differences[0]
+	return topicSenderDropped.MatchString(d.Headline) ||
+		d.Headline == "Closes the connection after COMMIT in some sessions" && slices.ContainsFunc(d.Steps, stagedForTopic.MatchString)
 }
 
-var topicSenderDropped = regexp.MustCompile(`^Closes the connection after a SEND to /topic/\S+ in some sessions$`)
+var (
+	topicSenderDropped = regexp.MustCompile(`^Closes the connection after a SEND to /topic/\S+ in some sessions$`)
+	stagedForTopic     = regexp.MustCompile(`> SEND destination:/topic/.* transaction:`)
+)
