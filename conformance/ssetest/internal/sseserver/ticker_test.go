@@ -22,7 +22,8 @@ type ticker struct {
 	mu      sync.Mutex
 	random  *rand.Rand
 	epoch   int
-	count   int
+	count   int // of ids
+	added   int // events for all streams
 	ring    []tick
 	clients []*tickClient
 	served  int
@@ -35,6 +36,7 @@ type tick struct {
 
 type tickClient struct {
 	number, offered int
+	resumed         bool
 	blocks          chan string
 }
 
@@ -91,6 +93,7 @@ func (f *ticker) run(stop <-chan struct{}) {
 
 func (f *ticker) add() {
 	f.count++
+	f.added++
 	e := tick{n: f.count, price: f.random.IntN(f.number("prices up to", 1_000_000)), id: fmt.Sprintf("%d-%d", f.epoch, f.count)}
 	switch {
 	case f.is("ids start again"):
@@ -116,6 +119,13 @@ func (f *ticker) add() {
 		if f.is("skips an ending now and then") && i > 0 && e.n%30 == 0 {
 			continue
 		}
+		if n := f.number("own events in a row", 0); n > 0 && f.added%10 == 0 {
+			f.sendOwn(c, n)
+		}
+		if n := f.number("own events in the place of one", 0); n > 0 && f.added%5 == 0 && (c.resumed || i > 0 && !f.is("after a resume")) {
+			f.sendOwn(c, n)
+			continue
+		}
 		if f.is("empty keep-alives with the newest id") && c.offered%7 == 0 {
 			f.send(c, fmt.Sprintf("id: %d-%d\ndata:\n\n", f.epoch, f.count-1))
 		}
@@ -137,6 +147,14 @@ func (f *ticker) add() {
 		if f.is("sends the time") && c.offered%9 == 0 {
 			f.send(c, fmt.Sprintf("data: {\"time\":%d}\n\n", time.Now().UnixNano()+int64(c.number)))
 		}
+	}
+}
+
+// sendOwn sends events that are for one stream alone, with ids from the counter of the feed.
+func (f *ticker) sendOwn(c *tickClient, n int) {
+	for range n {
+		f.count++
+		f.send(c, fmt.Sprintf("id: %d-%d\ndata: {\"yours\":%d}\n\n", f.epoch, f.count, f.random.Int()))
 	}
 }
 
@@ -331,6 +349,7 @@ func (f *ticker) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if c == nil {
 		c = f.subscribe()
 	}
+	c.resumed = id != ""
 	f.mu.Unlock()
 	defer f.leave(c)
 	w.WriteHeader(status)

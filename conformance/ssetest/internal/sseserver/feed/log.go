@@ -52,7 +52,6 @@ type Log struct {
 	Keys      map[string]int
 	IDs, data map[string]int // 0: several entries have it
 	types     map[string]*eventType
-	counted   bool // the ids have counted the events at some time; on a witness that loses events they no longer do
 
 	routine map[string]bool // the types of other events that streams without a gap have got
 	usual   map[string]bool // and those events themselves
@@ -120,7 +119,6 @@ func (r *Log) Add(e *wire.Event, first int) {
 	r.Keys[r.Key(e)] = n
 	addUnique(r.IDs, r.OwnID(e), n)
 	addUnique(r.data, e.Data(), n)
-	r.counted = r.counted || Witnessed{r, first}.Counts()
 }
 
 func addUnique(numbers map[string]int, key string, n int) {
@@ -195,20 +193,12 @@ func (w Witnessed) Counts() bool {
 	return ok
 }
 
-// MissedByWitness reports whether the id of an event shows that the witness has skipped it, or that it came while no witness was open.
-// Several in a row count only before entry upTo.
-func (w Witnessed) MissedByWitness(e *wire.Event, upTo int) bool {
-	if !w.ByID || w.IDs[e.LastID] > 0 {
+// Predates reports whether the id of an event shows that it came before the witness was opened.
+func (w Witnessed) Predates(e *wire.Event) bool {
+	if !w.ByID || !w.Counts() {
 		return false
 	}
 	prefix, counter, ok := SplitCounter(e.LastID)
-	before, after := w.IDs[prefix+strconv.Itoa(counter-1)], w.IDs[prefix+strconv.Itoa(counter+1)]
-	if ok && before > 0 && after == before+1 {
-		return true
-	}
-	if !w.counted {
-		return false
-	}
-	ownPrefix, limit, _ := SplitCounter(w.Entry(max(upTo, w.First)).LastID)
-	return ok && prefix == ownPrefix && counter < limit
+	ownPrefix, firstOwn, _ := SplitCounter(w.Entry(w.First).LastID)
+	return ok && prefix == ownPrefix && counter < firstOwn
 }

@@ -51,23 +51,21 @@ func hasPart(whole, part any) bool {
 }
 
 // HasStandIn reports whether a stream has an unknown event of the feed in the place of event n. That happens where an id describes all
-// that one stream has got so far, as in a database with several shards.
-func HasStandIn(w feed.Witnessed, s feed.Record, n int) bool {
+// that one stream has got so far, as in a database with several shards. An event that one of the other streams has got as well as event n
+// is no form of n: the witness has lost it.
+func HasStandIn(w feed.Witnessed, s feed.Record, n int, others [][]*wire.Event) bool {
+	distinct := keysBeside(w.Log, n, others)
 	numbers := map[*wire.Event]int{}
 	for number, e := range s.ByNumber {
 		numbers[e] = number
 	}
 	// A replay that the witness has seen whole should have no unknown event at all.
 	anywhere := s.Query.After != "" && s.After >= w.First && !w.Entry(n).OfType.Private
-	upTo := len(w.Entries)
-	if n <= s.Published {
-		upTo = min(upTo, s.Published) // a replay may give an event a new id, which the witness then lacks
-	}
 	unknown := false
 	for _, e := range s.Events {
 		switch number := max(numbers[e], w.Number(e)); {
 		case number == 0:
-			unknown = unknown || !w.IsForeign(e) && w.Keys[w.Key(e)] == 0 && !w.MissedByWitness(e, upTo)
+			unknown = unknown || !w.IsForeign(e) && w.Keys[w.Key(e)] == 0 && !w.Predates(e) && !distinct[w.Key(e)]
 		case unknown && (anywhere || number > n):
 			return true
 		case number > n && !anywhere:
@@ -77,6 +75,19 @@ func HasStandIn(w feed.Witnessed, s feed.Record, n int) bool {
 		}
 	}
 	return false
+}
+
+// keysBeside returns the keys of all events on the streams that have brought event n.
+func keysBeside(l *feed.Log, n int, streams [][]*wire.Event) map[string]bool {
+	keys := map[string]bool{}
+	for _, events := range streams {
+		if slices.ContainsFunc(events, func(e *wire.Event) bool { return l.Number(e) == n }) {
+			for _, e := range events {
+				keys[l.Key(e)] = true
+			}
+		}
+	}
+	return keys
 }
 
 // SkippedByWitness returns an event that several readers have got among recorded ones, and the witness has not.

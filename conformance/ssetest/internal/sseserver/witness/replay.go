@@ -26,10 +26,33 @@ func (w *witness) accountsFor(s *feed.Reader, n int) bool {
 	if w.Notices(s).Sure != nil || judge.HeldInAnother(w.Log, s.Events, n) {
 		return true
 	}
-	if judge.HasStandIn(w.Witnessed, s.Record(), n) {
+	if w.hasStandIn(s, n) {
 		w.t.CannotTest("stream %s has other ids and data than the witness where it lacks an event, so the two cannot be compared", s.Name)
 	}
 	return false
+}
+
+// hasStandIn reports whether a stream has an unknown event that may be another form of event n. If the streams of the case leave that
+// open, a replay may show the two side by side.
+func (w *witness) hasStandIn(s *feed.Reader, n int) bool {
+	isOpen := func() bool {
+		var streams [][]*wire.Event
+		for _, other := range w.t.Streams {
+			streams = append(streams, other.Events)
+		}
+		return judge.HasStandIn(w.Witnessed, s.Record(), n, streams)
+	}
+	// A server that has lost events on two streams may lose one in a replay too.
+	const replays = 4
+	for range replays {
+		if !isOpen() || s.Query.After == "" {
+			break
+		}
+		control := w.Resume(max(1, s.After))
+		w.awaitReplay(control)
+		control.Close()
+	}
+	return isOpen()
 }
 
 // A replayTrait is what the plainest resume has shown of a feed.
@@ -431,14 +454,19 @@ func duringAReplay(t *check.T) {
 		}
 		streams[crowd-1].Until(t.Timing().Quiet, streams[crowd-1].HasEvent)
 		w.Await(2)
+		// All are read before one is judged, since an event that the witness has lost is known only from the others.
+		var live []*feed.Reader
 		for _, s := range streams {
 			if s.Until(0, s.Busy) || !w.requireLive(s) {
 				s.Close()
 				continue
 			}
-			judged++
+			live = append(live, s)
+		}
+		for _, s := range live {
 			w.judgeSeam(s)
 		}
+		judged += len(live)
 		t.Streams = nil
 	}
 	if judged == 0 {
