@@ -9,6 +9,7 @@ import (
 	"github.com/assay/assay/conformance/internal/defect/reducer"
 	"github.com/assay/assay/conformance/internal/defect/triage"
 	"github.com/assay/assay/conformance/internal/suite/scenario"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/codec"
 	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/connection/validity"
 	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
@@ -98,6 +99,24 @@ var repeatNeed = need{when: "a header is repeated", family: "repeated header", l
 	})
 }}
 
+// headerNeeds are tried before bodies and headers are taken away, since that may end them too and so give the fault a wrong condition.
+var headerNeeds = []need{
+	{when: "destination is not the first header", family: "header order", laws: []string{"SEND-004"}, remove: func(st *scenario.Step) {
+		headers := st.Frame.Headers
+		if i := slices.IndexFunc(headers, func(h scenario.Header) bool { return h.Name.String() == "destination" }); i > 0 && st.Sends("SEND") {
+			st.Frame.Headers = slices.Concat(headers[i:i+1], headers[:i], headers[i+1:])
+		}
+	}},
+	{when: "content-length has a leading zero", family: "leading zero", laws: []string{"SEND-004", "BODY"}, remove: func(st *scenario.Step) {
+		for i, written := range st.Frame.Headers {
+			if h := headerOf(written); h.Name == "content-length" {
+				h.Value = strings.TrimPrefix(h.Value, codec.LeadingZeros(h.Value))
+				st.Frame.Headers[i] = literalHeader(h)
+			}
+		}
+	}},
+}
+
 var sessionNeeds = []need{
 	{when: "it is in a transaction", family: "transaction", laws: []string{"TX"}, remove: func(st *scenario.Step) {
 		st.Frame.Remove("transaction")
@@ -168,6 +187,9 @@ func (m *minimiser) dropFeatures() {
 			changeBody(st, "")
 		}
 	}})
+	for _, n := range headerNeeds {
+		m.try(n)
+	}
 	m.dropBodies()
 	m.dropHeaders()
 }

@@ -122,6 +122,12 @@ var faults = []fault{
 	{"mends-utf-8", "^Alters bytes that are not valid UTF-8 in bodies$", on("MESSAGE", func(_ *link, f *passing) { f.setBody(strings.ToValidUTF8(string(f.Body), "\ufffd")) })},
 	{"trims-bodies", "^Trims whitespace from bodies$", on("MESSAGE", func(_ *link, f *passing) { f.setBody(strings.TrimSpace(string(f.Body))) })},
 	{"drops-empty-bodies", "^Does not deliver a message when the body is empty$", on("MESSAGE", func(_ *link, f *passing) { f.drop = len(f.Body) == 0 })},
+	{"wants-destination-first", "^Does not deliver a message when destination is not the first header$", on("SEND", func(_ *link, f *passing) {
+		f.drop = f.Get("destination") != "" && f.Headers[0].Name != "destination"
+	})},
+	{"drops-padded-lengths", "^Does not deliver a message when content-length has a leading zero$", on("SEND", func(_ *link, f *passing) {
+		f.drop = len(f.Get("content-length")) > 1 && f.Get("content-length")[0] == '0'
+	})},
 	{"drops-large-messages", "^Does not deliver a message when the body has 8193 bytes or more$", on("MESSAGE", func(_ *link, f *passing) { f.drop = len(f.Body) > 8192 })},
 	{"refuses-nul", "SEND with ERROR when the body contains a NUL$", refusingIf(func(_ *link, f *passing) bool { return slices.Contains(f.Body, 0) })},
 	{"closes-on-non-ascii", "^Drops the connection on a valid SEND when a header (name|value) contains non-ASCII", on("SEND", func(l *link, f *passing) {
@@ -270,6 +276,8 @@ func TestTheCauseIsFoundByExperiment(t *testing.T) {
 		{"refuses-hyphens", "STOMP-SEND-003", `SEND\ndestination:/queue/q1\nx-name:value\n\nhello\0`, []string{"body/line-ends@1.2", "body/counted-nuls@1.2"}},
 		{"refuses-eols", "STOMP-FRAME-010", `\nSEND\ndestination:/queue/q1\n\nhello\0`, []string{"body/uncounted@1.2"}},
 		{"refuses-raw-colons", "STOMP-HDR-004", `SEND\ndestination:/queue/q1\nname:a:b\n\nhello\0`, []string{"escape/encoded-from-1.0@1.2"}},
+		{"wants-destination-first", "STOMP-SEND-004", `SEND\nname:value\ndestination:/queue/q1\n\nhello\0`, []string{"send/destination-is-kept@1.2"}},
+		{"drops-padded-lengths", "STOMP-SEND-004", `SEND\ndestination:/queue/q1\ncontent-length:005\n\nhello\0`, []string{"body/empty@1.2"}},
 		{"twice", "STOMP-SEND-004", `SEND\ndestination:/queue/q1\n\nhello\0`, []string{"send/is-delivered@1.2"}},
 	} {
 		virtual.Run(t, c.fault, func(t *testing.T) {

@@ -27,12 +27,18 @@ func UsualFrames(octets []byte, version string) []*Frame {
 	return frames
 }
 
-// SetBody keeps content-length true.
+// SetBody keeps content-length true, and its leading zeros.
 func SetBody(f *Frame, body string) {
 	if i := slices.IndexFunc(f.Headers, func(h Header) bool { return h.Name == "content-length" }); i >= 0 && body != string(f.Body) {
-		f.Headers[i].Value = strconv.Itoa(len(body))
+		f.Headers[i].Value = LeadingZeros(f.Headers[i].Value) + strconv.Itoa(len(body))
 	}
 	f.Body = []byte(body)
+}
+
+// LeadingZeros returns the zeros that a number does not need: two of "000", and none of "0".
+func LeadingZeros(number string) string {
+	needed := max(1, len(strings.TrimLeft(number, "0")))
+	return number[:max(0, len(number)-needed)]
 }
 
 // Carries reports whether a header of that version can hold a text.
