@@ -131,6 +131,13 @@ func speak(w *wire.T) Traits {
 // RequireAlive ends the case unless the server takes a connection.
 func (s *Server) RequireAlive() { RequireAlive(s.T) }
 
+// RequireSurvival is [Server.RequireAlive] after a stream has ended. A process that dies closes its streams one by one, and its port
+// perhaps last.
+func (s *Server) RequireSurvival() {
+	s.Sleep(s.Timing().Quiet)
+	s.RequireAlive()
+}
+
 // RequireAlive is [Server.RequireAlive] for a case that has no feed.
 func RequireAlive(w *wire.T) {
 	speak(w)

@@ -138,7 +138,7 @@ func (w *Witness) explainSilence() {
 	f := w.feed
 	f.Outage().Begin(w.lastEventAt())
 	if w.Stream.Ended() {
-		w.RequireAlive()
+		f.RequireSurvival()
 		f.CannotTest("the server has ended the stream of the witness, as it may: %s", w.Stream.Resp.State())
 	}
 	if f.CanPublish() {
@@ -174,7 +174,7 @@ func (w *Witness) explainSilence() {
 			f.Unsupported("the events have no ids, and their values repeat")
 		}
 	}
-	w.RequireAlive()
+	f.RequireSurvival()
 	if w.Stream.Ended() {
 		f.CannotTest("the server has ended the stream of the witness, as it may: %s", w.Stream.Resp.State())
 	}
@@ -204,12 +204,6 @@ func (w *Witness) explainMissingPublication() {
 func WitnessWords(e *wire.Event) []string { return witnessWord.FindAllString(e.Data(), -1) }
 
 var witnessWord = regexp.MustCompile(Marker + `w-[\w-]+-\d+x`)
-
-// RequireAlive leaves a death to the runner. A process closes its streams a moment before its port.
-func (w *Witness) RequireAlive() {
-	w.feed.Sleep(w.feed.Timing().Quiet)
-	w.feed.RequireAlive()
-}
 
 func (w *Witness) numbers(e *wire.Event) []int {
 	if n := w.Number(e); n > 0 {

@@ -177,9 +177,7 @@ func probeDelivery(f *feed.Feed, s *feed.Reader, caps *conformance.Capabilities)
 	s.Sync()
 	if other.Resp.Status >= 300 && f.HTTP().Subscribers < 2 || s.Ended() || f.HTTP().Subscribers == 1 || !other.Sync() && !s.Reaches(f.Last, 0) {
 		caps.Absent[feed.HasFanOut] = "the server serves one stream at a time"
-		// A server that dies ends its streams too, and closes its port a moment later.
-		f.Sleep(f.Timing().Quiet / 10)
-		f.RequireAlive()
+		f.RequireSurvival()
 	}
 	other.Close()
 	s.Close()

@@ -64,12 +64,14 @@ func probeWitness(f *feed.Feed, first *feed.Reader, began time.Time, caps *confo
 	switch {
 	case first.Ended() && (second == nil || len(compared) < judge.LeastCompared):
 		if second != nil && f.HTTP().Stream.Body == "" && !second.Ended() && first.Resp.Status < 300 {
+			f.RequireSurvival()
 			lacks("the first stream ended when a second was opened")
 			return
 		}
 		caps.Pointless[feed.HasWitness] = "the stream ends by itself"
 		return
 	case second != nil && second.Ended() && len(second.Events) < judge.LeastCompared:
+		f.RequireSurvival()
 		lacks("a second stream is not served beside the first: %s", second.Answer())
 		return
 	case len(events) == 0:

@@ -233,14 +233,14 @@ func (w *witness) judgeGap(s *feed.Reader, reason string, symptom conformance.Sy
 	endsAtOnce := s.Ended() && !slices.ContainsFunc(s.Events, func(e *wire.Event) bool { return !w.IsForeign(e) })
 	switch trait := remembered(t).replay.Load(); {
 	case s.Ended() && s.Resp.Status == 0:
-		w.RequireAlive()
+		w.t.RequireSurvival()
 		r.Answer = "the end of the connection"
 	case s.Refused():
 		r.Answer = fmt.Sprint("status ", s.Resp.Status)
 	case found.Sure != nil || found.Unsure != nil && !endsAtOnce:
 		r.Answer, r.Unsure = fmt.Sprintf("an event of type %.60q", cmp.Or(found.Sure, found.Unsure).Kind()), found.Sure == nil
 	case endsAtOnce:
-		w.RequireAlive()
+		w.t.RequireSurvival()
 		r.Answer = "the end of the stream"
 	case !t.PromisesNotice() && (old == 1 || old > 0 && trait != nil && trait.getsHistory) && reason == judge.AfterEviction:
 		r.Answer, r.Unsure = "the latest events, which may be a snapshot", true

@@ -82,7 +82,7 @@ func (w *witness) awaitReplay(s *feed.Reader) (served bool) {
 	case s.Busy():
 		t.Unsupported("the server takes no further stream for now: %s", s.Answer())
 	case (status == 0 || status >= http.StatusInternalServerError) && status != t.HTTP().Gap.Status:
-		w.RequireAlive()
+		w.t.RequireSurvival()
 		w.join("control")[0].Close()
 		symptom := judge.NotResumed(s.Record())
 		if status == 0 {
