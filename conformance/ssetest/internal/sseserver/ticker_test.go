@@ -126,6 +126,10 @@ func (f *ticker) add() {
 			f.sendOwn(c, n)
 			continue
 		}
+		if f.is("masks an event for later readers") && i > 0 && e.n%2 == 0 {
+			f.send(c, "id: masked-"+e.id+"\ndata: {}\n\n")
+			continue
+		}
 		if f.is("empty keep-alives with the newest id") && c.offered%7 == 0 {
 			f.send(c, fmt.Sprintf("id: %d-%d\ndata:\n\n", f.epoch, f.count-1))
 		}
@@ -179,6 +183,8 @@ func (f *ticker) block(e tick, replayed bool) string {
 	case f.is("marks a replay") && replayed:
 		data = fmt.Sprintf(`{"price":%d,"replayed":true}`, e.price)
 	case f.is("other ids and data in a replay") && replayed && e.n%3 == 0:
+		head, data = "id: r"+e.id+"\n", fmt.Sprintf(`{"price":%d,"seq":"r"}`, e.price)
+	case f.is("issues a replay anew") && replayed:
 		head, data = "id: r"+e.id+"\n", fmt.Sprintf(`{"price":%d,"seq":"r"}`, e.price)
 	case f.is("stamps each copy"):
 		data = fmt.Sprintf(`{"price":%d,"copy":%d}`, e.price, f.random.Int())

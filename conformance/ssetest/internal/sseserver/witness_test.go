@@ -129,6 +129,8 @@ func TestAWitnessAccusesNoLegalFeed(t *testing.T) {
 		{"own events in the place of one 2", "the same on every stream", 2},
 		{"own events in the place of one 1, after a resume", "the same on every stream", 2},
 		{"own events in the place of one 2, after a resume", "the same on every stream", 2},
+		{"masks an event for later readers", "the same on every stream", 2},
+		{"issues a replay anew", "a resume gets events with new ids", 2},
 		{"replays what it never sent", "unexplained: some events of type \"message\" have ids, and a stream got them while another did not", 2},
 		{"endings with ids, replays no endings", "unexplained: some events of type \"done\" have ids, and replays leave them out", 5},
 		{"endings with ids", "the same on every stream", 8},

@@ -90,7 +90,7 @@ func keysBeside(l *feed.Log, n int, streams [][]*wire.Event) map[string]bool {
 	return keys
 }
 
-// SkippedByWitness returns an event that several readers have got among recorded ones, and the witness has not.
+// SkippedByWitness returns an event that several readers have got between two recorded ones, where the witness has got nothing.
 func SkippedByWitness(w *feed.Log, readers []feed.Record) *wire.Event {
 	if !w.ByID || len(readers) < 2 {
 		return nil
@@ -101,14 +101,30 @@ func SkippedByWitness(w *feed.Log, readers []feed.Record) *wire.Event {
 			return nil // it may have got that event in another form
 		}
 		from, to := slices.Index(s.Events, s.ByNumber[s.After]), slices.Index(s.Events, s.ByNumber[s.Newest])
-		for _, e := range s.Events[from+1 : max(from+1, to)] {
-			if w.IsForeign(e) || w.Keys[w.Key(e)] > 0 {
-				continue
-			}
+		for _, e := range additions(w, s.Events[max(0, from):max(from+1, to+1)]) {
 			if counts[w.Key(e)]++; counts[w.Key(e)] == len(readers) {
 				return e
 			}
 		}
 	}
 	return nil
+}
+
+// additions returns the unknown events of the feed that stand between two neighbours in the log. Where the log has an entry in their
+// place, they may be another form of it.
+func additions(l *feed.Log, events []*wire.Event) (added []*wire.Event) {
+	var unknown []*wire.Event
+	previous := 0
+	for _, e := range events {
+		switch n := l.Keys[l.Key(e)]; {
+		case n > 0:
+			if n <= previous+1 {
+				added = append(added, unknown...)
+			}
+			previous, unknown = n, nil
+		case !l.IsForeign(e):
+			unknown = append(unknown, e)
+		}
+	}
+	return added
 }

@@ -37,6 +37,12 @@ func (w *witness) marks() (all []mark) {
 	return all
 }
 
+const notTheSameEvents = "streams get different events, so a replay that lacks one does not show the end of the buffer; see witness/same-events"
+
+func (w *witness) hasPrivateEvents() bool {
+	return slices.ContainsFunc(w.Entries, func(e *feed.Entry) bool { return e.OfType.Private })
+}
+
 // serves resumes from a mark, and reports whether the replay has the event after it. It leaves the stream open.
 func (w *witness) serves(m mark) (s *feed.Reader, served bool) {
 	t := w.t
@@ -93,6 +99,9 @@ func longReplay(t *check.T) {
 		if i >= len(marks)-severalMissed {
 			if silent, _ := t.Overdue(); silent != nil {
 				t.CannotTest("a resumed stream has stayed silent, so it is not known how many events the server keeps")
+			}
+			if w.hasPrivateEvents() {
+				t.Unsupported(notTheSameEvents)
 			}
 			t.Unsupported("the server keeps too few events for a longer replay than witness/missed-events has")
 		}
@@ -175,7 +184,11 @@ func evictedFromFeed(t *check.T) {
 // marksOfNewRecord has one replay show which types of events are replayed.
 func (w *witness) marksOfNewRecord() []mark {
 	w.judgeReplay(w.Resume(w.Behind(fewMissed)))
-	if len(w.marks()) == 0 {
+	switch {
+	case len(w.marks()) > 0:
+	case w.hasPrivateEvents():
+		w.t.CannotTest(notTheSameEvents)
+	default:
 		w.t.CannotTest("no event was replayed")
 	}
 	return w.marks()

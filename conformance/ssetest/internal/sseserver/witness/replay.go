@@ -240,8 +240,20 @@ func (w *witness) inPlaceOfReplay(far, near, plain *feed.Reader) string {
 		return fmt.Sprintf("none; every stream begins with a snapshot of the latest events, whatever its %s", t.CursorName())
 	case min(far.Oldest(), near.Oldest()) <= far.Published:
 		return fmt.Sprintf("a resume gets only the latest events: a snapshot, or a buffer of fewer than %d", severalMissed)
+	case w.unknownEvents(far) > w.unknownEvents(plain)+fewMissed:
+		return "a resume gets events with new ids in place of the missed ones, so the two cannot be compared"
 	}
 	return fmt.Sprintf("none; %s is ignored, and a resume gets new events only", t.CursorName())
+}
+
+// unknownEvents counts the events of the feed that a stream has got and the witness has not.
+func (w *witness) unknownEvents(s *feed.Reader) (n int) {
+	for _, e := range s.Events {
+		if !w.IsForeign(e) && w.Keys[w.Key(e)] == 0 {
+			n++
+		}
+	}
+	return n
 }
 
 // judgeFields compares the ids and types in a replay with those that the witness has got.
