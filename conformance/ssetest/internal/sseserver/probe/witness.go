@@ -156,7 +156,7 @@ func noteFeed(f *feed.Feed, events []*wire.Event, caps *conformance.Capabilities
 	for _, e := range events {
 		r.Add(e, 1)
 	}
-	caps.Behaviour = append(caps.Behaviour, conformance.Note{Key: FeedNote, Value: feed.Rate(f.Known.PerEvent) + ", the same on every stream"})
+	caps.Behaviour = append(caps.Behaviour, conformance.Note{Key: FeedNote, Value: feed.Rate(f.Known.PerEvent) + ", shared by the streams"})
 	caps.Caveat = "The feed was judged by its own events. To test texts, large events and slow readers, Assay needs http.publish in a --profile, or --publish."
 	caps.Settings = map[string]string{SettingFeed: feed.Rate(f.Known.PerEvent)}
 	if !r.ByID {
