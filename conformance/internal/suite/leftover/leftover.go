@@ -21,7 +21,7 @@ const clients = 5
 // leastLeaked tells a leak from a goroutine that a library leaves behind once.
 const leastLeaked = 2
 
-// A Way is one in which an application finishes with a client.
+// A Way is how an application finishes with a client, such as a graceful disconnect.
 type Way struct {
 	// When follows "clients that were closed" in a finding.
 	When string
@@ -90,7 +90,8 @@ func byFunction(stacks []stuck.Stack) map[string]leak {
 	return leaks
 }
 
-// inProgram also knows the program of a go test, which may share the library's package.
+// inProgram reports whether a call is in the program that uses the library. Under go test that program may share the library's package,
+// so its calls are known by the names of their files.
 func inProgram(call string) bool {
 	return crash.InGoProgram(call) || strings.Contains(call, "_test.go:")
 }
