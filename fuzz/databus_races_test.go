@@ -188,7 +188,7 @@ func (r *raceRig) compare(step raceStep) error {
 		return err
 	}
 	if got := sortRaceStores(r.seen); !slices.Equal(got, seen) {
-		if sameByTopic(got, seen) || turned && ofBoth(got) && ofBoth(seen) {
+		if sameByTopic(got, seen) || turned && ofBoth(got) && ofBoth(step.Effects) {
 			return errTopicOrder
 		}
 		return fmt.Errorf("%s: %q, want %q", step.Do, got, seen)
