@@ -262,7 +262,7 @@ func TestACampaignKillsTheSender(t *testing.T) {
 		"journal that empties":        killed + ", and again during its recovery",
 		"journal with two recoveries": killed + " 3 times",
 		"journal with a page":         killed + " with 101 messages queued",
-		"journal with segments":       killed + ", at an age of 63 messages",
+		"journal with segments":       killed + ", at an age of 6[0-3] messages", // the burst behind any of these can reach message 64
 		"journal that takes EOF":      loses + onTheLink,
 	}, func(t *testing.T, headline string) {
 		name := strings.ReplaceAll(filepath.Base(t.Name()), "_", " ")
