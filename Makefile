@@ -243,6 +243,9 @@ lint: $(STATICCHECK) $(GOFUMPT) ## Vet, staticcheck, shellcheck, formatting, and
 	.ci/lint-scripts
 	@unformatted=$$($(GOFUMPT) -l .ci cmd conformance corpus docs fuzz impl model spec); if [ -n "$$unformatted" ]; then echo "not formatted:"; echo "$$unformatted"; exit 1; fi
 
+.PHONY: linters
+linters: $(STATICCHECK) $(GOFUMPT) $(SOURCE_VET) ## Fetch and build what lint and cross run
+
 $(STATICCHECK):
 	GOBIN=$(TOOLS) go install honnef.co/go/tools/cmd/staticcheck@v0.8.2
 
