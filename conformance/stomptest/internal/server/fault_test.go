@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -126,7 +127,7 @@ var faults = []fault{
 		f.drop = f.Get("destination") != "" && f.Headers[0].Name != "destination"
 	})},
 	{"drops-padded-lengths", "^Does not deliver a message when content-length has a leading zero$", on("SEND", func(_ *link, f *passing) {
-		f.drop = len(f.Get("content-length")) > 1 && f.Get("content-length")[0] == '0'
+		f.drop = f.hasPaddedLength()
 	})},
 	{"drops-large-messages", "^Does not deliver a message when the body has 8193 bytes or more$", on("MESSAGE", func(_ *link, f *passing) { f.drop = len(f.Body) > 8192 })},
 	{"refuses-nul", "SEND with ERROR when the body contains a NUL$", refusingIf(func(_ *link, f *passing) bool { return slices.Contains(f.Body, 0) })},
@@ -291,6 +292,23 @@ func TestTheCauseIsFoundByExperiment(t *testing.T) {
 			}
 		})
 	}
+}
+
+// STOMP does not say how a number is spelled (STOMP-BODY-010).
+func TestABrokerMayRefuseAPaddedLength(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		refusals := new(atomic.Int32)
+		strict := fault{"refuses-padded-lengths", "", on("SEND", func(l *link, f *passing) {
+			if f.hasPaddedLength() {
+				refusals.Add(1)
+				l.refuse(f)
+			}
+		})}
+		if defects := defectsOf(t, []string{"body/empty"}, strict); len(defects) > 0 || refusals.Load() == 0 {
+			t.Errorf("after %d refusals, want some and no defect:%s", refusals.Load(), headlines(defects))
+		}
+	})
 }
 
 // No case was written for these faults. The crossed cases provoke them, and the monitor names them.

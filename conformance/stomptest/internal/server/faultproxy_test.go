@@ -60,6 +60,11 @@ type passing struct {
 
 func (f *passing) is(commands ...string) bool { return slices.Contains(commands, f.Command) }
 
+func (f *passing) hasPaddedLength() bool {
+	length := f.Get("content-length")
+	return len(length) > 1 && length[0] == '0'
+}
+
 func (f *passing) set(name, value string) { f.Without(name).With(name, value) }
 
 func (f *passing) setBody(body string) {
