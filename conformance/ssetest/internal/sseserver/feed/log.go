@@ -169,6 +169,9 @@ func (r *Log) IsForeign(e *wire.Event) bool {
 	return !r.IsOfFeed(e) || r.types[typeOf(e)] == nil || r.ByID && r.knowsID(e)
 }
 
+// IsUnrecorded reports whether an event is one of the feed's that the log does not have.
+func (r *Log) IsUnrecorded(e *wire.Event) bool { return r.Keys[r.Key(e)] == 0 && !r.IsForeign(e) }
+
 func (r *Log) knowsID(e *wire.Event) bool {
 	_, known := r.IDs[r.OwnID(e)]
 	return known

@@ -24,7 +24,7 @@ func (w *Witness) Match(s *Reader) {
 			}
 		}
 		if n == 0 {
-			if s.After > 0 && s.Newest >= s.After && !resumed && !w.IsForeign(e) && w.Keys[w.Key(e)] == 0 {
+			if s.After > 0 && s.Newest >= s.After && !resumed && w.IsUnrecorded(e) {
 				unknown = append(unknown, e)
 			}
 			continue

@@ -65,7 +65,7 @@ func HasStandIn(w feed.Witnessed, s feed.Record, n int, others [][]*wire.Event) 
 	for _, e := range s.Events {
 		switch number := max(numbers[e], w.Number(e)); {
 		case number == 0:
-			unknown = unknown || !w.IsForeign(e) && w.Keys[w.Key(e)] == 0 && !w.Predates(e) && !distinct[w.Key(e)]
+			unknown = unknown || w.IsUnrecorded(e) && !w.Predates(e) && !distinct[w.Key(e)]
 		case unknown && (anywhere || number > n):
 			return true
 		case number > n && !anywhere:
@@ -122,7 +122,7 @@ func additions(l *feed.Log, events []*wire.Event) (added []*wire.Event) {
 				added = append(added, unknown...)
 			}
 			previous, unknown = n, nil
-		case !l.IsForeign(e):
+		case l.IsUnrecorded(e):
 			unknown = append(unknown, e)
 		}
 	}

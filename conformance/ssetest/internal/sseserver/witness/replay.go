@@ -1,12 +1,9 @@
 package witness
 
 import (
-	"cmp"
 	"fmt"
-	"math"
 	"net/http"
 	"slices"
-	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/defect/repro"
@@ -14,7 +11,6 @@ import (
 	"github.com/assay/assay/conformance/internal/suite/sse/eventdiff"
 	"github.com/assay/assay/conformance/internal/suite/sse/monitor"
 	"github.com/assay/assay/conformance/internal/suite/sse/wire"
-	"github.com/assay/assay/conformance/ssetest/internal/sseserver/basic"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/check"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/feed"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver/judge"
@@ -54,18 +50,6 @@ func (w *witness) hasStandIn(s *feed.Reader, n int) bool {
 	}
 	return isOpen()
 }
-
-// A replayTrait is what the plainest resume has shown of a feed.
-type replayTrait struct {
-	lacking     string // what a resume gets in place of a replay; empty if there is one
-	bundles     bool   // that is one event which holds the missed ones
-	faulty      bool
-	getsHistory bool // a new stream begins with earlier events
-	changesData bool // of the events that it replays
-}
-
-// The events that a reader misses in the plainest resumes.
-const fewMissed, severalMissed = 2, 8
 
 // awaitReplay reads until a resumed stream has all that it has missed, or has shown that it gets no more of that. It reports whether the
 // stream was served.
@@ -177,85 +161,6 @@ type wrongReplay struct {
 	caseID string
 }
 
-// missedEvents finds out whether the feed has a replay, which the standard does not require, and judges the plainest.
-func missedEvents(t *check.T) {
-	stride := t.Stride()
-	t.Need(severalMissed*stride + 3)
-	w := watch(t)
-	claimResumes(t, severalMissed, 3)
-	for range rounds(t, 1) {
-		far, near := w.Resume(w.Behind(severalMissed*stride)), w.Resume(w.Behind(fewMissed*stride))
-		plain := t.Request("new", "", "identity")
-		trait := &replayTrait{faulty: true}
-		remembered(t).replay.Store(trait)
-		w.awaitReplay(far)
-		w.awaitReplay(near)
-		w.requireLive(near)
-		w.requireLive(plain)
-		trait.lacking, trait.getsHistory = w.inPlaceOfReplay(far, near, plain), plain.Oldest() <= plain.Published
-		if trait.lacking != "" && w.judgeBundles(far, near, plain) {
-			trait.lacking, trait.bundles = "a resume gets the missed events in one event", true
-		}
-		if trait.lacking != "" && !trait.bundles && t.HTTP().Ring > severalMissed*stride {
-			w.t.ReportOn(far, far.After+1, conformance.Break{Law: judge.LawResume, Reason: judge.Exactly, Expected: "the events that http.ring promises", Seen: trait.lacking, Symptom: judge.NotResumed(far.Record())})
-		}
-		if trait.lacking != "" {
-			t.Note(feed.HasReplay, "%s", trait.lacking)
-			stopWithoutReplay(t, trait)
-		}
-		w.LearnRoutine(near)
-		w.judgeReplay(far)
-		w.judgeReplay(near)
-		w.judgeFields(far)
-		plain.Close()
-		trait.faulty = false
-	}
-}
-
-// stopWithoutReplay ends a case on a feed that sends something else in place of a replay.
-func stopWithoutReplay(t *check.T, trait *replayTrait) {
-	if trait.bundles {
-		t.CannotTest("%s, which Assay compares in full only with events of its own; set http.publish in a profile", trait.lacking)
-	}
-	if key := t.ReplayPromise(); key != "" {
-		t.Blocked("profile", "%s is stated, but the replay is: %s", key, trait.lacking)
-	}
-	t.Unsupported("%s", trait.lacking)
-}
-
-// inPlaceOfReplay compares two resumed streams and a new one. It says what a resume gets, or nothing if that depends on its id.
-func (w *witness) inPlaceOfReplay(far, near, plain *feed.Reader) string {
-	t := w.t
-	margin := 3 * t.Stride()
-	likeNew := max(far.Oldest()-plain.Oldest(), plain.Oldest()-far.Oldest()) < margin
-	found := w.Notices(far)
-	switch other := cmp.Or(found.Sure, found.Unsure); {
-	case far.Resp.Status != http.StatusOK:
-		return fmt.Sprintf("a resume after %d events is answered with status %d", far.Published-far.After, far.Resp.Status)
-	case near.Oldest()-far.Oldest() >= margin, !likeNew && far.Oldest() <= far.After && found.Sure == nil:
-		return ""
-	case other != nil:
-		return fmt.Sprintf("a resume gets an event of type %.60q, such as a snapshot, in place of the missed events", other.Kind())
-	case likeNew && far.Oldest() <= far.Published:
-		return fmt.Sprintf("none; every stream begins with a snapshot of the latest events, whatever its %s", t.CursorName())
-	case min(far.Oldest(), near.Oldest()) <= far.Published:
-		return fmt.Sprintf("a resume gets only the latest events: a snapshot, or a buffer of fewer than %d", severalMissed)
-	case w.unknownEvents(far) > w.unknownEvents(plain)+fewMissed:
-		return "a resume gets events with new ids in place of the missed ones, so the two cannot be compared"
-	}
-	return fmt.Sprintf("none; %s is ignored, and a resume gets new events only", t.CursorName())
-}
-
-// unknownEvents counts the events of the feed that a stream has got and the witness has not.
-func (w *witness) unknownEvents(s *feed.Reader) (n int) {
-	for _, e := range s.Events {
-		if !w.IsForeign(e) && w.Keys[w.Key(e)] == 0 {
-			n++
-		}
-	}
-	return n
-}
-
 // judgeFields compares the ids and types in a replay with those that the witness has got.
 func (w *witness) judgeFields(s *feed.Reader) {
 	t := w.t
@@ -292,218 +197,6 @@ func (w *witness) judgeFields(s *feed.Reader) {
 				again.String(), judge.MisplacedID())
 		}
 		return
-	}
-}
-
-// watchReplays is watch for a case that needs a replay, and that a fault in the plainest one would fail too.
-func watchReplays(t *check.T, events int) *witness {
-	t.Need(events)
-	if t.CanPublish() {
-		basic.RequirePlainResume(t)
-		return watch(t)
-	}
-	if remembered(t).replay.Load() == nil {
-		tryPlainReplay(t)
-	}
-	switch trait := remembered(t).replay.Load(); {
-	case trait != nil && trait.lacking != "":
-		stopWithoutReplay(t, trait)
-	case trait == nil || trait.faulty:
-		t.RequireAlive()
-		if trial := remembered(t).trial.Load(); trial != nil {
-			t.LeaveToOthers(*trial)
-		}
-		t.CannotTest("even the plainest replay is wrong or undecided; see witness/missed-events")
-	}
-	return watch(t)
-}
-
-// tryPlainReplay finds the replay trait for a run that has not yet. It ends the case unless it finds one, or a fault.
-func tryPlainReplay(t *check.T) {
-	trial := t.Case().Try(check.Run(missedEvents))
-	remembered(t).trial.Store(&conformance.CaseResult{Findings: trial.Findings})
-	if trial.Unanswered {
-		casecontext.PaceOf(t.Context()).Unanswered()
-	}
-	trait := remembered(t).replay.Load()
-	if trial.Verdict.Deviation() || trait != nil && (!trait.faulty || trait.lacking != "") {
-		return
-	}
-	remembered(t).replay.Store(nil) // a repeat has to try again
-	t.RequireAlive()
-	switch {
-	case trial.OutOfTime:
-		t.OutOfTime("%s", trial.Reason)
-	case trial.Verdict != conformance.Unsupported:
-		t.Inconclusive("%s", trial.Reason)
-	case trial.Applies:
-		t.CannotTest("%s", trial.Reason)
-	}
-	t.Unsupported("%s", trial.Reason)
-}
-
-func newestID(t *check.T) {
-	const perRound = 3
-	usual := t.Afford(perRound+fewMissed, 4*perRound, 8) / perRound
-	w := watchReplays(t, 0)
-	claimResumes(t, 0, 5)
-	reached := false
-	for range rounds(t, usual) {
-		w.Behind(1)
-		w.Await(1)
-		s := w.Resume(w.Behind(0))
-		s.Until(t.Timing().Quiet/10, s.Answered)
-		// Many servers send the head of a stream only with its first event.
-		served := time.Now()
-		if w.requireLive(s) {
-			reached = reached || s.After == s.Published && w.Entry(s.After+1).At.After(served)
-		}
-		if w.judgeReplay(s); s.Resp.Status != http.StatusOK || s.Newest <= s.Published {
-			t.Chose(judge.LawResume, "a server may refuse or end a resumed stream", s.String())
-			return
-		}
-	}
-	if !reached {
-		t.Unsupported("the feed is too fast: a newer event has always come before the resume was answered")
-	}
-}
-
-// EveryID resumes from one id after another, each soon after its event has come.
-func EveryID(t *check.T) {
-	const missed = 3
-	ids := t.Afford(missed+2, 32, 8)
-	if t.CanPublish() {
-		t.NeedDepth(8)
-		ids = min(ids, t.Known.Depth/2)
-	}
-	w := watchReplays(t, 0)
-	claimResumes(t, missed, 200)
-	for range rounds(t, 1) {
-		first := w.Behind(0)
-		if t.CanPublish() {
-			w.Await(max(missed, ids/max(1, t.HTTP().Publish.Events))) // at once, so that some fall into the same millisecond
-		}
-		for n := first; n < first+ids && (n < t.Last || !t.CanPublish()); n++ {
-			for t.Last < n+missed && !t.CanPublish() {
-				w.Await(1)
-			}
-			s := w.Resume(n)
-			if lost := w.judgeReplay(s); !t.CanPublish() && slices.Contains(lost, s.Published) {
-				w.judgeNewestLost(s)
-			}
-		}
-		w.judgeSharedIDs()
-	}
-}
-
-// judgeNewestLost ends the case if a replay has left out the newest event, which nothing can have replaced or pushed out of the buffer.
-func (w *witness) judgeNewestLost(s *feed.Reader) {
-	t, n := w.t, s.Published
-	want, got := s.MissedPart()
-	if len(got) == 0 || n == t.Last || !w.Entry(n+1).At.After(s.ByNumber[got[len(got)-1]].At) {
-		return
-	}
-	w.t.ReportOn(s, n, conformance.Break{
-		Law: judge.LawResume, Reason: judge.Exactly, Expected: t.Spans(want), Seen: t.Spans(got),
-		Symptom: judge.Loses(conformance.SymptomMissing, "replay", "Leaves some events out of every replay"),
-	})
-}
-
-// EveryIDOfABurst is the id of [EveryID] on a server to which Assay publishes.
-const EveryIDOfABurst = "resume/every-id"
-
-// judgeSharedIDs ends the case if two events that are replayed have one id. A client that is cut between them cannot say where it was.
-func (w *witness) judgeSharedIDs() {
-	const most = 3
-	t, tried := w.t, 0
-	for n := t.Last; n > 2 && tried < most; n-- {
-		if e := w.Entry(n); !e.SharesID || e.Ambiguous || w.Entry(n-1).SharesID {
-			continue
-		}
-		tried++
-		if !w.keeps(n, n-1) || !w.keeps(n-1, n-1) {
-			continue
-		}
-		s := w.Resume(n - 1)
-		if !w.requireLive(s) || w.Notices(s).Sure != nil {
-			continue
-		}
-		effect, seen := "skips one", "only later events"
-		if s.ByNumber[n] != nil {
-			effect, seen = "repeats one", "the second of them, which a client with that id may have already"
-		}
-		w.t.ReportOn(s, n, conformance.Break{
-			Law: judge.LawResume, Reason: "an id names one event", Expected: "an id for each event", Seen: fmt.Sprintf("two events with the id %.80q, and after that id %s", s.Query.After, seen),
-			Symptom: judge.Loses(conformance.SymptomDuplicate, eventdiff.ID, "Gives two events the same id, so that a resume "+effect),
-		})
-	}
-}
-
-// duringAReplay resumes at many moments before the next event is due, so that the event meets each phase of a replay.
-func duringAReplay(t *check.T) {
-	const missed, perRound = 3, 4
-	usual := t.Afford(missed+2*perRound, missed+8*perRound, 8) / perRound
-	w := watchReplays(t, 0)
-	if w.losesLive {
-		t.CannotTest("even streams that were not resumed lose events; see witness/same-events")
-	}
-	crowd := 12
-	if limit := t.HTTP().Subscribers; limit > 0 || !t.MayExhaust() {
-		crowd = max(1, min(basic.SmallCrowdSize, cmp.Or(limit, crowd)-1))
-	}
-	claimResumes(t, missed, 300)
-	judged := 0
-	for round := range rounds(t, usual) {
-		w.Behind(missed)
-		w.Await(1)
-		due := w.Entry(t.Last).At.Add(t.Known.Own.Interval)
-		var streams []*feed.Reader
-		for i := range crowd {
-			// The leads fall from the whole interval to a hundredth of it, and each round lies between the others.
-			step := (float64(i) + math.Mod(float64(round)*math.Phi, 1)) / float64(crowd)
-			t.Sleep(time.Until(due.Add(-time.Duration(float64(t.Known.Own.Interval) * math.Pow(0.01, step)))))
-			streams = append(streams, w.Resume(w.Behind(missed)))
-		}
-		streams[crowd-1].Until(t.Timing().Quiet, streams[crowd-1].HasEvent)
-		w.Await(2)
-		// All are read before one is judged, since an event that the witness has lost is known only from the others.
-		var live []*feed.Reader
-		for _, s := range streams {
-			if s.Until(0, s.Busy) || !w.requireLive(s) {
-				s.Close()
-				continue
-			}
-			live = append(live, s)
-		}
-		for _, s := range live {
-			w.judgeSeam(s)
-		}
-		judged += len(live)
-		t.Streams = nil
-	}
-	if judged == 0 {
-		t.CannotTest("the server has refused or ended the resumed streams")
-	}
-}
-
-// judgeSeam judges a resumed stream beyond its replay.
-func (w *witness) judgeSeam(s *feed.Reader) {
-	t := w.t
-	w.judgeReplay(s)
-	isOld := func(n int) bool { return n <= s.Published }
-	want, got := s.Compare()
-	lost := slices.DeleteFunc(feed.Lacking(want, got), isOld)
-	b := conformance.Break{Law: judge.LawResume, Reason: judge.Exactly, Expected: t.Spans(want), Seen: t.Spans(got)}
-	switch {
-	case w.Notices(s).Sure != nil:
-	case len(lost) > 0 && !w.accountsFor(s, lost[0]) && w.keeps(lost[0], s.After):
-		if b.Symptom = judge.LostAtSeam; slices.ContainsFunc(got, func(n int) bool { return n > s.Published+t.Stride() && n < lost[0] }) {
-			b.Symptom = judge.Difference(s.Record(), want, got)
-		}
-		w.t.ReportOn(s, lost[0], b)
-	case judge.ReplayViolation(s.Record(), false, true) != nil:
-		b.Symptom = judge.Difference(s.Record(), slices.DeleteFunc(want, func(n int) bool { return s.ByNumber[n] == nil }), got)
-		w.t.ReportOn(s, feed.FirstDifference(want, got), b)
 	}
 }
 
