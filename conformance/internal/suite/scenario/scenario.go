@@ -85,6 +85,9 @@ const (
 	Leave   // in the way that Argument names
 	With    // the setting whose text is Argument
 	Without // the same, except that no frame gets its headers
+
+	// Settle is Sync by a frame that the record leaves out, and cannot fail. No file has it.
+	Settle
 )
 
 // A Step is one line.
@@ -109,7 +112,7 @@ type Step struct {
 	Quantity Quantity
 	Count    int // of AtLeast and AtMost
 	Outcomes []Outcome
-	Time     Duration // of Wait, or how long Expect looks
+	Time     Duration // of Wait, how long Expect looks, or over which the packets of a frame are spread
 	Capture  string
 	Rule     Rule
 
@@ -122,6 +125,7 @@ type Step struct {
 
 // A Packing is how a frame was put on the wire.
 type Packing struct {
+	Exact    bool // the frame gets no further header, and the step waits for no answer
 	Version  string
 	Invalid  []byte   // the bytes of a frame that our encoder could not write again
 	EOLs     string   // before it

@@ -7,6 +7,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/suite/casecontext"
 	"github.com/assay/assay/conformance/internal/suite/scenario"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/scripted"
 	"github.com/assay/assay/conformance/stomptest/internal/connection/codec"
 	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
 	"github.com/assay/assay/conformance/stomptest/internal/judge"
@@ -69,7 +70,7 @@ func playAll(t *conformance.T, sc *scenario.Scenario) (x *play, l *judge.Ledger)
 func (x *play) outcome(c judge.Class) *judge.Anomaly {
 	var found *judge.Anomaly
 	windows := 0
-	for seen, since := -1, time.Now(); x.Context().Err() == nil; x.Pause(gap / 2) {
+	for seen, since := -1, time.Now(); x.Context().Err() == nil; x.Pause(scripted.PacketGap / 2) {
 		if now := x.TakeIn(); now != seen {
 			seen, since, found = now, time.Now(), x.examine(c)
 		}
@@ -87,7 +88,7 @@ func (x *play) outcome(c judge.Class) *judge.Anomaly {
 		}
 		// That nothing has shown would name a condition of the fault, so it must not be the effect of a pause.
 		windows++
-		if found != nil || windows > wire.MaxWindows || x.CatchUp(x.Conns()...) {
+		if found != nil || windows > wire.MaxWindows || x.Client.CatchUp(x.Conns()...) {
 			x.TakeIn()
 			return x.examine(c)
 		}
@@ -141,8 +142,8 @@ func (x *play) sentAs(l *judge.Ledger, st *scenario.Step) *judge.Sent {
 
 // peer returns what a ledger knows of a connection of the scenario; nil if it was not opened.
 func (x *play) peer(l *judge.Ledger, name string) *judge.Peer {
-	if p := x.conns[name]; p != nil {
-		return l.Peers[p.ID]
+	if id, opened := x.conns()[name]; opened {
+		return l.Peers[id]
 	}
 	return nil
 }

@@ -31,6 +31,7 @@ type player struct {
 	unanswered int       // raw writes
 	names      map[string]string
 	captures   map[string]*capture
+	durations  []time.Duration // of the steps so far
 }
 
 type conn struct {
@@ -44,6 +45,7 @@ type conn struct {
 	closed    bool          // by a step
 	relayed   bool          // a finding says that raw was delivered
 	taken     []*wire.Frame // by expectations
+	held      []byte        // the start of a packet that the next frame completes
 
 	wantsBeats time.Duration // by its CONNECT
 }
@@ -68,7 +70,9 @@ func (x *player) play() {
 	for i := 0; i < len(x.scenario.Steps) && !x.ended; i++ {
 		x.at = i
 		x.Means(x.symptom(wire.Reply{}))
+		began := time.Now()
 		x.do(x.step())
+		x.durations = append(x.durations, time.Since(began))
 	}
 	if x.ofUser && !x.ended {
 		x.syncAllBut(nil)
@@ -94,16 +98,15 @@ func (x *player) do(st *scenario.Step) {
 	case scenario.Sync:
 		p.Sync()
 		p.unsynced = nil
+	case scenario.Settle:
+		p.Settle(PacketGap)
 	case scenario.Close, scenario.HangUp, scenario.Reset, scenario.Drop:
 		x.syncAllBut(nil)
 		map[scenario.Action]func(){scenario.Close: p.Close, scenario.HangUp: p.HangUp, scenario.Reset: p.Reset, scenario.Drop: p.Abandon}[st.Do]()
 		p.closed = true
 	case scenario.Wait:
 		x.syncAllBut(nil)
-		select {
-		case <-time.After(x.duration(st.Time)):
-		case <-x.Context().Done():
-		}
+		x.Pause(x.duration(st.Time))
 	case scenario.Restart:
 		x.syncAllBut(nil)
 		x.restart()
@@ -120,7 +123,7 @@ func (x *player) opensAgain(p *conn, st *scenario.Step) bool {
 	switch {
 	case st.Do == scenario.Open:
 		return true
-	case st.Do != scenario.Send || !p.left && !p.closed:
+	case st.Do != scenario.Send || st.Packing.Exact || !p.left && !p.closed:
 		return false
 	}
 	return p.closed || st.Frame.Command != "" && !st.Unordered && !x.awaitsRefusal(st.Of)

@@ -18,6 +18,9 @@ func opensSession(command string) bool { return command == "CONNECT" || command 
 func (x *player) send(p *conn, st *scenario.Step) {
 	command := st.Frame.Command
 	switch {
+	case st.Packing.Exact:
+		x.sendExact(p, st)
+		return
 	case p != nil:
 	case opensSession(command):
 		p = x.open(st.Of)
