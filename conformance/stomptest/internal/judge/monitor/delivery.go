@@ -12,10 +12,13 @@ import (
 // BehindFatalError is the reason of the rule about a SEND behind a frame that ends the session.
 const BehindFatalError = "frames behind a fatal error are not processed"
 
+// OneCopy is the reason of the rule about a message that comes twice.
+const OneCopy = "one SEND makes one MESSAGE for a subscription in auto mode"
+
 var (
 	passesHeaders    = newRule(server, "SEND-003", "the user headers of a SEND stand unchanged in its MESSAGE", "the header as sent")
 	passesBodies     = newRule(server, "SEND-004", "a MESSAGE has the body of its SEND", "the body as sent")
-	deliversOnce     = newRule(server, "SEND-004", "one SEND makes one MESSAGE for a subscription in auto mode", noSuchFrame)
+	deliversOnce     = newRule(server, "SEND-004", OneCopy, noSuchFrame)
 	waitsForCommit   = newRule(server, "TX-003", "a SEND in a transaction is delivered only after its COMMIT", noSuchFrame)
 	abortsOnLeaving  = newRule(server, "TX-005", "a transaction that its connection leaves open is aborted", noSuchFrame)
 	stopsSubscribers = newRule(server, "UNSUBSCRIBE-003", "what is sent after the RECEIPT of an UNSUBSCRIBE does not reach that subscription", noSuchFrame)

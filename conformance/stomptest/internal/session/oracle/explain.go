@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance/stomptest/internal/connection/codec"
+	"github.com/assay/assay/conformance/stomptest/internal/judge/monitor"
 	"github.com/assay/assay/model/stompmodel"
 )
 
@@ -68,6 +69,9 @@ func (b *book) explainMessage(s *connection, f *codec.Frame) (law, rule string) 
 	}
 	if last != nil && last.final {
 		return "STOMP-SUBSCRIBE-004", "a missing ack means auto: what was delivered counts as received"
+	}
+	if last != nil && last.sub == sub && !sub.mayHold() && f.Get("subscription") != "" {
+		return "STOMP-SEND-004", monitor.OneCopy
 	}
 	if n := b.nacked; n != nil && last != nil && last != n && last.sub == n.sub && last.state == handWaiting {
 		return "STOMP-NACK-002", "a NACK is about the named message, in client mode also about those before it, and never about a later one"

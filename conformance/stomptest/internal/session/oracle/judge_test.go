@@ -75,6 +75,15 @@ func TestRejectedFramesBreakTheLawThatFits(t *testing.T) {
 			k.send(1, codec.NewFrame("SEND", "destination", queueA).Carrying("m1."))
 			k.get(0, messageFor("s", "m1"))
 		}},
+		"twice for an id that is in use again": {"STOMP-SEND-004", "1.2", func(k *talk) {
+			k.subscribe(0, "s", queueA, "auto")
+			k.send(0, codec.NewFrame("UNSUBSCRIBE", "id", "s", "receipt", "u"))
+			k.get(0, receipt("u"))
+			k.subscribe(0, "s", queueA, "auto")
+			k.send(1, codec.NewFrame("SEND", "destination", queueA).Carrying("m"))
+			k.get(0, messageFor("s", "m"))
+			k.get(0, messageFor("s", "m"))
+		}},
 		"before COMMIT": {"STOMP-TX-003", "1.1", func(k *talk) {
 			k.subscribe(0, "s", queueA, "auto")
 			k.send(1, codec.NewFrame("BEGIN", "transaction", "t"))
@@ -174,8 +183,8 @@ func TestRejectedFramesBreakTheLawThatFits(t *testing.T) {
 			k.get(0, receipt("r"))
 			k.get(0, messageFor("s", "m2"))
 		}},
-		"twice in auto mode, a choice": {"STOMP-SUBSCRIBE-008", "1.2", func(k *talk) {
-			k.subscribe(0, "s", queueA, "auto")
+		"twice in client mode, a choice": {"STOMP-SUBSCRIBE-008", "1.2", func(k *talk) {
+			k.subscribe(0, "s", queueA, "client")
 			k.deliver(0, "s", queueA, "m")
 			k.get(0, messageFor("s", "m"))
 		}},

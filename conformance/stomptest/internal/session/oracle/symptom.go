@@ -40,8 +40,11 @@ var surpluses = map[string]conformance.Symptom{
 
 // symptom says what the target did in sending f, which breaks law.
 func (b *book) symptom(law string, conn int, f *codec.Frame) conformance.Symptom {
-	if p := b.posts[string(f.Body)]; law == "STOMP-TX-003" && p.fate == postAborted {
+	switch p := b.posts[string(f.Body)]; {
+	case law == "STOMP-TX-003" && p.fate == postAborted:
 		return monitor.AfterAbort
+	case law == "STOMP-SEND-004" && p != nil:
+		return monitor.Twice
 	}
 	receipts := map[receiptState]conformance.Symptom{neverAsked: monitor.UnaskedReceipt, receiptAnswered: monitor.SecondReceipt, receiptRefused: monitor.ReceiptAndError}
 	return cmp.Or(surpluses[law], receipts[b.session(conn).receipts[f.Get("receipt-id")]])
