@@ -167,6 +167,10 @@ func crossing(s *check.T, from, law string, kv ...string) *wire.Frame {
 	p.Send(wire.NewFrame("SEND", append([]string{"destination", r.place}, kv...)...).Carrying(crossed))
 	o := r.witness.Await(wire.Is("MESSAGE"), s.Timing().Reply)
 	if o.Frame == nil {
+		// To refuse the SEND is one way of keeping from a subscriber what 1.0 cannot say.
+		if p.TakeIn(); s.Version() == "1.0" {
+			p.StopIfDeclined(law)
+		}
 		s.Stopped(conformance.Break{Law: law, Reason: "a message crosses from one version to another", Expected: "MESSAGE", Seen: o.String(), Timed: o.Timed, Symptom: r.witness.WhyMissed()})
 	}
 	return o.Frame

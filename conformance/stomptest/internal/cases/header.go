@@ -53,7 +53,14 @@ func headerCases() []conformance.Case {
 			Run: check.Run(func(s *check.T) {
 				r := NewRelay(s)
 				t := r.tryValid(r.Lines("Content-Length:1 on a longer body", "Content-Length:1\n"))
-				if control := (sample{octets: r.raw("SEND", "Content-Width:1\n", "control"), body: "control"}); t.Message == nil && r.controlled(control).body == control.body {
+				arrivesWith := func(line string) bool {
+					return r.controlled(sample{octets: r.raw("SEND", line+"\n", "control"), body: "control"}).body == "control"
+				}
+				if t.Message == nil && arrivesWith("Content-Width:1") {
+					// A target that takes the header for a length has nothing against a true one.
+					if t.Answer.Error != nil && !arrivesWith("Content-Length:7") {
+						t.sender.StopIfDeclined("STOMP-HDR-006")
+					}
 					t.symptom = t.showing(refuses("Content-Length", "Takes a user header Content-Length for content-length").After(anyCase, foldsNames))
 				}
 				if always(s, t, "STOMP-HDR-006", "a header name in another letter case does not stand for content-length") {

@@ -41,6 +41,15 @@ func (r *Refusal) Report(s *T) {
 	s.Broken(r.Break)
 }
 
+// StopIfDeclined ends the case if the target has turned a frame down in a way that is only lax, and so has shown nothing about a law.
+func (p *Conn) StopIfDeclined(law string) {
+	if r := p.TakeRefusal(); r != nil && r.Loose {
+		r.Report(p.T)
+		p.T.Untested(law)
+		p.T.Stop()
+	}
+}
+
 // reportRefusals reports the worst refusal, unless the case is as bad already: it has then probably found the same.
 func reportRefusals(s *T) {
 	var worst *Refusal
