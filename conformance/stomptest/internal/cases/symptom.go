@@ -84,6 +84,7 @@ var namedSymptoms = map[string]conformance.Symptom{
 	"reused-id-is-dead":   harms(conformance.SymptomMissing, "", "Does not deliver to a subscription that reuses the id of one that has ended"),
 
 	"auto-unsettled":           monitor.AutoUnsettled,
+	"unsubscribe-ignored":      monitor.Unsubscribed,
 	"ack-ignored":              monitor.AckIgnored,
 	"ack-out-of-order-ignored": harms(conformance.SymptomDuplicate, "ACK", "Redelivers a message that was acknowledged out of order in client-individual mode").After(monitor.AckIgnored),
 	"refuses-1.0-ack":          monitor.At("ACK", refuses("ACK", "Refuses a STOMP 1.0 ACK that has only a message-id header")),

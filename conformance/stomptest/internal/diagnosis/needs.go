@@ -99,13 +99,20 @@ var repeatNeed = need{when: "a header is repeated", family: "repeated header", l
 	})
 }}
 
+// leadingHeaders stand before all others, and in this order, in the frames of most cases.
+var leadingHeaders = []string{"accept-version", "id", "message-id", "destination", "subscription", "ack", "transaction"}
+
+func usualPlace(h scenario.Header) int {
+	if at := slices.Index(leadingHeaders, h.Name.String()); at >= 0 {
+		return at
+	}
+	return len(leadingHeaders)
+}
+
 // headerNeeds are tried before bodies and headers are taken away, since that may end them too and so give the fault a wrong condition.
 var headerNeeds = []need{
-	{when: "destination is not the first header", family: "header order", laws: []string{"SEND-004"}, remove: func(st *scenario.Step) {
-		headers := st.Frame.Headers
-		if i := slices.IndexFunc(headers, func(h scenario.Header) bool { return h.Name.String() == "destination" }); i > 0 && st.Sends("SEND") {
-			st.Frame.Headers = slices.Concat(headers[i:i+1], headers[:i], headers[i+1:])
-		}
+	{when: "the headers of a frame are in an unusual order", family: "header order", remove: func(st *scenario.Step) {
+		slices.SortStableFunc(st.Frame.Headers, func(a, b scenario.Header) int { return usualPlace(a) - usualPlace(b) })
 	}},
 	{when: "content-length has a leading zero", family: "leading zero", laws: []string{"SEND-004", "BODY"}, remove: func(st *scenario.Step) {
 		for i, written := range st.Frame.Headers {

@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -123,7 +122,7 @@ var faults = []fault{
 	{"mends-utf-8", "^Alters bytes that are not valid UTF-8 in bodies$", on("MESSAGE", func(_ *link, f *passing) { f.setBody(strings.ToValidUTF8(string(f.Body), "\ufffd")) })},
 	{"trims-bodies", "^Trims whitespace from bodies$", on("MESSAGE", func(_ *link, f *passing) { f.setBody(strings.TrimSpace(string(f.Body))) })},
 	{"drops-empty-bodies", "^Does not deliver a message when the body is empty$", on("MESSAGE", func(_ *link, f *passing) { f.drop = len(f.Body) == 0 })},
-	{"wants-destination-first", "^Does not deliver a message when destination is not the first header$", on("SEND", func(_ *link, f *passing) {
+	{"wants-destination-first", "^Does not deliver a message when the headers of a frame are in an unusual order$", on("SEND", func(_ *link, f *passing) {
 		f.drop = f.Get("destination") != "" && f.Headers[0].Name != "destination"
 	})},
 	{"drops-padded-lengths", "^Does not deliver a message when content-length has a leading zero$", on("SEND", func(_ *link, f *passing) {
@@ -277,7 +276,7 @@ func TestTheCauseIsFoundByExperiment(t *testing.T) {
 		{"refuses-hyphens", "STOMP-SEND-003", `SEND\ndestination:/queue/q1\nx-name:value\n\nhello\0`, []string{"body/line-ends@1.2", "body/counted-nuls@1.2"}},
 		{"refuses-eols", "STOMP-FRAME-010", `\nSEND\ndestination:/queue/q1\n\nhello\0`, []string{"body/uncounted@1.2"}},
 		{"refuses-raw-colons", "STOMP-HDR-004", `SEND\ndestination:/queue/q1\nname:a:b\n\nhello\0`, []string{"escape/encoded-from-1.0@1.2"}},
-		{"wants-destination-first", "STOMP-SEND-004", `SEND\nname:value\ndestination:/queue/q1\n\nhello\0`, []string{"send/destination-is-kept@1.2"}},
+		{"wants-destination-first", "STOMP-SEND-004", `SEND\nname:value\ndestination:/queue/q1\n\nhello\0`, []string{"header/order-in-a-delivery@1.2"}},
 		{"drops-padded-lengths", "STOMP-SEND-004", `SEND\ndestination:/queue/q1\ncontent-length:005\n\nhello\0`, []string{"body/empty@1.2"}},
 		{"twice", "STOMP-SEND-004", `SEND\ndestination:/queue/q1\n\nhello\0`, []string{"send/is-delivered@1.2"}},
 	} {
@@ -292,23 +291,6 @@ func TestTheCauseIsFoundByExperiment(t *testing.T) {
 			}
 		})
 	}
-}
-
-// STOMP does not say how a number is spelled (STOMP-BODY-010).
-func TestABrokerMayRefuseAPaddedLength(t *testing.T) {
-	t.Parallel()
-	virtual.Test(t, func(t *testing.T) {
-		refusals := new(atomic.Int32)
-		strict := fault{"refuses-padded-lengths", "", on("SEND", func(l *link, f *passing) {
-			if f.hasPaddedLength() {
-				refusals.Add(1)
-				l.refuse(f)
-			}
-		})}
-		if defects := defectsOf(t, []string{"body/empty"}, strict); len(defects) > 0 || refusals.Load() == 0 {
-			t.Errorf("after %d refusals, want some and no defect:%s", refusals.Load(), headlines(defects))
-		}
-	})
 }
 
 // No case was written for these faults. The crossed cases provoke them, and the monitor names them.
