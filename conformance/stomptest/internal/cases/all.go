@@ -16,7 +16,7 @@ func All(features []*scenario.Scenario) (cases, generated []conformance.Case, er
 	if err != nil {
 		return nil, nil, err
 	}
-	written := inListedOrder(slices.Concat(
+	written, unlisted := inListedOrder(slices.Concat(
 		Library.Cases(casePrefix, ownScenarios(), false),
 		connectCases(),
 		negotiateCases(),
@@ -52,11 +52,14 @@ func All(features []*scenario.Scenario) (cases, generated []conformance.Case, er
 	}
 	ofSettings := append([]conformance.Case{property.SettingGenerator(settings)}, settingGenerators(written, features, settings)...)
 	// Saved fuzz inputs choose among the written cases by place, so these stay out of that list.
-	crossing := slices.Concat([]conformance.Case{copiesCase(), splitCase()}, doubtfulCases(), leavingCases(features))
+	crossing := slices.Concat([]conformance.Case{copiesCase(), splitCase()}, doubtfulCases(), leavingCases(features), unlisted)
 	variedDoubts := vary.Cases{
 		Group: varied.Group, Name: "doubtful", Title: "sessions stay sound behind a doubtful frame, with other values for the rest", Law: lawReceipt,
 		All: append(doubtfulCases(), copiesCase()), Dimensions: varied.Dimensions, AtOnce: 6,
 	}
 	cases = slices.Concat(written, crossing, property.SettingCases(settings), property.Cases(), []conformance.Case{varied.Sample(), LeakCase()})
-	return cases, slices.Concat(generators(), []conformance.Case{varied.Generator(), variedDoubts.Generator()}, ofSettings, []conformance.Case{leavingGenerator(features)}), nil
+	return cases, slices.Concat(
+		generators(), []conformance.Case{varied.Generator(), variedDoubts.Generator()}, ofSettings,
+		[]conformance.Case{leavingGenerator(features), headerOrderGenerator(written)},
+	), nil
 }

@@ -33,19 +33,19 @@ var ownScenarios = sync.OnceValue(func() (all []*scenario.Scenario) {
 })
 
 // order lists the cases, the basic ones of each group first. The varied sample and saved fuzz inputs choose a case by its place, so
-// that must not depend on whether it is written in Go. A case that is not listed comes last.
+// that must not depend on whether it is written in Go. A new case stays out of the list, or a saved input would play another.
 //
 //go:embed order.txt
 var order string
 
-func inListedOrder(cases []conformance.Case) []conformance.Case {
+func inListedOrder(cases []conformance.Case) (listed, unlisted []conformance.Case) {
 	places := map[string]int{}
 	for i, name := range strings.Fields(order) {
 		places[casePrefix+name] = i + 1
 	}
 	place := func(c conformance.Case) int { return cmp.Or(places[c.ID], len(places)+1) }
 	slices.SortStableFunc(cases, func(a, b conformance.Case) int { return place(a) - place(b) })
-	return cases
+	return slices.Clip(cases[:len(places)]), cases[len(places):]
 }
 
 var Library = scripted.Library{

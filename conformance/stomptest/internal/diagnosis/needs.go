@@ -10,6 +10,7 @@ import (
 	"github.com/assay/assay/conformance/internal/defect/triage"
 	"github.com/assay/assay/conformance/internal/suite/scenario"
 	"github.com/assay/assay/conformance/stomptest/internal/connection/codec"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/respell"
 	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/connection/validity"
 	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
@@ -111,7 +112,7 @@ func usualPlace(h scenario.Header) int {
 
 // headerNeeds are tried before bodies and headers are taken away, since that may end them too and so give the fault a wrong condition.
 var headerNeeds = []need{
-	{when: "the headers of a frame are in an unusual order", family: "header order", remove: func(st *scenario.Step) {
+	{when: respell.InUnusualOrder, family: respell.ByHeaderOrder, remove: func(st *scenario.Step) {
 		slices.SortStableFunc(st.Frame.Headers, func(a, b scenario.Header) int { return usualPlace(a) - usualPlace(b) })
 	}},
 	{when: "content-length has a leading zero", family: "leading zero", laws: []string{"SEND-004", "BODY"}, remove: func(st *scenario.Step) {

@@ -8,6 +8,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/selftest/virtual"
 	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // STOMP does not say how a number is spelled (STOMP-BODY-010).
@@ -58,4 +59,20 @@ func TestAFrameThatIsIgnoredForTheOrderOfItsHeaders(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestACampaignPlaysTheCasesWithTheirHeadersInBothOrders(t *testing.T) {
+	testtier.Slow(t)
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		byOrder := fault{"by-order", "unusual order$", on("SUBSCRIBE", func(_ *link, f *passing) {
+			if f.Headers[0].Name == "ack" {
+				f.set("ack", "auto")
+			}
+		})}
+		defects := fuzzUntilFound(t, conformance.Config{Target: faulty(t, byOrder), Seed: 1}, "varied/header-order")
+		if len(defects) == 0 || !byOrder.isNamedBy(defects[0]) {
+			t.Errorf("want a defect like %q:%s", byOrder.headline, headlines(defects))
+		}
+	})
 }

@@ -111,6 +111,16 @@ func (v *Spellings) Change(f *codec.Frame) {
 	}
 }
 
+// Reorder gives a frame of the case the chosen order. Headers with the same name keep theirs, since the first one counts.
+func (v *Spellings) Reorder(f *codec.Frame) {
+	if len(f.Headers) < 2 {
+		return
+	}
+	if sign := map[string]int{Ascending: 1, Descending: -1}[variation.Choice(v.ctx, ByHeaderOrder)]; sign != 0 {
+		slices.SortStableFunc(f.Headers, func(a, b codec.Header) int { return sign * cmp.Compare(a.Name, b.Name) })
+	}
+}
+
 // rename returns an id as it is on the wire. introduces says that the frame may be the first to have it.
 func (v *Spellings) rename(kind, id string, introduces bool) string {
 	sp := v.spellings[kind]

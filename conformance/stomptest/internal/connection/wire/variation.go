@@ -60,6 +60,7 @@ func (v *varied) outgoing(p *Conn, octets []byte) []byte {
 			v.bystanders.meet(p.Client, p.Version, f)
 			v.paused = false
 			v.spellings.Change(f)
+			v.spellings.Reorder(f)
 		}
 		out = f.Append(out, p.Version)
 	}
