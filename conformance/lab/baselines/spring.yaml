@@ -209,6 +209,16 @@ entries:
   checks: "STOMP-FRAME-014#16 STOMP-FRAME-014#16 STOMP-FRAME-014#16 STOMP-FRAME-014#16 STOMP-FRAME-014#16 STOMP-FRAME-014#16 STOMP-FRAME-014#16"
   reason: commands and headers are UTF-8
   link: STOMP-FRAME-014
+- case: stomp/server/header/order-in-a-transaction@1.2
+  verdict: fail
+  checks: "STOMP-TX-003#unexpected:transaction"
+  reason: Delivers a message sent in a transaction before its COMMIT
+  link: STOMP-TX-003
+- case: stomp/server/header/order-in-an-ack@1.2
+  verdict: fail
+  checks: "STOMP-SUBSCRIBE-011#missing:ack"
+  reason: MESSAGE has no ack header
+  link: STOMP-SUBSCRIBE-011
 - case: stomp/server/negotiate/missing-accept-version-is-1.0
   verdict: fail
   fingerprint: 6d3c43206cd9
