@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/assay/assay/impl/databus/cluster"
 	"github.com/assay/assay/impl/databus/writer"
@@ -96,11 +97,23 @@ func (w *databusWalk) take(action databusmodel.Action) (bool, error) {
 		return true, errNewestGeneration
 	case got == want:
 		return true, nil
-	case w.roles && raceAges.ReplaceAllString(got, "") == raceAges.ReplaceAllString(want, ""):
+	case w.roles && differsByHeartbeats(got, want):
 		return true, errRoleWritten
 	}
 	return true, fmt.Errorf("%s: comes to\n\t%s\nwant\n\t%s", step.Do, got, want)
 }
+
+// differsByHeartbeats reports whether the reference is in the machine's state, apart from records that it has written anew. Such a write
+// also brings back a record that another tab has removed.
+func differsByHeartbeats(got, want string) bool {
+	parts := func(state string) []string { return strings.Split(raceAges.ReplaceAllString(state, ""), "; ") }
+	return slices.EqualFunc(parts(got), parts(want), func(got, want string) bool {
+		return got == want || raceLoad.ReplaceAllString(got, "") == want
+	})
+}
+
+// raceLoad is what shows a worker's record in the words of a state, beside its age.
+var raceLoad = regexp.MustCompile(` load [0-9]+`)
 
 // raceAges are what shows a heartbeat in the words of a state: its age, or that it waits to be flushed.
 var raceAges = regexp.MustCompile(` age [0-9]+| unflushed`)
