@@ -97,7 +97,8 @@ func transacts(s *check.T) {
 	staged := func(f *wire.Frame) bool {
 		return f != nil && f.Command == "MESSAGE" && strings.Contains(string(f.Body), "staged")
 	}
-	if staged(r.witness.Await(wire.Is("MESSAGE"), s.Patience()).Frame) || r.witness.Watch(staged, s.Timing().Quiet/3) != nil {
+	first := r.witness.Expect("", "a message that is sent beside a transaction arrives", "MESSAGE", wire.Is("MESSAGE"))
+	if staged(first) || r.witness.Watch(staged, s.Timing().Quiet/3) != nil {
 		s.Blocked(prerequisite, "a SEND in a transaction is delivered before its COMMIT")
 	}
 	p.Send(wire.NewFrame("COMMIT", "transaction", tx))

@@ -15,12 +15,12 @@ import (
 // judgeStoppages is not monitored: what else a target does wrong in these sessions is for other cases to find.
 func judgeStoppages(_ context.Context, t *conformance.T) {
 	s := check.NewT(t)
-	found, outlasted := s.Known.Stopped, false
-	if found == nil {
-		found, outlasted = probe.FindStoppages(s.Client, oneOfEachKind(s), nil)
+	seen := probe.StoppageSearch{Found: s.Known.Stopped}
+	if seen.Found == nil {
+		seen = probe.FindStoppages(s.Client, oneOfEachKind(s), nil)
 	}
 	stoppages := judge.Stoppages{}
-	for _, x := range found {
+	for _, x := range seen.Found {
 		s.Step()
 		x = controlled(s, x)
 		b := conformance.Break{
@@ -37,7 +37,11 @@ func judgeStoppages(_ context.Context, t *conformance.T) {
 		}
 		stoppages[b.Symptom.Headline] = x
 	}
-	if found == nil && !outlasted {
+	switch {
+	case seen.Found != nil:
+	case seen.NoSession:
+		s.OutOfTime("a subscriber got no session")
+	case !seen.Outlasted:
 		s.Unsupported("not even the first subscriber of a destination gets a message")
 	}
 	s.Diagnose(stoppages)

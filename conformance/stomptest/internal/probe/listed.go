@@ -39,7 +39,7 @@ func useListed(s *wire.Client) {
 // what it is about.
 func stillWorking(s *wire.Client, given *traits.Destinations) *traits.Destinations {
 	working := *given
-	s.Known.Stopped, _ = FindStoppages(s, [2][]string{traits.QueueKind: given.Queues, traits.TopicKind: given.Topics}, &traits.AfterDrain)
+	s.Known.Stopped = FindStoppages(s, [2][]string{traits.QueueKind: given.Queues, traits.TopicKind: given.Topics}, &traits.AfterDrain).Found
 	for _, x := range s.Known.Stopped {
 		s.Known.Note("destinations", "%s stops working after its last subscriber has left, so no case uses the listed %s", x.Name, x.Kind)
 		s.Known.Absent[[]string{traits.QueueKind: traits.Queues, traits.TopicKind: traits.Topics}[x.Kind]] = "the listed " + x.Kind.String() + " stop working"

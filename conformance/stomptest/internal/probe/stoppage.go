@@ -61,9 +61,16 @@ func attemptWithin(s *wire.Client, name string, former *wire.Conn, pause, within
 	return a
 }
 
-// FindStoppages has one subscriber after another come to each destination and leave it. It returns the first stoppage of each kind, and
-// whether any destination was seen to outlast a subscriber. earlier is how one has left them all after a delivery; nil: they are new.
-func FindStoppages(s *wire.Client, names [2][]string, earlier *traits.Departure) (found []traits.Stoppage, outlasted bool) {
+// A StoppageSearch is what [FindStoppages] has seen.
+type StoppageSearch struct {
+	Found     []traits.Stoppage // the first of each kind of destination
+	Outlasted bool              // some destination has delivered after a subscriber had left
+	NoSession bool              // a subscriber could not connect, so its destination was not tried to the end
+}
+
+// FindStoppages has one subscriber after another come to each destination and leave it. earlier is how one has left them all after a
+// delivery; nil: they are new.
+func FindStoppages(s *wire.Client, names [2][]string, earlier *traits.Departure) (seen StoppageSearch) {
 	left, formers := map[string]*traits.Departure{}, map[string]*wire.Conn{}
 	for _, name := range slices.Concat(names[:]...) {
 		left[name] = earlier
@@ -85,14 +92,14 @@ func FindStoppages(s *wire.Client, names [2][]string, earlier *traits.Departure)
 				if a.Subscriber != nil && !a.Works {
 					leave(traits.ByDisconnect, a.Subscriber)
 					if left[name] != nil {
-						found = append(found, traits.Stoppage{Name: name, Kind: traits.PlaceKind(k), After: *left[name], Refusal: a.Refusal})
+						seen.Found = append(seen.Found, traits.Stoppage{Name: name, Kind: traits.PlaceKind(k), After: *left[name], Refusal: a.Refusal})
 					}
 				}
 				if !a.Works {
-					names[k] = nil
+					names[k], seen.NoSession = nil, seen.NoSession || a.Subscriber == nil
 					break
 				}
-				outlasted = outlasted || left[name] != nil
+				seen.Outlasted = seen.Outlasted || left[name] != nil
 				leave(way, a.Subscriber)
 				left[name], formers[name] = &way, nil
 				if !way.Closes {
@@ -101,5 +108,5 @@ func FindStoppages(s *wire.Client, names [2][]string, earlier *traits.Departure)
 			}
 		}
 	}
-	return found, outlasted
+	return seen
 }
