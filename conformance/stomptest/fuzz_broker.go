@@ -56,7 +56,7 @@ var brokerInputs = gofuzz.Inputs{
 	Slow:      named("heart-beats", "pauses", "counts"),
 	OnlyByID: named(
 		"words", "related", "many", "hurried", "pauses", "counts", "repeats", "bystanders", "growth", "overflow", "at-the-end", "settings", "features",
-		"doubtful", "leaving", "doubts", "overlaps", "packets",
+		"doubtful", "leaving", "doubts", "overlaps", "packets", "header-order",
 	),
 	SeedCount: func(in conformance.Instance) int {
 		if strings.Contains(in.ID(), "/property/") {
