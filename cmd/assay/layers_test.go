@@ -137,7 +137,7 @@ func TestJudgesSeeOnlyRecords(t *testing.T) {
 // What makes a session, and what judges it, gives the same result for the same input.
 func TestOnlyThePlayerOfASessionDoesIO(t *testing.T) {
 	pure := []string{stompSuite + "session", stompSuite + "session/generator", stompSuite + "session/oracle"}
-	outside := regexp.MustCompile(`^(os|io|net|sync|crypto/rand)(/|$)|/(wire|check|casecontext|place|probe|play)$`)
+	outside := regexp.MustCompile(`^(os|io|net|sync|crypto/rand)(/|$)|/(wire|check|casecontext|place|probe|guide)$`)
 	for _, p := range packages(t) {
 		if !slices.Contains(pure, strings.TrimPrefix(p.ImportPath, module)) {
 			continue

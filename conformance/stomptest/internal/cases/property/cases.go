@@ -12,7 +12,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/judge"
 	"github.com/assay/assay/conformance/stomptest/internal/session"
 	"github.com/assay/assay/conformance/stomptest/internal/session/generator"
-	"github.com/assay/assay/conformance/stomptest/internal/session/play"
+	"github.com/assay/assay/conformance/stomptest/internal/session/guide"
 	"github.com/assay/assay/conformance/stomptest/internal/session/stored"
 	"github.com/assay/assay/spec"
 )
@@ -78,7 +78,7 @@ func (p preset) asCase() conformance.Case {
 		Opens: p.share > 0,
 	}
 	if p.once {
-		c.Waits = play.FloodTime
+		c.Waits = guide.FloodTime
 	}
 	c.Needs.Options = append([]string{traits.Delivery}, c.Needs.Options...)
 	if !p.anyVersion {

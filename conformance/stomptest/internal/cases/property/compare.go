@@ -19,8 +19,8 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
 	"github.com/assay/assay/conformance/stomptest/internal/session"
 	"github.com/assay/assay/conformance/stomptest/internal/session/generator"
+	"github.com/assay/assay/conformance/stomptest/internal/session/guide"
 	"github.com/assay/assay/conformance/stomptest/internal/session/oracle"
-	"github.com/assay/assay/conformance/stomptest/internal/session/play"
 	"github.com/assay/assay/conformance/stomptest/internal/session/reduce"
 	"github.com/assay/assay/conformance/stomptest/internal/session/stored"
 )
@@ -208,7 +208,7 @@ func (c *comparison) add(d Difference) {
 // session could not be played.
 func (c *comparison) outcome(t *conformance.T, steps []step, pause time.Duration) (seen string) {
 	res := t.Try(check.Run(func(s *check.T) {
-		p := play.Begin(s, steps, play.Options{Abilities: c.abilities, Lenient: true})
+		p := guide.Begin(s, steps, guide.Options{Abilities: c.abilities, Lenient: true})
 		if p.Cause != "" {
 			return
 		}

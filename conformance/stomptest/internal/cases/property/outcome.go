@@ -19,8 +19,8 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/session"
 	"github.com/assay/assay/conformance/stomptest/internal/session/coverage"
 	"github.com/assay/assay/conformance/stomptest/internal/session/generator"
+	"github.com/assay/assay/conformance/stomptest/internal/session/guide"
 	"github.com/assay/assay/conformance/stomptest/internal/session/oracle"
-	"github.com/assay/assay/conformance/stomptest/internal/session/play"
 	"github.com/assay/assay/conformance/stomptest/internal/session/reduce"
 )
 
@@ -38,7 +38,7 @@ type outcome struct {
 	connected bool
 	reused    bool // it may have had the destinations of earlier sessions
 	paused    bool
-	ofFraming bool // see [play.Record]
+	ofFraming bool // see [guide.Record]
 
 	pairs        coverage.Pairs
 	points       []string
@@ -58,14 +58,14 @@ const (
 	unfitSettings  // it has broken a condition of its settings, and shows nothing
 )
 
-func endingOf(p *play.Player) ending {
+func endingOf(p *guide.Guide) ending {
 	switch {
 	case p.Judge.Lost:
 		return beyondTheModel
 	case p.Ended:
 		return complete
 	}
-	return map[play.Cause]ending{play.Refused: refused, play.Abandoned: abandoned}[p.Cause]
+	return map[guide.Cause]ending{guide.Refused: refused, guide.Abandoned: abandoned}[p.Cause]
 }
 
 // whyUnfinished says what stopped a session before its end.
@@ -97,21 +97,21 @@ func (x *search) awaitTurn(steps []step) (done func()) {
 
 // play runs a session as a trial. In haste it takes for lost what has not come within the quiet window.
 func (x *search) play(steps []step, hasty bool) outcome {
-	return x.playWith(steps, hasty, play.Options{})
+	return x.playWith(steps, hasty, guide.Options{})
 }
 
 // playWith is like play. It fills in the options that are about the target.
-func (x *search) playWith(steps []step, hasty bool, options play.Options) outcome {
+func (x *search) playWith(steps []step, hasty bool, options guide.Options) outcome {
 	o := outcome{steps: steps, reused: options.Reuses}
 	options.Abilities, options.Redelivers = x.Abilities, x.redelivers
-	var p *play.Player
+	var p *guide.Guide
 	done := x.awaitTurn(steps)
 	o.res = x.trial(steps, check.Run(func(s *check.T) {
 		// Under go test -fuzz, the coverage of the broker's code guides instead.
 		if s.Generated = true; s.Input() == nil {
 			options.Observer = &coverage.Observer{Version: x.Version}
 		}
-		p = play.Begin(s, steps, options)
+		p = guide.Begin(s, steps, options)
 		defer p.Close()
 		s.Hasty, o.connected = hasty, p.Cause == ""
 		if p.Play(steps); x.comparesDestinations && p.Ended {
@@ -119,10 +119,10 @@ func (x *search) playWith(steps []step, hasty bool, options play.Options) outcom
 		}
 		p.Report()
 		// The monitor knows no limits. Whether a size was the reason for an ERROR is for noteRefusal to find out.
-		s.Provoked = s.Provoked || p.Cause == play.Refused && x.mayBeTooLarge(largestWrite(p))
+		s.Provoked = s.Provoked || p.Cause == guide.Refused && x.mayBeTooLarge(largestWrite(p))
 	}))
 	done()
-	if p == nil || p.Cause == play.NotRead || x.t.Context().Err() != nil {
+	if p == nil || p.Cause == guide.NotRead || x.t.Context().Err() != nil {
 		o.over = cmp.Or(o.res.Reason, "the target stopped reading")
 		return o
 	}
@@ -150,7 +150,7 @@ func (x *search) playWith(steps []step, hasty bool, options play.Options) outcom
 }
 
 // takeIn has the outcome of a play whose trial has ended.
-func (o *outcome) takeIn(p *play.Player) {
+func (o *outcome) takeIn(p *guide.Guide) {
 	o.end, o.over, o.paused, o.ofFraming, o.redeliveries = endingOf(p), p.Why, p.Paused(), p.OfFraming, p.Judge.Redeliveries
 	o.played = p.Played
 	o.largestWrite = largestWrite(p)
@@ -179,7 +179,7 @@ func (o *outcome) takeIn(p *play.Player) {
 }
 
 // largestWrite also looks at the steps, since the record gives up what is very large.
-func largestWrite(p *play.Player) int { return max(p.LargestWrite(), reduce.LargestBody(p.Played)) }
+func largestWrite(p *guide.Guide) int { return max(p.LargestWrite(), reduce.LargestBody(p.Played)) }
 
 // isMisread reports whether a finding is the monitor's, and rests on less than the oracle knows.
 func isMisread(f conformance.Finding, j *oracle.Judge) bool {

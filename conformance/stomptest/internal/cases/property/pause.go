@@ -12,7 +12,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
 	"github.com/assay/assay/conformance/stomptest/internal/session"
 	"github.com/assay/assay/conformance/stomptest/internal/session/generator"
-	"github.com/assay/assay/conformance/stomptest/internal/session/play"
+	"github.com/assay/assay/conformance/stomptest/internal/session/guide"
 	"github.com/assay/assay/conformance/stomptest/internal/session/stored"
 )
 
@@ -40,7 +40,7 @@ func (x *search) exploreSlowly() bool {
 			steps := session.EditIf(shortest, session.IsPause, func(st *step) { *st = session.Pause(seconds) })
 			all = append(all, steps)
 			wg.Go(func() {
-				o := x.playWith(steps, false, play.Options{Needless: func() bool { return failed.Load() != nil }})
+				o := x.playWith(steps, false, guide.Options{Needless: func() bool { return failed.Load() != nil }})
 				if conditions := x.needsPause(o); conditions != nil {
 					failed.CompareAndSwap(nil, &pausedFailure{o, conditions})
 				}

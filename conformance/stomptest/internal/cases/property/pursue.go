@@ -14,7 +14,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/judge/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/session"
 	"github.com/assay/assay/conformance/stomptest/internal/session/generator"
-	"github.com/assay/assay/conformance/stomptest/internal/session/play"
+	"github.com/assay/assay/conformance/stomptest/internal/session/guide"
 	"github.com/assay/assay/conformance/stomptest/internal/session/reduce"
 )
 
@@ -78,7 +78,7 @@ func (x *search) failureOf(o outcome) *failure {
 		if x.shared.TooLateFor(first) {
 			return triage.Undecided, outcome{}
 		}
-		again := x.playWith(sc.Steps, hasty, play.Options{Needless: func() bool { return x.shared.TooLateFor(first) }})
+		again := x.playWith(sc.Steps, hasty, guide.Options{Needless: func() bool { return x.shared.TooLateFor(first) }})
 		again.found = slices.DeleteFunc(again.found, func(other conformance.Finding) bool { return !sameFailure(first, other) })
 		if (!again.connected || again.end == abandoned || again.end == unfitSettings) && len(again.found) == 0 {
 			return triage.Undecided, again
@@ -255,7 +255,7 @@ func (x *search) conditionsOf(f *failure, learnt triage.Result[reduce.Feature], 
 // mayBeBacklog reports whether an answer is missing behind so many SUBSCRIBEs that the load of other sessions can decide whether it comes
 // in time.
 func mayBeBacklog(f conformance.Finding, steps []step) bool {
-	return f.Timed && f.Kind == conformance.SymptomMissing && play.MakesBacklog(steps)
+	return f.Timed && f.Kind == conformance.SymptomMissing && guide.MakesBacklog(steps)
 }
 
 // needsOf returns the features by which later sessions are known to show the same failure.

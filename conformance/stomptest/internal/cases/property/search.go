@@ -19,7 +19,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/session"
 	"github.com/assay/assay/conformance/stomptest/internal/session/coverage"
 	"github.com/assay/assay/conformance/stomptest/internal/session/generator"
-	"github.com/assay/assay/conformance/stomptest/internal/session/play"
+	"github.com/assay/assay/conformance/stomptest/internal/session/guide"
 	"github.com/assay/assay/conformance/stomptest/internal/session/stored"
 )
 
@@ -62,7 +62,7 @@ func newSearch(t *conformance.T, p preset) *search {
 	known := casecontext.Shared[atomic.Pointer[bool]](t.Context(), redeliversKey{x.Version})
 	if known.Load() == nil {
 		does := false
-		t.Try(check.Run(func(s *check.T) { does = play.Redelivers(s, x.Abilities) }))
+		t.Try(check.Run(func(s *check.T) { does = guide.Redelivers(s, x.Abilities) }))
 		known.CompareAndSwap(nil, &does)
 	}
 	x.redelivers = *known.Load()
@@ -165,7 +165,7 @@ func (x *search) explore() {
 		steps, keeping := x.next(planned, r), rand.New(rand.NewPCG(r.Uint64(), 0))
 		wg.Go(func() {
 			defer func() { <-running }()
-			o := x.playWith(steps, false, play.Options{Reuses: reuses && (n+1)%freshEvery > 0, Needless: func() bool { return (n > 0 || x.once) && x.shared.Over() }})
+			o := x.playWith(steps, false, guide.Options{Reuses: reuses && (n+1)%freshEvery > 0, Needless: func() bool { return (n > 0 || x.once) && x.shared.Over() }})
 			x.mu.Lock()
 			defer x.mu.Unlock()
 			if unconnected++; o.connected {

@@ -11,7 +11,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/session"
 	"github.com/assay/assay/conformance/stomptest/internal/session/generator"
-	"github.com/assay/assay/conformance/stomptest/internal/session/play"
+	"github.com/assay/assay/conformance/stomptest/internal/session/guide"
 	"github.com/assay/assay/conformance/stomptest/internal/session/stored"
 )
 
@@ -32,7 +32,7 @@ func Written(prefix string, sc *scenario.Scenario) (conformance.Case, error) {
 	c := p.asCase()
 	c.Explores, c.Versions, c.Alone, c.Waits = false, sc.Versions, sc.Alone, session.Pauses(steps)
 	if slices.ContainsFunc(steps, session.Floods) {
-		c.Waits += play.FloodTime
+		c.Waits += guide.FloodTime
 	}
 	c.Run = func(_ context.Context, t *conformance.T) {
 		x := newSearch(t, p)

@@ -1,4 +1,4 @@
-package play
+package guide
 
 import (
 	"fmt"
@@ -16,36 +16,36 @@ import (
 // subscription has ended.
 
 // churn makes and ends subscriptions back to back.
-func (p *Player) churn(st Step) {
-	h, dest := handle{conn: session.Conn(st), header: "id"}, p.places.of(st)
+func (g *Guide) churn(st Step) {
+	h, dest := handle{conn: session.Conn(st), header: "id"}, g.places.of(st)
 	for range st.Count {
-		id := p.ids.unused(h, "", "sgone")
-		p.retire(h, id, dest)
+		id := g.ids.unused(h, "", "sgone")
+		g.retire(h, id, dest)
 		subscribe := wire.NewFrame("SUBSCRIBE", "id", id, "destination", dest, "ack", "auto")
-		if !p.write(Step{Of: st.Of, Unordered: true}, nil, subscribe, wire.NewFrame("UNSUBSCRIBE", "id", id)) {
+		if !g.write(Step{Of: st.Of, Unordered: true}, nil, subscribe, wire.NewFrame("UNSUBSCRIBE", "id", id)) {
 			return
 		}
 		// Two idle threads of a broker race for a pair. A backlog would be worked off in order, by the thread that is already running.
 		if st.Count > generator.ShortChurn {
-			time.Sleep(p.moment() / 8)
+			time.Sleep(g.moment() / 8)
 		}
 	}
 }
 
 // retire keeps the id of a subscription that ends without a receipt from being used again, since nobody knows when it is free. Until
 // then the subscription may take messages of a queue along.
-func (p *Player) retire(h handle, id, dest string) {
-	if p.ids.take(h, id); !p.Judge.IsTopic(dest) {
-		p.Judge.MayLose(dest)
+func (g *Guide) retire(h handle, id, dest string) {
+	if g.ids.take(h, id); !g.Judge.IsTopic(dest) {
+		g.Judge.MayLose(dest)
 	}
 }
 
 // demandUnsubscribed judges the subscriptions that were ended without a receipt.
-func (p *Player) demandUnsubscribed() {
-	for c := range p.peers {
-		for _, dest := range p.places.all {
-			if p.open(c) && p.Judge.HasUnconfirmed(c, dest) {
-				p.demandSilence(c, dest)
+func (g *Guide) demandUnsubscribed() {
+	for c := range g.peers {
+		for _, dest := range g.places.all {
+			if g.open(c) && g.Judge.HasUnconfirmed(c, dest) {
+				g.demandSilence(c, dest)
 			}
 		}
 	}
@@ -53,20 +53,20 @@ func (p *Player) demandUnsubscribed() {
 
 // demandSilence sends markers for as long as an ended subscription gets them. A broker that works on several frames at once may let a
 // marker overtake the UNSUBSCRIBE, so only one that was sent a whole reply deadline after the first had come back is a departure.
-func (p *Player) demandSilence(c int, dest string) {
-	within := p.replyDeadline()
+func (g *Guide) demandSilence(c int, dest string) {
+	within := g.replyDeadline()
 	var since time.Time
-	for wait := 4 * p.moment(); p.open(c); wait = max(p.s.Timing().Quiet, within/4) {
+	for wait := 4 * g.moment(); g.open(c); wait = max(g.s.Timing().Quiet, within/4) {
 		overdue := !since.IsZero() && time.Since(since) > within
-		markers := p.markForEach(c, dest)
-		if !p.until(func() bool { return p.Judge.ForUnconfirmed(c, markers) != nil }, time.Now().Add(wait)) || !p.Going() {
+		markers := g.markForEach(c, dest)
+		if !g.until(func() bool { return g.Judge.ForUnconfirmed(c, markers) != nil }, time.Now().Add(wait)) || !g.Going() {
 			return
 		}
 		if overdue {
-			p.s.Watched(within)
-			p.Judge.Found = &oracle.Departure{Break: conformance.Break{
+			g.s.Watched(within)
+			g.Judge.Found = &oracle.Departure{Break: conformance.Break{
 				Law: "STOMP-UNSUBSCRIBE-003", Reason: "what is sent long after an UNSUBSCRIBE does not reach that subscription", Expected: "no such frame",
-				Seen:  fmt.Sprintf("c%d %s, sent %v later", c, p.Judge.ForUnconfirmed(c, markers).Frame(), time.Since(since).Round(time.Millisecond)),
+				Seen:  fmt.Sprintf("c%d %s, sent %v later", c, g.Judge.ForUnconfirmed(c, markers).Frame(), time.Since(since).Round(time.Millisecond)),
 				Timed: true, Symptom: monitor.Unsubscribed,
 			}}
 			return
@@ -74,19 +74,19 @@ func (p *Player) demandSilence(c int, dest string) {
 		if since.IsZero() {
 			since = time.Now()
 		}
-		p.Collect(min(wait, within/4))
+		g.Collect(min(wait, within/4))
 	}
 }
 
 // markForEach sends enough markers for one more subscriber than a destination should have, on connection c if that may send.
-func (p *Player) markForEach(c int, dest string) (markers []string) {
+func (g *Guide) markForEach(c int, dest string) (markers []string) {
 	const most = 4
 	n := 1
-	if !p.Judge.IsTopic(dest) {
-		n = min(most, 1+p.Judge.Subscribers(dest))
+	if !g.Judge.IsTopic(dest) {
+		n = min(most, 1+g.Judge.Subscribers(dest))
 	}
 	for range n {
-		markers = append(markers, p.markFrom(c, dest))
+		markers = append(markers, g.markFrom(c, dest))
 	}
 	return markers
 }

@@ -1,4 +1,4 @@
-package play
+package guide
 
 import (
 	"cmp"
@@ -48,66 +48,66 @@ func (v *visitors) close() {
 }
 
 // visit subscribes visitors. They have the id of the session's first subscription, since ids belong to a connection.
-func (p *Player) visit(count int) {
+func (g *Guide) visit(count int) {
 	var beats []string
-	if p.visitors.promiseBeats {
+	if g.visitors.promiseBeats {
 		beats = []string{"heart-beat", fmt.Sprint(visitorBeat.Milliseconds(), ",0")}
 	}
-	p.s.Lacking = true
-	unjudged := check.NewT(p.s.T)
+	g.s.Lacking = true
+	unjudged := check.NewT(g.s.T)
 	for range count {
-		name := fmt.Sprint("visitor-", len(p.visitors.conns)+1)
+		name := fmt.Sprint("visitor-", len(g.visitors.conns)+1)
 		socket, err := unjudged.TryDial(name)
 		if err != nil {
-			p.stop(NotConnected, "a further subscriber cannot connect: %v", err)
+			g.stop(NotConnected, "a further subscriber cannot connect: %v", err)
 			return
 		}
 		c := unjudged.Wrap(name, socket)
-		c.Version, p.visitors.conns = p.Version, append(p.visitors.conns, c)
-		c.Send(p.s.ConnectFrame(p.Version, beats...))
-		reply := c.Await(wire.Is("CONNECTED"), p.s.Timing().Reply)
+		c.Version, g.visitors.conns = g.Version, append(g.visitors.conns, c)
+		c.Send(g.s.ConnectFrame(g.Version, beats...))
+		reply := c.Await(wire.Is("CONNECTED"), g.s.Timing().Reply)
 		if reply.Frame != nil {
-			reply = c.Ask(wire.NewFrame("SUBSCRIBE", "id", "s0", "destination", p.places.byName[session.Topic], "ack", "auto"))
+			reply = c.Ask(wire.NewFrame("SUBSCRIBE", "id", "s0", "destination", g.places.byName[session.Topic], "ack", "auto"))
 		}
 		if reply.Frame == nil {
-			p.stop(NotConnected, "a further subscriber got %s", reply.Kind())
+			g.stop(NotConnected, "a further subscriber got %s", reply.Kind())
 			return
 		}
 	}
 }
 
 // dismiss has all visitors leave.
-func (p *Player) dismiss(st Step) {
-	defer p.visitors.close()
-	send := p.own(session.Send(0, session.Topic))
+func (g *Guide) dismiss(st Step) {
+	defer g.visitors.close()
+	send := g.own(session.Send(0, session.Topic))
 	switch st.Argument {
 	case scenario.BeforeFlood:
-		p.visitors.close()
+		g.visitors.close()
 		fallthrough
 	case scenario.ByOverflow:
-		p.flood(send)
+		g.flood(send)
 		return
 	case scenario.BySilence:
-		for began := time.Now(); p.open(0) && !p.visitors.ended() && time.Since(began) < 6*visitorBeat; {
-			p.perform(send)
-			p.Collect(visitorBeat / 5)
+		for began := time.Now(); g.open(0) && !g.visitors.ended() && time.Since(began) < 6*visitorBeat; {
+			g.perform(send)
+			g.Collect(visitorBeat / 5)
 		}
 		return
 	}
 	burst := send
 	if burst.Unordered, burst.Again = true, generator.InFlight-1; st.Unordered {
-		p.send(burst)
+		g.send(burst)
 	}
-	for _, c := range p.visitors.conns {
+	for _, c := range g.visitors.conns {
 		beginLeaving(c, st)
 	}
 	if st.Unordered {
-		p.send(burst)
-		p.perform(send)
+		g.send(burst)
+		g.perform(send)
 	}
 	if session.LeavesBy(scenario.ByRefusal, scenario.ByDisconnecting, scenario.ByUnsubscribing)(st) {
-		deadline := time.Now().Add(p.s.Timing().Quiet)
-		for _, c := range p.visitors.conns {
+		deadline := time.Now().Add(g.s.Timing().Quiet)
+		for _, c := range g.visitors.conns {
 			c.Await(wire.Is("RECEIPT"), max(0, time.Until(deadline)))
 		}
 	}
@@ -138,32 +138,32 @@ const FloodTime = 40 * time.Second
 var floodStages = []struct{ batches, messages, size int }{{96, 4, 60 << 10}, {66, 16, 0}}
 
 // Flooded reports whether the session has flooded its topic.
-func (p *Player) Flooded() bool { return p.visitors.flooder != nil }
+func (g *Guide) Flooded() bool { return g.visitors.flooder != nil }
 
 // flood sends to the topic while the visitors do not read. Each batch has to reach the other subscribers before the next is sent, so
 // that none of those is slow. A broker may hold everybody up for a slow subscriber: the flood then ends, and what is owed is demanded
 // only after the visitors have gone.
-func (p *Player) flood(send Step) {
-	for _, c := range p.visitors.conns {
+func (g *Guide) flood(send Step) {
+	for _, c := range g.visitors.conns {
 		c.Socket.Hold()
 		defer c.Reset() // an orderly end would wait behind what it has not read
 	}
-	casecontext.PaceOf(p.s.Context()).Unrepeatable() // it is too long to begin anew after a stall, and what it finds is played again
-	p.visitors.flooder = p.peers[0].Conn
-	began, readers := time.Now(), p.Judge.Subscribers(p.places.of(send))
+	casecontext.PaceOf(g.s.Context()).Unrepeatable() // it is too long to begin anew after a stall, and what it finds is played again
+	g.visitors.flooder = g.peers[0].Conn
+	began, readers := time.Now(), g.Judge.Subscribers(g.places.of(send))
 	for _, stage := range floodStages {
 		send.Unordered, send.Again = true, stage.messages-1
-		session.SetSize(&send, min(stage.size, cmp.Or(p.MaxBody, stage.size)))
+		session.SetSize(&send, min(stage.size, cmp.Or(g.MaxBody, stage.size)))
 		for range stage.batches {
 			if time.Since(began) > FloodTime {
-				p.stop(NotPlayed, "the flood took over %v", FloodTime)
+				g.stop(NotPlayed, "the flood took over %v", FloodTime)
 			}
-			if !p.open(0) || readers == 0 || p.needless() {
+			if !g.open(0) || readers == 0 || g.needless() {
 				return
 			}
-			due := len(p.Judge.Deliveries()) + readers*stage.messages
-			p.perform(send)
-			if !p.until(func() bool { return len(p.Judge.Deliveries()) >= due }, time.Now().Add(p.s.WithoutUtmost(p.s.Timing().Reply))) {
+			due := len(g.Judge.Deliveries()) + readers*stage.messages
+			g.perform(send)
+			if !g.until(func() bool { return len(g.Judge.Deliveries()) >= due }, time.Now().Add(g.s.WithoutUtmost(g.s.Timing().Reply))) {
 				return
 			}
 		}
@@ -172,14 +172,14 @@ func (p *Player) flood(send Step) {
 
 // endedInFlood has the finding about a subscriber that has read all of a flood, and is thrown out all the same. The monitor excuses every
 // connection once one has sent that much. It is lax, since even one batch may be over a limit of the broker.
-func (p *Player) endedInFlood(c *check.Conn, seen string) {
-	flood := fmt.Sprintf("sends %d messages to the topic; %s reads those that it gets, and the visitors read none", p.Judge.Posted(), c.Name)
+func (g *Guide) endedInFlood(c *check.Conn, seen string) {
+	flood := fmt.Sprintf("sends %d messages to the topic; %s reads those that it gets, and the visitors read none", g.Judge.Posted(), c.Name)
 	symptom, end := monitor.DropsSubscriber, conformance.Record{Conn: c.Name, Dir: "-", Text: seen}
 	if o, _ := c.Rejection(); o.Error != nil {
 		symptom, end = monitor.EndsSubscriber, conformance.Record{Conn: c.Name, Dir: "<", Text: conformance.EscapeMax(o.Error.Raw, 1000), Octets: len(o.Error.Raw)}
 	}
-	p.AfterFlood = []conformance.Record{{Conn: p.visitors.flooder.Name, Dir: "-", Text: flood}, end}
-	p.Judge.Found = &oracle.Departure{Loose: true, Break: conformance.Break{
+	g.AfterFlood = []conformance.Record{{Conn: g.visitors.flooder.Name, Dir: "-", Text: flood}, end}
+	g.Judge.Found = &oracle.Departure{Loose: true, Break: conformance.Break{
 		Law: judge.RefusalLaw, Reason: "a subscriber that reads all its messages keeps its session, unless the server has a reason of its own",
 		Expected: "the session of subscriber " + c.Name + " goes on", Seen: seen, Symptom: symptom,
 	}}

@@ -1,4 +1,4 @@
-package play
+package guide
 
 import (
 	"bytes"
@@ -12,10 +12,10 @@ import (
 )
 
 // emit writes the frames of a step, the last of them in its framing.
-func (p *Player) emit(c int, how scenario.Packing, frames []*wire.Frame) {
-	conn := p.peers[c].Conn
+func (g *Guide) emit(c int, how scenario.Packing, frames []*wire.Frame) {
+	conn := g.peers[c].Conn
 	if how.Framing != "" {
-		p.peers[c].framing = how.Framing
+		g.peers[c].framing = how.Framing
 	}
 	if how.Framing == "packed" {
 		conn.SendAll(frames...)
@@ -40,7 +40,7 @@ func (p *Player) emit(c int, how scenario.Packing, frames []*wire.Frame) {
 	case "fragments", "ping":
 		if codec.IsText(string(octets[:len(octets)-1])) {
 			defer func() { conn.Out = nil }()
-			conn.Out = fragments{p.s.Context(), conn.Socket, how.Framing == "ping", [][]byte{octets[:at], octets[at:]}}
+			conn.Out = fragments{g.s.Context(), conn.Socket, how.Framing == "ping", [][]byte{octets[:at], octets[at:]}}
 		}
 	}
 	conn.Raw(octets)

@@ -1,4 +1,4 @@
-package play
+package guide
 
 import (
 	"fmt"
@@ -20,8 +20,8 @@ type peer struct {
 }
 
 // conns returns those that are open.
-func (p *Player) conns() (open []*check.Conn) {
-	for _, c := range p.peers {
+func (g *Guide) conns() (open []*check.Conn) {
+	for _, c := range g.peers {
 		if c.Conn != nil {
 			open = append(open, c.Conn)
 		}
@@ -30,61 +30,61 @@ func (p *Player) conns() (open []*check.Conn) {
 }
 
 // open reports whether there is a point in going on with connection c.
-func (p *Player) open(c int) bool { return p.peers[c].Conn != nil && p.Going() }
+func (g *Guide) open(c int) bool { return g.peers[c].Conn != nil && g.Going() }
 
-func (p *Player) connectAll() {
-	for c := range p.peers {
-		if !p.dial(c) {
+func (g *Guide) connectAll() {
+	for c := range g.peers {
+		if !g.dial(c) {
 			return
 		}
-		if o := p.peers[c].Await(wire.Is("CONNECTED"), p.s.Timing().Reply); o.Frame == nil {
-			p.stop(NotConnected, "connecting was answered with %s", o)
+		if o := g.peers[c].Await(wire.Is("CONNECTED"), g.s.Timing().Reply); o.Frame == nil {
+			g.stop(NotConnected, "connecting was answered with %s", o)
 			return
 		}
 	}
 }
 
 // dial opens a connection and sends CONNECT; false if it cannot be opened.
-func (p *Player) dial(c int) bool {
+func (g *Guide) dial(c int) bool {
 	name := scenario.ModelConns[c]
-	p.peers[c] = peer{opened: p.peers[c].opened + 1}
-	if n := p.peers[c].opened; n > 1 {
+	g.peers[c] = peer{opened: g.peers[c].opened + 1}
+	if n := g.peers[c].opened; n > 1 {
 		name = fmt.Sprint(name, "-", n)
 	}
-	socket, err := p.s.TryDial(name)
+	socket, err := g.s.TryDial(name)
 	if err != nil {
-		p.stop(NotConnected, "connection %s cannot be opened: %v", name, err)
+		g.stop(NotConnected, "connection %s cannot be opened: %v", name, err)
 		return false
 	}
-	conn := p.s.Wrap(name, socket)
-	conn.Version, conn.Sinks, p.peers[c].Conn = p.Version, append(conn.Sinks, &p.reads), conn
-	conn.Send(p.s.ConnectFrame(p.Version))
+	conn := g.s.Wrap(name, socket)
+	conn.Version, conn.Sinks, g.peers[c].Conn = g.Version, append(conn.Sinks, &g.reads), conn
+	conn.Send(g.s.ConnectFrame(g.Version))
 	return true
 }
 
-func (p *Player) connect(c int) {
-	if p.peers[c].Conn != nil || !p.dial(c) {
+func (g *Guide) connect(c int) {
+	if g.peers[c].Conn != nil || !g.dial(c) {
 		return
 	}
-	p.ids.forget(c)
-	p.Judge.Sent(c, wire.NewFrame("CONNECT"), nil)
-	for deadline := time.Now().Add(p.s.Timing().Reply); ; {
-		p.take(c)
-		if p.Judge.Greeted(c) || !p.open(c) {
+	g.ids.forget(c)
+	g.Judge.Sent(c, wire.NewFrame("CONNECT"), nil)
+	for deadline := time.Now().Add(g.s.Timing().Reply); ; {
+		g.take(c)
+		if g.Judge.Greeted(c) || !g.open(c) {
 			return
 		}
-		if !p.read(c, deadline) || time.Now().After(deadline) {
-			p.stop(NotConnected, "CONNECT is not answered")
+		if !g.read(c, deadline) || time.Now().After(deadline) {
+			g.stop(NotConnected, "CONNECT is not answered")
 		}
 	}
 }
 
 // replaceRefused lets a session go on behind a refusal that was the broker's right. The steps about what the old connection had open
 // then do nothing.
-func (p *Player) replaceRefused() {
-	for c := range p.peers {
-		if p.peers[c].refused && p.Going() {
-			p.connect(c)
+func (g *Guide) replaceRefused() {
+	for c := range g.peers {
+		if g.peers[c].refused && g.Going() {
+			g.connect(c)
 		}
 	}
 }
@@ -93,14 +93,14 @@ func invalidFrame(st Step) string {
 	return session.InvalidFrames[int(st.Packing.Position)%len(session.InvalidFrames)]
 }
 
-func (p *Player) drop(st Step) {
+func (g *Guide) drop(st Step) {
 	c := session.Conn(st)
-	if p.drain(); !p.open(c) {
+	if g.drain(); !g.open(c) {
 		return
 	}
-	switch conn := p.peers[c].Conn; {
-	case st.Argument == scenario.ByCutting && p.places.all != nil:
-		whole := conn.Encode(wire.NewFrame("SEND", "destination", p.places.all[0]).Carrying(oracle.Unfinished))
+	switch conn := g.peers[c].Conn; {
+	case st.Argument == scenario.ByCutting && g.places.all != nil:
+		whole := conn.Encode(wire.NewFrame("SEND", "destination", g.places.all[0]).Carrying(oracle.Unfinished))
 		conn.Raw(whole[:len(whole)-1-int(st.Packing.Position)%4])
 	case st.Argument == scenario.ByRefusal:
 		// Other generators judge the answer. To the model this is a connection that is lost, with whatever was under way to it.
@@ -108,24 +108,24 @@ func (p *Player) drop(st Step) {
 	case st.Argument == scenario.ByReset:
 		conn.Reset()
 	}
-	p.leave(c)
+	g.leave(c)
 }
 
 // leave closes connection c.
-func (p *Player) leave(c int) {
-	if p.open(c) {
-		p.peers[c].Close()
-		p.peers[c].Conn = nil
-		p.Judge.Dropped(c)
+func (g *Guide) leave(c int) {
+	if g.open(c) {
+		g.peers[c].Close()
+		g.peers[c].Conn = nil
+		g.Judge.Dropped(c)
 	}
 }
 
 // Close ends what is still open.
-func (p *Player) Close() {
-	p.visitors.close()
-	for _, conn := range p.conns() {
+func (g *Guide) Close() {
+	g.visitors.close()
+	for _, conn := range g.conns() {
 		conn.CloseAtEnd()
 		conn.TakeRefusal() // one that came behind a finding, or behind the end, belongs to no step
 	}
-	clear(p.peers)
+	clear(g.peers)
 }

@@ -1,4 +1,4 @@
-package play
+package guide
 
 import (
 	"fmt"
@@ -16,16 +16,16 @@ func Redelivers(s *check.T, a session.Abilities) bool {
 	if !s.Receipts("SEND") || !s.Has(traits.Acks) || !s.Has(traits.Redelivery) || a.NoLoopback {
 		return false
 	}
-	p := Begin(s, []Step{session.Send(1, session.Queue)}, Options{Abilities: a})
-	defer p.Close()
-	if p.Cause != "" {
+	g := Begin(s, []Step{session.Send(1, session.Queue)}, Options{Abilities: a})
+	defer g.Close()
+	if g.Cause != "" {
 		return false
 	}
-	first, second, queue := p.peers[0].Conn, p.peers[1].Conn, p.places.all[0]
+	first, second, queue := g.peers[0].Conn, g.peers[1].Conn, g.places.all[0]
 	gets := func(c *check.Conn) bool { return c.Await(wire.Is("MESSAGE"), s.Timing().Reply/2).Frame != nil }
 	send := func(c *check.Conn, f *wire.Frame) bool {
-		p.serial++
-		id := fmt.Sprint("r", p.serial)
+		g.serial++
+		id := fmt.Sprint("r", g.serial)
 		c.Send(f.With("receipt", id))
 		return c.Await(wire.Is("RECEIPT", "receipt-id", id), s.Timing().Reply).Frame != nil
 	}
@@ -36,6 +36,6 @@ func Redelivers(s *check.T, a session.Abilities) bool {
 		return false
 	}
 	first.Reset()
-	p.peers[0].Conn = nil
+	g.peers[0].Conn = nil
 	return subscribe(second, "b") && gets(second) && send(second, wire.NewFrame("UNSUBSCRIBE", "id", "b")) && subscribe(second, "c") && gets(second)
 }

@@ -1,4 +1,4 @@
-package play
+package guide
 
 import (
 	"cmp"
@@ -109,15 +109,15 @@ func (e *emptied) put(topic bool, name string) {
 }
 
 // GiveBack offers the destinations of a session to later ones, if it has come to its end and every message has arrived.
-func (p *Player) GiveBack() {
+func (g *Guide) GiveBack() {
 	// A doubtful frame may leave a subscription or a message behind that the book does not know.
-	if !p.Ended || p.Judge.Doubted() {
+	if !g.Ended || g.Judge.Doubted() {
 		return
 	}
-	for _, place := range p.places.reusable {
-		isTopic := p.Judge.IsTopic(place)
-		if holds := p.Judge.MayHaveLost(place) || isTopic && p.s.Known.TopicsRetain || !isTopic && p.Judge.MayHold(place); !holds {
-			emptiedOf(p.s).put(isTopic, place)
+	for _, place := range g.places.reusable {
+		isTopic := g.Judge.IsTopic(place)
+		if holds := g.Judge.MayHaveLost(place) || isTopic && g.s.Known.TopicsRetain || !isTopic && g.Judge.MayHold(place); !holds {
+			emptiedOf(g.s).put(isTopic, place)
 		}
 	}
 }

@@ -1,10 +1,10 @@
-// Package play plays a session on a broker, and tells the oracle all that is sent and seen. The generators, a replay, a comparison and a
+// Package guide plays a session on a broker, and tells the oracle all that is sent and seen. The generators, a replay, a comparison and a
 // user's file with the line "model" all use it.
 //
 // The model judges up to six connections. What visitors receive is not judged. A session that flow control holds up ends there, without a
 // finding. During a pause a broker may end the connection, expire or redeliver an unacknowledged message, and delete a destination that
 // has no subscriber. It is a finding only if the broker keeps the connection open and then loses a new message.
-package play
+package guide
 
 import (
 	"fmt"
@@ -36,8 +36,8 @@ type Options struct {
 	Observer *coverage.Observer
 }
 
-// A Player plays one session, over connections and destinations of its own.
-type Player struct {
+// A Guide plays one session, over connections and destinations of its own.
+type Guide struct {
 	Options
 	Record
 
@@ -87,130 +87,130 @@ const (
 	Abandoned    Cause = "is not needed"
 )
 
-// Begin opens the connections that a session uses. The caller has to call [Player.Close].
-func Begin(s *check.T, steps []Step, o Options) *Player {
+// Begin opens the connections that a session uses. The caller has to call [Guide.Close].
+func Begin(s *check.T, steps []Step, o Options) *Guide {
 	s.Recycle()
 	settings, sent := session.Settings(steps)
 	s.UseSettings(sent)
 	o.NoLoopback = o.NoLoopback || session.AnyNeeds(settings, scenario.OthersSend)
 	o.Peers = max(o.LeastPeers(), session.Peers(steps))
-	p := &Player{Options: o, s: s, settings: settings, peers: make([]peer, o.Peers), ids: newIDs(), tardy: o.Lenient, mayExpire: map[string]bool{}}
+	g := &Guide{Options: o, s: s, settings: settings, peers: make([]peer, o.Peers), ids: newIDs(), tardy: o.Lenient, mayExpire: map[string]bool{}}
 	// A destination keeps the declaration that a setting has given it.
-	p.places = newPlaces(s, steps, o.Reuses && settings == nil)
-	p.visitors.promiseBeats = containsLeaving(steps, scenario.BySilence)
-	p.Judge = oracle.New(oracle.Config{Version: o.Version, Conns: o.Peers, Topics: p.places.topics, Redelivers: o.Redelivers, Lenient: o.Lenient})
-	p.connectAll()
-	return p
+	g.places = newPlaces(s, steps, o.Reuses && settings == nil)
+	g.visitors.promiseBeats = containsLeaving(steps, scenario.BySilence)
+	g.Judge = oracle.New(oracle.Config{Version: o.Version, Conns: o.Peers, Topics: g.places.topics, Redelivers: o.Redelivers, Lenient: o.Lenient})
+	g.connectAll()
+	return g
 }
 
 // Play takes all steps, and then looks at what is left.
-func (p *Player) Play(steps []Step) {
+func (g *Guide) Play(steps []Step) {
 	for _, st := range steps {
-		p.Take(st)
+		g.Take(st)
 	}
-	if p.prepare() {
-		p.end()
+	if g.prepare() {
+		g.end()
 	}
 }
 
 // Going reports whether there is a point in going on.
-func (p *Player) Going() bool {
-	return p.Cause == "" && p.Judge.Found == nil && !p.Judge.Lost && p.s.Context().Err() == nil && p.s.SettingsMatter() == ""
+func (g *Guide) Going() bool {
+	return g.Cause == "" && g.Judge.Found == nil && !g.Judge.Lost && g.s.Context().Err() == nil && g.s.SettingsMatter() == ""
 }
 
-func (p *Player) stop(cause Cause, format string, args ...any) {
-	if p.Cause == "" {
-		p.Cause, p.Why = cause, fmt.Sprintf(format, args...)
+func (g *Guide) stop(cause Cause, format string, args ...any) {
+	if g.Cause == "" {
+		g.Cause, g.Why = cause, fmt.Sprintf(format, args...)
 	}
 }
 
-func (p *Player) needless() bool { return p.Needless != nil && p.Needless() }
+func (g *Guide) needless() bool { return g.Needless != nil && g.Needless() }
 
 // prepare reports whether a further step is to be taken.
-func (p *Player) prepare() bool {
-	if p.needless() {
-		p.stop(Abandoned, "the campaign ended first")
+func (g *Guide) prepare() bool {
+	if g.needless() {
+		g.stop(Abandoned, "the campaign ended first")
 	}
-	p.replaceRefused()
-	return p.Going()
+	g.replaceRefused()
+	return g.Going()
 }
 
 // Take plays one step. Once the session is over, steps do nothing.
-func (p *Player) Take(st Step) {
-	if !p.prepare() || st.Do == scenario.With || st.Do == scenario.Without {
+func (g *Guide) Take(st Step) {
+	if !g.prepare() || st.Do == scenario.With || st.Do == scenario.Without {
 		return
 	}
 	leaves := st.Sends("UNSUBSCRIBE", "DISCONNECT") || st.Do == scenario.Leave
 	// What is under way when one id gets two meanings could be of either.
-	if leaves && session.AnyNeeds(p.settings, scenario.Emptied) || st.Doubtful && st.Sends("SUBSCRIBE") {
-		if p.until(func() bool { return p.Judge.Unmet() == nil }, time.Now().Add(p.s.Timing().Quiet)); !p.Going() {
+	if leaves && session.AnyNeeds(g.settings, scenario.Emptied) || st.Doubtful && st.Sends("SUBSCRIBE") {
+		if g.until(func() bool { return g.Judge.Unmet() == nil }, time.Now().Add(g.s.Timing().Quiet)); !g.Going() {
 			return
 		}
 	}
 	unconfirmed := st.Sends("UNSUBSCRIBE") && st.Unordered
-	mute := p.Mute[st.Frame.Command] && !session.IsVisit(st) && !unconfirmed
+	mute := g.Mute[st.Frame.Command] && !session.IsVisit(st) && !unconfirmed
 	if mute && !st.Frame.Value("receipt").Has(scenario.NameAlways) {
 		if st.Sends("UNSUBSCRIBE") {
 			return
 		}
 		st.Unordered = true
 	}
-	p.Played = append(p.Played, st)
-	if p.Observer != nil && p.peers[session.Conn(st)].Conn != nil {
-		defer p.Observer.Step(st, p.Judge.View(session.Conn(st)))()
+	g.Played = append(g.Played, st)
+	if g.Observer != nil && g.peers[session.Conn(st)].Conn != nil {
+		defer g.Observer.Step(st, g.Judge.View(session.Conn(st)))()
 	}
-	if p.perform(st); mute {
-		p.linger() // nothing else lets the frame take effect before the next
+	if g.perform(st); mute {
+		g.linger() // nothing else lets the frame take effect before the next
 	}
 }
 
-func (p *Player) perform(st Step) {
+func (g *Guide) perform(st Step) {
 	switch c := session.Conn(st); {
 	case session.IsPause(st):
-		p.pause(st.Time.Fixed)
+		g.pause(st.Time.Fixed)
 	case st.Do == scenario.Wait:
-		p.linger()
+		g.linger()
 	case st.Sends("CONNECT"):
-		p.connect(c)
-	case !p.open(c):
+		g.connect(c)
+	case !g.open(c):
 	case st.Do == scenario.Await:
-		p.awaitDeliveries(c, st.Count)
+		g.awaitDeliveries(c, st.Count)
 	case st.Do == scenario.Churn:
-		p.churn(st)
+		g.churn(st)
 	case session.IsVisit(st):
-		p.visit(st.Again + 1)
+		g.visit(st.Again + 1)
 	case st.Of == scenario.Visitors:
-		p.dismiss(st)
+		g.dismiss(st)
 	case st.Do == scenario.Leave:
-		p.drop(st)
+		g.drop(st)
 	default:
-		p.send(st)
+		g.send(st)
 	}
-	p.drain()
+	g.drain()
 }
 
 // Report records the departure of the session, if it has one. The monitor adds its findings when the trial ends.
-func (p *Player) Report() {
-	f := p.Judge.Found
-	p.s.Provoked = p.Judge.Doubted()
-	if f == nil || p.s.SettingsMatter() != "" {
+func (g *Guide) Report() {
+	f := g.Judge.Found
+	g.s.Provoked = g.Judge.Doubted()
+	if f == nil || g.s.SettingsMatter() != "" {
 		return
 	}
-	for _, c := range p.conns() {
-		if f.Timed && !p.s.Hasty {
+	for _, c := range g.conns() {
+		if f.Timed && !g.s.Hasty {
 			c.ExpectLate()
 		}
 	}
-	p.s.Step()
+	g.s.Step()
 	if f.Loose {
-		p.s.Tolerated(f.Break)
+		g.s.Tolerated(f.Break)
 	} else {
-		p.s.Broken(f.Break)
+		g.s.Broken(f.Break)
 	}
 }
 
 // SettingsMatter says which condition of its settings the session has broken; empty if none.
-func (p *Player) SettingsMatter() string { return p.s.SettingsMatter() }
+func (g *Guide) SettingsMatter() string { return g.s.SettingsMatter() }
 
 // LargestWrite returns the bytes of that.
-func (p *Player) LargestWrite() int { return p.s.Record().LargestWrite() }
+func (g *Guide) LargestWrite() int { return g.s.Record().LargestWrite() }
