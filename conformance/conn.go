@@ -117,6 +117,10 @@ func (c *Conn) Next(ctx context.Context, deadline time.Time) (chunk Chunk, ok bo
 	return Chunk(read), ok
 }
 
+// Notify has a token put into news, if that has room, whenever bytes arrive or the connection ends. A case that waits on several
+// connections at once gives them all one channel with room for one token, and calls [Conn.Next] on each after it has taken that.
+func (c *Conn) Notify(news chan<- struct{}) { c.reader.Notify(news) }
+
 // Ending reports how the connection ended and when; Open if it has not.
 func (c *Conn) Ending() (Ending, time.Time) {
 	how, when := c.reader.Ending()

@@ -91,6 +91,7 @@ type Reader struct {
 	ending Ending
 	ended  time.Time
 	closed bool
+	news   chan<- struct{} // see Notify
 }
 
 // NewReader starts reading s. [Reader.End] stops it.
@@ -122,7 +123,7 @@ func (r *Reader) pump() {
 				err = ErrFlood
 			}
 			r.mu.Unlock()
-			signal(r.wake)
+			r.announce()
 		}
 		if n == len(buf) && n < 64<<10 {
 			buf = make([]byte, 64<<10)
@@ -182,10 +183,24 @@ func (r *Reader) finish(err error, now time.Time) {
 	} else {
 		r.log.Event(e.String())
 	}
-	signal(r.wake)
+	r.announce()
 }
 
-func signal(ch chan struct{}) {
+// Notify has the reader put a token into news, if that has room, whenever bytes arrive or the connection ends.
+func (r *Reader) Notify(news chan<- struct{}) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.news = news
+}
+
+func (r *Reader) announce() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	signal(r.wake)
+	signal(r.news)
+}
+
+func signal(ch chan<- struct{}) {
 	select {
 	case ch <- struct{}{}:
 	default:

@@ -93,6 +93,40 @@ func TestPollingTakesNoTime(t *testing.T) {
 	})
 }
 
+// piped is a stream whose bytes a test writes.
+type piped struct {
+	endless
+	from *io.PipeReader
+}
+
+func (p *piped) Read(buffer []byte) (int, error) { return p.from.Read(buffer) }
+
+func TestNotifyTellsOfBytesAndOfTheEnd(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		from, to := io.Pipe()
+		r, news := NewReader(&piped{from: from}, noLog{}), make(chan struct{}, 1)
+		r.Notify(news)
+		told := func() bool {
+			synctest.Wait()
+			select {
+			case <-news:
+				return true
+			default:
+				return false
+			}
+		}
+		if told() {
+			t.Error("there is news of a silence")
+		}
+		if _, err := to.Write([]byte("a")); err != nil || !told() {
+			t.Errorf("there is no news of bytes (%v)", err)
+		}
+		if err := to.Close(); err != nil || !told() {
+			t.Errorf("there is no news of the end (%v)", err)
+		}
+	})
+}
+
 type noLog struct{}
 
 func (noLog) Bytes(string, []byte) {}
