@@ -36,6 +36,19 @@ func (s Shrinker) DropGroups(groupOf func(scenario.Step) string) {
 	})
 }
 
+// WithoutNeedless is for steps whose play takes too long for one try after another. It tries without each step, side by side, and
+// returns those that the failure has needed. The caller has to see whether they still fail without all the others.
+func WithoutNeedless(steps []scenario.Step, fails func([]scenario.Step) bool) (needed []scenario.Step) {
+	needless := make([]bool, len(steps))
+	triage.SideBySide(len(steps), len(steps), func(i int) { needless[i] = fails(slices.Delete(slices.Clone(steps), i, i+1)) })
+	for i, st := range steps {
+		if !needless[i] {
+			needed = append(needed, st)
+		}
+	}
+	return needed
+}
+
 // Changed returns the least scenario after an edit of its steps; nil if that changes nothing.
 func (s Shrinker) Changed(change func(*scenario.Step)) *scenario.Scenario {
 	if sc := s.Tidy(s.Least.Edited(change)); s.Key(sc) != s.Key(s.Least) {

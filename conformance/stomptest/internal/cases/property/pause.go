@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/defect/reducer"
 	"github.com/assay/assay/conformance/internal/defect/triage"
 	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
 	"github.com/assay/assay/conformance/stomptest/internal/session"
@@ -88,21 +89,13 @@ func (x *search) needsPause(o outcome) []triage.Condition {
 	return triage.Compare(triage.Fails, triage.If(slices.Contains(passed, false)), need)
 }
 
-// reportSlow shrinks a session in two steps, since each takes a pause: it leaves out each line, side by side, and then all that were not needed.
+// reportSlow shrinks a session if there is the time for two more of its pauses.
 func (x *search) reportSlow(o outcome, conditions []triage.Condition, deadline time.Time) {
-	at := slices.IndexFunc(o.steps, session.IsPause)
 	if x.t.Input() == nil && !x.shared.Listed(o.found[0]) && time.Until(deadline) > 2*(session.Pauses(o.steps)+x.t.Timing().Reply) {
-		needless := make([]bool, len(o.steps))
-		triage.SideBySide(len(o.steps), len(o.steps), func(i int) {
-			_, shows := x.showsAgain(o, slices.Delete(slices.Clone(o.steps), i, i+1))
-			needless[i] = shows && i != at
+		needed := reducer.WithoutNeedless(o.steps, func(steps []step) bool {
+			_, shows := x.showsAgain(o, steps)
+			return shows && slices.ContainsFunc(steps, session.IsPause)
 		})
-		var needed []step
-		for i, st := range o.steps {
-			if !needless[i] {
-				needed = append(needed, st)
-			}
-		}
 		if less, shows := x.showsAgain(o, needed); shows {
 			o = less
 		}
