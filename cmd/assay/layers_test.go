@@ -135,9 +135,9 @@ func TestJudgesSeeOnlyRecords(t *testing.T) {
 }
 
 // What makes a session, and what judges it, gives the same result for the same input.
-func TestOnlyThePlayerOfASessionDoesIO(t *testing.T) {
+func TestGeneratorAndOracleDoNoIO(t *testing.T) {
 	pure := []string{stompSuite + "session", stompSuite + "session/generator", stompSuite + "session/oracle"}
-	outside := regexp.MustCompile(`^(os|io|net|sync|crypto/rand)(/|$)|/(wire|check|casecontext|place|probe|guide)$`)
+	outside := regexp.MustCompile(`^(os|io|net|sync|crypto/rand)(/|$)|/(wire|check|casecontext|place|probe|guide|scripted)$`)
 	for _, p := range packages(t) {
 		if !slices.Contains(pure, strings.TrimPrefix(p.ImportPath, module)) {
 			continue
@@ -152,6 +152,23 @@ func TestOnlyThePlayerOfASessionDoesIO(t *testing.T) {
 			t.Errorf("%s uses %s", at, name)
 		}
 	}, pure...)
+}
+
+// A generated session reaches the broker as steps of the player that every other scenario has.
+func TestTheGuideOfASessionHasNoConnection(t *testing.T) {
+	connection := regexp.MustCompile(`^(conformance|check|wire)\.(Conn|Client)$`)
+	opening := []string{"Dial", "TryDial", "Wrap", "Connect", "ConnectAs", "TrySession", "TrySessionIn"}
+	inspect(t, func(n ast.Node, at token.Position) {
+		selector, selects := n.(*ast.SelectorExpr)
+		if !selects {
+			return
+		}
+		of, _ := selector.X.(*ast.SelectorExpr)
+		opensItself := selector.Sel.Name == "Open" && (of == nil || of.Sel.Name != "player")
+		if connection.MatchString(qualified(n)) || slices.Contains(opening, selector.Sel.Name) || opensItself {
+			t.Errorf("%s: the guide uses %s, and should give the player a step", at, selector.Sel.Name)
+		}
+	}, stompSuite+"session/guide")
 }
 
 // A function that others can set would let a connection call a later layer without importing it.

@@ -86,8 +86,10 @@ const (
 	With    // the setting whose text is Argument
 	Without // the same, except that no frame gets its headers
 
-	// Settle is Sync by a frame that the record leaves out, and cannot fail. No file has it.
-	Settle
+	// No file has these.
+	Settle     // Sync by a frame that the record leaves out; it cannot fail
+	Hold       // nothing more is read
+	CloseAfter // the invalid bytes in the body of Frame, whose answer nobody judges
 )
 
 // A Step is one line.
@@ -259,6 +261,9 @@ func (t Text) Abridged(bytes int) Text {
 
 // Expand returns the bytes of the text.
 func (t Text) Expand(value func(name string) string) string {
+	if len(t) == 1 && t[0].Name == "" {
+		return t[0].Bytes()
+	}
 	var b strings.Builder
 	for _, p := range t {
 		b.WriteString(p.Bytes())
@@ -271,9 +276,6 @@ func (t Text) Expand(value func(name string) string) string {
 
 // String returns the text with its names in braces.
 func (t Text) String() string {
-	if len(t) == 1 && t[0].Name == "" {
-		return t[0].Bytes()
-	}
 	return t.Expand(func(name string) string { return "{" + name + "}" })
 }
 

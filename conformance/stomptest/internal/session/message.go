@@ -38,7 +38,7 @@ func Size(st Step) int {
 	return size
 }
 
-// SetBody changes both. Without either, the player makes up a body.
+// SetBody changes both. Without either, the guide makes up a body.
 func SetBody(st *Step, text string, size int) {
 	st.Frame.Body = nil
 	if text != "" {
@@ -64,6 +64,9 @@ func IsEmpty(st Step) bool {
 	return st.Frame.Body != nil && !slices.ContainsFunc(st.Frame.Body, func(p scenario.Part) bool { return p.Literal != "" })
 }
 
+// NoLength keeps a SEND from getting a content-length.
+var NoLength = scenario.Header{Name: scenario.Literal("content-length"), Absent: true}
+
 // Uncounted reports whether a SEND has no content-length, if it can do without.
 func Uncounted(st Step) bool {
 	return slices.ContainsFunc(st.Frame.Headers, func(h scenario.Header) bool { return h.Absent })
@@ -72,7 +75,7 @@ func Uncounted(st Step) bool {
 // SetUncounted changes that.
 func SetUncounted(st *Step, uncounted bool) {
 	if st.Frame.Remove("content-length"); uncounted {
-		st.Frame.Headers = append(st.Frame.Headers, scenario.Header{Name: scenario.Literal("content-length"), Absent: true})
+		st.Frame.Headers = append(st.Frame.Headers, NoLength)
 	}
 }
 

@@ -2,7 +2,7 @@
 // "model", whether it is generated, kept in a corpus, replayed or written by a user. Each step of its life has a package:
 //
 //	generator  random choices, to a scenario; no I/O
-//	guide      a scenario, to what was sent and seen
+//	guide      a scenario, to the steps of the player and to what was sent and seen
 //	oracle     that, to a departure from the model; no I/O
 //	reduce     a failing scenario, to a smaller one and to what it needs
 //	coverage   what a play has reached, which guides the generator

@@ -94,12 +94,7 @@ func Pauses(steps []Step) (total time.Duration) {
 }
 
 // LiteralOf returns a text without its names.
-func LiteralOf(t scenario.Text) string {
-	if len(t) == 1 {
-		return t[0].Bytes()
-	}
-	return t.Expand(func(string) string { return "" })
-}
+func LiteralOf(t scenario.Text) string { return t.Expand(func(string) string { return "" }) }
 
 // Destination returns the name of a step's destination; empty if it has none.
 func Destination(st Step) string {

@@ -1,4 +1,5 @@
-// Package scripted plays scenarios as cases of the broker suite.
+// Package scripted has the player of STOMP scenarios. It plays written cases, features, recordings, the experiments of a diagnosis, and
+// the steps that the guide of a generated session chooses.
 package scripted
 
 import (

@@ -12,7 +12,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
 )
 
-// A player plays one scenario once.
+// A player plays one scenario once. It alone takes the steps of scenarios to a broker.
 type player struct {
 	*check.T
 	lib      Library
@@ -20,6 +20,8 @@ type player struct {
 	title    string
 	ofUser   bool
 	undoes   bool      // see [Play.Undoes]
+	speaks   string    // the version, if it is not the case's
+	guided   *Guided   // set if the steps come a few at a time
 	replay   *replay   // set if the scenario is a recording
 	observer *observer // set if the scenario describes a feature
 
@@ -31,7 +33,6 @@ type player struct {
 	unanswered int       // raw writes
 	names      map[string]string
 	captures   map[string]*capture
-	durations  []time.Duration // of the steps so far
 }
 
 type conn struct {
@@ -45,6 +46,7 @@ type conn struct {
 	closed    bool          // by a step
 	relayed   bool          // a finding says that raw was delivered
 	taken     []*wire.Frame // by expectations
+	latest    *wire.Frame   // that a guided play has written
 	held      []byte        // the start of a packet that the next frame completes
 
 	wantsBeats time.Duration // by its CONNECT
@@ -67,16 +69,27 @@ func (x *player) play() {
 	if x.scenario.AsWritten || x.ofUser && x.observer == nil {
 		x.AsWritten()
 	}
+	if x.takeSteps(); x.ofUser && !x.ended {
+		x.syncAllBut(nil)
+	}
+}
+
+// Perform plays steps that are no case, for a caller that reads the record of s afterwards. It returns how long each step has taken, up
+// to the one that has ended the play.
+func Perform(s *check.T, steps []scenario.Step) []time.Duration {
+	x := &player{T: s, scenario: &scenario.Scenario{Steps: steps}, names: map[string]string{}, captures: map[string]*capture{}}
+	return x.takeSteps()
+}
+
+func (x *player) takeSteps() (durations []time.Duration) {
 	for i := 0; i < len(x.scenario.Steps) && !x.ended; i++ {
 		x.at = i
 		x.Means(x.symptom(wire.Reply{}))
 		began := time.Now()
 		x.do(x.step())
-		x.durations = append(x.durations, time.Since(began))
+		durations = append(durations, time.Since(began))
 	}
-	if x.ofUser && !x.ended {
-		x.syncAllBut(nil)
-	}
+	return durations
 }
 
 func (x *player) do(st *scenario.Step) {
@@ -104,6 +117,11 @@ func (x *player) do(st *scenario.Step) {
 		x.syncAllBut(nil)
 		map[scenario.Action]func(){scenario.Close: p.Close, scenario.HangUp: p.HangUp, scenario.Reset: p.Reset, scenario.Drop: p.Abandon}[st.Do]()
 		p.closed = true
+	case scenario.CloseAfter:
+		p.CloseAfter(x.text(st.Frame.Body))
+		p.closed = true
+	case scenario.Hold:
+		p.Socket.Hold()
 	case scenario.Wait:
 		x.syncAllBut(nil)
 		x.Pause(x.duration(st.Time))
@@ -166,7 +184,7 @@ func (x *player) version() string {
 	if x.undoes && x.Known.Versions != nil {
 		return slices.Max(x.Known.Versions)
 	}
-	return cmp.Or(x.Version(), x.Best())
+	return cmp.Or(x.speaks, x.Version(), x.Best())
 }
 
 func (x *player) duration(d scenario.Duration) time.Duration {

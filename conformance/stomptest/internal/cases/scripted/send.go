@@ -54,14 +54,14 @@ func (x *player) send(p *conn, st *scenario.Step) {
 	case asks && !st.Unordered && !hasReceipt && !(staged && x.ofUser):
 		p.answer = new(p.Ask(f))
 	case st.Unordered, looks, command == "DISCONNECT" && hasReceipt:
-		p.Send(f)
+		x.write(p, f)
 	case command == "DISCONNECT" && x.ofUser && !x.Receipts(command):
-		p.Send(f) // a marker behind it would be invalid
+		x.write(p, f) // a marker behind it would be invalid
 		p.Ends(x.Timing().Quiet)
 	case command == "DISCONNECT":
 		p.Ask(f)
 	case command == "SEND", staged, hasReceipt:
-		p.Send(f)
+		x.write(p, f)
 		p.unsynced = f
 	default:
 		p.Accepted("", x.prerequisite(command+" is processed"), f)
@@ -115,7 +115,7 @@ func (x *player) frame(p *conn, written scenario.Frame) *wire.Frame {
 			f.Uncounted = true
 		}
 	}
-	if !x.ofUser && !x.Has(traits.Receipts) {
+	if !x.ofUser && x.guided == nil && !x.Has(traits.Receipts) {
 		f.Without("receipt") // a scenario that depends on it says so under needs
 	}
 	return f.Carrying(x.text(written.Body))

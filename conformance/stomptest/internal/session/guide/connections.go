@@ -5,77 +5,69 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/internal/suite/scenario"
-	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
-	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/codec"
 	"github.com/assay/assay/conformance/stomptest/internal/session"
 	"github.com/assay/assay/conformance/stomptest/internal/session/oracle"
 )
 
 // A peer is one of the connections that the model judges.
 type peer struct {
-	*check.Conn        // nil while it is closed
-	opened      int    // how often so far
-	framing     string // the latest unusual one
-	refused     bool   // for a doubtful frame, so that a new connection is to take its place
+	name    string // by which the player knows it
+	state   peerState
+	opened  int              // how often so far
+	framing string           // the latest unusual one
+	settles *oracle.Delivery // by the ACK or NACK that is being played
 }
 
-// conns returns those that are open.
-func (g *Guide) conns() (open []*check.Conn) {
-	for _, c := range g.peers {
-		if c.Conn != nil {
-			open = append(open, c.Conn)
-		}
-	}
-	return open
-}
+type peerState int
+
+const (
+	closed peerState = iota
+	connected
+	refused // for a doubtful frame, so that a new connection is to take its place
+)
 
 // open reports whether there is a point in going on with connection c.
-func (g *Guide) open(c int) bool { return g.peers[c].Conn != nil && g.Going() }
+func (g *Guide) open(c int) bool { return g.peers[c].state == connected && g.Going() }
 
+var connectFrame = scenario.Frame{Command: "CONNECT"}
+
+// connectAll opens the connections that the judge takes for open from the start.
 func (g *Guide) connectAll() {
 	for c := range g.peers {
 		if !g.dial(c) {
 			return
 		}
-		if o := g.peers[c].Await(wire.Is("CONNECTED"), g.s.Timing().Reply); o.Frame == nil {
-			g.stop(NotConnected, "connecting was answered with %s", o)
+		if reply := g.player.Ask(Step{Of: g.peers[c].name, Frame: connectFrame}); reply.Frame == nil {
+			g.stop(NotConnected, "connecting was answered with %s", reply)
 			return
 		}
 	}
 }
 
-// dial opens a connection and sends CONNECT; false if it cannot be opened.
+// dial reports whether a connection could be opened.
 func (g *Guide) dial(c int) bool {
-	name := scenario.ModelConns[c]
-	g.peers[c] = peer{opened: g.peers[c].opened + 1}
-	if n := g.peers[c].opened; n > 1 {
-		name = fmt.Sprint(name, "-", n)
+	p := &g.peers[c]
+	if *p = (peer{name: scenario.ModelConns[c], opened: p.opened + 1}); p.opened > 1 {
+		p.name = fmt.Sprint(p.name, "-", p.opened)
 	}
-	socket, err := g.s.TryDial(name)
-	if err != nil {
-		g.stop(NotConnected, "connection %s cannot be opened: %v", name, err)
+	if err := g.player.Open(p.name); err != nil {
+		g.stop(NotConnected, "connection %s cannot be opened: %v", p.name, err)
 		return false
 	}
-	conn := g.s.Wrap(name, socket)
-	conn.Version, conn.Sinks, g.peers[c].Conn = g.Version, append(conn.Sinks, &g.reads), conn
-	conn.Send(g.s.ConnectFrame(g.Version))
+	p.state = connected
 	return true
 }
 
 func (g *Guide) connect(c int) {
-	if g.peers[c].Conn != nil || !g.dial(c) {
+	if g.peers[c].state == connected || !g.dial(c) {
 		return
 	}
-	g.ids.forget(c)
-	g.Judge.Sent(c, wire.NewFrame("CONNECT"), nil)
-	for deadline := time.Now().Add(g.s.Timing().Reply); ; {
-		g.take(c)
-		if g.Judge.Greeted(c) || !g.open(c) {
-			return
-		}
-		if !g.read(c, deadline) || time.Now().After(deadline) {
-			g.stop(NotConnected, "CONNECT is not answered")
-		}
+	g.compose.ids.forget(c)
+	g.player.Do(Step{Of: g.peers[c].name, Frame: connectFrame, Unordered: true})
+	deadline := time.Now().Add(g.s.Timing().Reply)
+	if !g.readUntil(c, func() bool { return g.Judge.Greeted(c) }, func() time.Time { return deadline }) && g.open(c) {
+		g.stop(NotConnected, "CONNECT is not answered")
 	}
 }
 
@@ -83,7 +75,7 @@ func (g *Guide) connect(c int) {
 // then do nothing.
 func (g *Guide) replaceRefused() {
 	for c := range g.peers {
-		if g.peers[c].refused && g.Going() {
+		if g.peers[c].state == refused && g.Going() {
 			g.connect(c)
 		}
 	}
@@ -93,39 +85,40 @@ func invalidFrame(st Step) string {
 	return session.InvalidFrames[int(st.Packing.Position)%len(session.InvalidFrames)]
 }
 
+// drop takes a step by which a connection leaves without DISCONNECT.
 func (g *Guide) drop(st Step) {
 	c := session.Conn(st)
 	if g.drain(); !g.open(c) {
 		return
 	}
-	switch conn := g.peers[c].Conn; {
+	name, end := g.peers[c].name, Step{Do: scenario.Close}
+	switch {
 	case st.Argument == scenario.ByCutting && g.places.all != nil:
-		whole := conn.Encode(wire.NewFrame("SEND", "destination", g.places.all[0]).Carrying(oracle.Unfinished))
-		conn.Raw(whole[:len(whole)-1-int(st.Packing.Position)%4])
+		whole := g.s.WithProfile(codec.NewFrame("SEND", "destination", g.places.all[0]).Carrying(oracle.Unfinished)).Encode(g.Version)
+		g.player.Do(raw(name, string(whole[:len(whole)-1-int(st.Packing.Position)%4])))
 	case st.Argument == scenario.ByRefusal:
 		// Other generators judge the answer. To the model this is a connection that is lost, with whatever was under way to it.
-		conn.CloseAfter(invalidFrame(st))
+		end = Step{Do: scenario.CloseAfter, Frame: scenario.Frame{Body: scenario.Literal(invalidFrame(st))}}
 	case st.Argument == scenario.ByReset:
-		conn.Reset()
+		end.Do = scenario.Reset
 	}
-	g.leave(c)
+	g.leaveBy(c, end)
 }
 
 // leave closes connection c.
-func (g *Guide) leave(c int) {
+func (g *Guide) leave(c int) { g.leaveBy(c, Step{Do: scenario.Close}) }
+
+func (g *Guide) leaveBy(c int, end Step) {
 	if g.open(c) {
-		g.peers[c].Close()
-		g.peers[c].Conn = nil
+		end.Of, g.peers[c].state = g.peers[c].name, closed
+		g.player.Do(end)
 		g.Judge.Dropped(c)
 	}
 }
 
 // Close ends what is still open.
 func (g *Guide) Close() {
-	g.visitors.close()
-	for _, conn := range g.conns() {
-		conn.CloseAtEnd()
-		conn.TakeRefusal() // one that came behind a finding, or behind the end, belongs to no step
-	}
+	g.visitors.endBy(scenario.Close)
+	g.player.Close()
 	clear(g.peers)
 }

@@ -1,5 +1,6 @@
-// Package guide plays a session on a broker, and tells the oracle all that is sent and seen. The generators, a replay, a comparison and a
-// user's file with the line "model" all use it.
+// Package guide leads the player of scenarios through a session that the model judges. It makes ordinary steps of each step of the
+// session, hands what the player has sent and seen to the oracle, and has the player wait for what the oracle says is owed. It has no
+// connection of its own.
 //
 // The model judges up to six connections. What visitors receive is not judged. A session that flow control holds up ends there, without a
 // finding. During a pause a broker may end the connection, expire or redeliver an unacknowledged message, and delete a destination that
@@ -8,12 +9,13 @@ package guide
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/suite/scenario"
 	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
-	"github.com/assay/assay/conformance/stomptest/internal/connection/record"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/scripted"
 	"github.com/assay/assay/conformance/stomptest/internal/session"
 	"github.com/assay/assay/conformance/stomptest/internal/session/coverage"
 	"github.com/assay/assay/conformance/stomptest/internal/session/oracle"
@@ -36,7 +38,7 @@ type Options struct {
 	Observer *coverage.Observer
 }
 
-// A Guide plays one session, over connections and destinations of its own.
+// A Guide has one session played, over connections and destinations of its own.
 type Guide struct {
 	Options
 	Record
@@ -45,10 +47,10 @@ type Guide struct {
 	settings []scenario.Setting // whose conditions it keeps
 	peers    []peer
 	places   places
-	ids      ids
+	player   *scripted.Guided
+	compose  composer
 	visitors visitors
-	reads    record.Reads // of all its connections
-	serial   int          // of receipts
+	flooder  string // the connection that has flooded the topic, if one has
 
 	tardy     bool // the target keeps the RECEIPT of a transactional frame back until COMMIT
 	withholds bool // a delivery that a step has awaited did not come
@@ -94,11 +96,13 @@ func Begin(s *check.T, steps []Step, o Options) *Guide {
 	s.UseSettings(sent)
 	o.NoLoopback = o.NoLoopback || session.AnyNeeds(settings, scenario.OthersSend)
 	o.Peers = max(o.LeastPeers(), session.Peers(steps))
-	g := &Guide{Options: o, s: s, settings: settings, peers: make([]peer, o.Peers), ids: newIDs(), tardy: o.Lenient, mayExpire: map[string]bool{}}
+	g := &Guide{Options: o, s: s, settings: settings, peers: make([]peer, o.Peers), tardy: o.Lenient, mayExpire: map[string]bool{}}
 	// A destination keeps the declaration that a setting has given it.
 	g.places = newPlaces(s, steps, o.Reuses && settings == nil)
-	g.visitors.promiseBeats = containsLeaving(steps, scenario.BySilence)
+	g.visitors.promiseBeats = slices.ContainsFunc(steps, session.LeavesBy(scenario.BySilence))
 	g.Judge = oracle.New(oracle.Config{Version: o.Version, Conns: o.Peers, Topics: g.places.topics, Redelivers: o.Redelivers, Lenient: o.Lenient})
+	g.compose = composer{s: s, judge: g.Judge, version: o.Version, ids: newIDs()}
+	g.player = scripted.Guide(s, o.Version, g.places.byName, listener{g})
 	g.connectAll()
 	return g
 }
@@ -109,7 +113,7 @@ func (g *Guide) Play(steps []Step) {
 		g.Take(st)
 	}
 	if g.prepare() {
-		g.end()
+		ending{g}.examine()
 	}
 }
 
@@ -143,7 +147,7 @@ func (g *Guide) Take(st Step) {
 	leaves := st.Sends("UNSUBSCRIBE", "DISCONNECT") || st.Do == scenario.Leave
 	// What is under way when one id gets two meanings could be of either.
 	if leaves && session.AnyNeeds(g.settings, scenario.Emptied) || st.Doubtful && st.Sends("SUBSCRIBE") {
-		if g.until(func() bool { return g.Judge.Unmet() == nil }, time.Now().Add(g.s.Timing().Quiet)); !g.Going() {
+		if g.waitFor(g.s.Timing().Quiet, func() bool { return g.Judge.Unmet() == nil }); !g.Going() {
 			return
 		}
 	}
@@ -156,7 +160,7 @@ func (g *Guide) Take(st Step) {
 		st.Unordered = true
 	}
 	g.Played = append(g.Played, st)
-	if g.Observer != nil && g.peers[session.Conn(st)].Conn != nil {
+	if g.Observer != nil && g.peers[session.Conn(st)].state == connected {
 		defer g.Observer.Step(st, g.Judge.View(session.Conn(st)))()
 	}
 	if g.perform(st); mute {
@@ -196,10 +200,8 @@ func (g *Guide) Report() {
 	if f == nil || g.s.SettingsMatter() != "" {
 		return
 	}
-	for _, c := range g.conns() {
-		if f.Timed && !g.s.Hasty {
-			c.ExpectLate()
-		}
+	if f.Timed && !g.s.Hasty {
+		g.player.ExpectLate()
 	}
 	g.s.Step()
 	if f.Loose {

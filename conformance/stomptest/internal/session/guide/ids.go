@@ -55,7 +55,7 @@ func (x *ids) take(h handle, id string) string {
 	return id
 }
 
-// stemOf begins the ids that the player makes up.
+// stemOf begins the ids that the guide makes up.
 func stemOf(h handle, word string) string {
 	if h.header == "id" {
 		return "s" + word

@@ -1,41 +1,41 @@
 package guide
 
 import (
-	"fmt"
-
+	"github.com/assay/assay/conformance/internal/suite/scenario"
 	"github.com/assay/assay/conformance/stomptest/internal/cases/check"
+	"github.com/assay/assay/conformance/stomptest/internal/cases/scripted"
 	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
-	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
 	"github.com/assay/assay/conformance/stomptest/internal/session"
 )
+
+const redeliveryExperiment = `
+a > SUBSCRIBE id:a destination:{place} ack:client
+b > SEND destination:{place} "m"
+a < MESSAGE | anything -> end
+a reset
+b > SUBSCRIBE id:b destination:{place} ack:client
+b < MESSAGE | anything -> end
+b > UNSUBSCRIBE id:b
+b < accepted
+b > SUBSCRIBE id:c destination:{place} ack:client
+b < MESSAGE | anything -> end
+b close
+`
 
 // Redelivers finds out, by an experiment of its own, whether the target makes an unsettled message available again both when its
 // consumer's connection is lost and at UNSUBSCRIBE. Only then can a message that does not come back be missed: the laws leave redelivery
 // to the server (STOMP-SUBSCRIBE-008).
 func Redelivers(s *check.T, a session.Abilities) bool {
-	if !s.Receipts("SEND") || !s.Has(traits.Acks) || !s.Has(traits.Redelivery) || a.NoLoopback {
+	if a.Mute["SEND"] || a.Mute["SUBSCRIBE"] || a.Mute["UNSUBSCRIBE"] || !a.Acks || !s.Has(traits.Redelivery) || a.NoLoopback {
 		return false
 	}
-	g := Begin(s, []Step{session.Send(1, session.Queue)}, Options{Abilities: a})
-	defer g.Close()
-	if g.Cause != "" {
-		return false
+	parsed, err := scenario.Parse("the experiment on redelivery", []byte(redeliveryExperiment), scenario.Vocabulary{})
+	if err != nil {
+		panic(err)
 	}
-	first, second, queue := g.peers[0].Conn, g.peers[1].Conn, g.places.all[0]
-	gets := func(c *check.Conn) bool { return c.Await(wire.Is("MESSAGE"), s.Timing().Reply/2).Frame != nil }
-	send := func(c *check.Conn, f *wire.Frame) bool {
-		g.serial++
-		id := fmt.Sprint("r", g.serial)
-		c.Send(f.With("receipt", id))
-		return c.Await(wire.Is("RECEIPT", "receipt-id", id), s.Timing().Reply).Frame != nil
+	steps := parsed[0].Steps
+	for i := range steps {
+		steps[i].Time.Fixed = s.Timing().Reply / 2 // a slower redelivery could miss the deadline of a session
 	}
-	subscribe := func(c *check.Conn, id string) bool {
-		return send(c, wire.NewFrame("SUBSCRIBE", "id", id, "destination", queue, "ack", "client"))
-	}
-	if !subscribe(first, "a") || !send(second, wire.NewFrame("SEND", "destination", queue).Carrying("m")) || !gets(first) {
-		return false
-	}
-	first.Reset()
-	g.peers[0].Conn = nil
-	return subscribe(second, "b") && gets(second) && send(second, wire.NewFrame("UNSUBSCRIBE", "id", "b")) && subscribe(second, "c") && gets(second)
+	return len(scripted.Perform(s, steps)) == len(steps)
 }

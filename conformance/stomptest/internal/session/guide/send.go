@@ -2,88 +2,54 @@ package guide
 
 import (
 	"fmt"
-	"time"
 
 	"github.com/assay/assay/conformance/internal/suite/scenario"
 	"github.com/assay/assay/conformance/stomptest/internal/connection/codec"
-	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
+	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
 	"github.com/assay/assay/conformance/stomptest/internal/session"
 	"github.com/assay/assay/conformance/stomptest/internal/session/generator"
 	"github.com/assay/assay/conformance/stomptest/internal/session/oracle"
 )
 
-// send plays a step that is a frame.
+// send takes a step that is a frame.
 func (g *Guide) send(st Step) {
-	c, h := session.Conn(st), handleOf(st)
+	c, h, ids := session.Conn(st), handleOf(st), &g.compose.ids
 	switch {
-	case h.id != "" && generator.NeedsOpen(st) && !g.ids.isOpen(h): // it has ended with a connection that was refused
+	case h.id != "" && generator.NeedsOpen(st) && !ids.isOpen(h): // it has ended with a connection that was refused
 	case st.Sends("SEND"):
-		frames := make([]*wire.Frame, st.Again+1)
+		frames := make([]scenario.Frame, st.Again+1)
 		for i := range frames {
-			frames[i], _ = g.message(st)
+			frames[i], _ = g.compose.message(st)
 		}
-		g.write(st, nil, frames...)
+		g.write(st, frames...)
 	case st.Sends("ACK", "NACK"):
 		g.settle(st)
 	case session.Opens(st):
-		g.write(st, nil, g.opening(st)...)
+		wanted := h.id
+		if session.AnyNeeds(g.settings, scenario.DistinctIDs) && session.IsPlainID(wanted) {
+			wanted += fmt.Sprint("c", c, "n", g.peers[c].opened)
+		}
+		g.write(st, g.compose.opening(st, wanted, g.places.of(st))...)
 	case st.Sends("UNSUBSCRIBE"):
 		g.unsubscribe(st)
 	default:
-		f := g.frame(st)
+		f := g.compose.frame(st)
 		if st.Sends("COMMIT", "ABORT") {
-			g.ids.end(h, f.Get(h.header))
+			ids.end(h, f.Get(h.header))
 		} else if st.Sends("SUBSCRIBE") {
-			g.ids.take(h, f.Get(h.header)) // one of the two may outlive an UNSUBSCRIBE
+			ids.take(h, f.Get(h.header)) // one of the two may outlive an UNSUBSCRIBE
 		}
-		if g.write(st, nil, f) && st.Sends("DISCONNECT") {
+		if g.write(st, f) && st.Sends("DISCONNECT") {
 			g.leave(c)
 		}
 	}
 }
 
-// frame returns that of a step which has no body, without its receipt.
-func (g *Guide) frame(st Step) *wire.Frame {
-	f := wire.NewFrame(st.Frame.Command)
-	for _, h := range st.Frame.Headers {
-		switch name := h.Name.String(); name {
-		case "receipt":
-		case "destination":
-			f.With(name, g.places.of(st))
-		case session.IDHeader(st):
-			f.With(name, g.ids.onWire(handleOf(st)))
-		default:
-			f.With(name, h.Value.String())
-		}
-	}
-	return f
-}
-
-// opening returns the frame that makes a subscription or a transaction, behind the others of its kind that stay open.
-func (g *Guide) opening(st Step) (frames []*wire.Frame) {
-	h := handleOf(st)
-	wanted := h.id
-	if session.AnyNeeds(g.settings, scenario.DistinctIDs) && session.IsPlainID(wanted) {
-		wanted += fmt.Sprint("c", h.conn, "n", g.peers[h.conn].opened)
-	}
-	g.ids.open(h, wanted, g.places.of(st))
-	for range st.Again {
-		other := g.frame(st)
-		for i := range other.Headers {
-			if other.Headers[i].Name == h.header {
-				other.Headers[i].Value = g.ids.take(h, g.ids.unused(h, "", stemOf(h, "more")))
-			}
-		}
-		frames = append(frames, other)
-	}
-	return append(frames, g.frame(st))
-}
-
 func (g *Guide) unsubscribe(st Step) {
-	h, f := handleOf(st), g.frame(st)
+	h, f := handleOf(st), g.compose.frame(st)
 	id := f.Get("id")
 	if h.id == "" {
-		id = g.Judge.SubscriptionTo(h.conn, f.Get("destination"))
+		id = g.Judge.SubscriptionTo(h.conn, g.places.of(st))
 	}
 	if id == "" {
 		return
@@ -92,69 +58,26 @@ func (g *Guide) unsubscribe(st Step) {
 		g.Collect(2 * g.moment()) // what a subscription that is left gets has to come before a refusal ends the connection
 	}
 	if st.Unordered {
-		g.retire(h, id, g.ids.opened[h].destination)
+		g.retire(h, id, g.compose.ids.opened[h].destination)
 	}
-	g.ids.end(h, id)
-	g.write(st, nil, f)
-}
-
-// message returns the next SEND of a step, and its key.
-func (g *Guide) message(st Step) (f *wire.Frame, key string) {
-	text, size := session.Body(st)
-	f, key = g.Judge.NewSend(g.places.of(st), text, size, session.IsEmpty(st))
-	isText := codec.IsText(string(f.Body))
-	f.Uncounted = session.Uncounted(st) && isText
-	switch contentType := st.Frame.Get("content-type"); {
-	case session.MediaType(st) != "" && string(f.Body) == text && !g.profileHas("content-type"):
-		f.With("content-type", contentType)
-	case !isText:
-		f.With("content-type", "application/octet-stream")
-	case contentType == session.MadeUpType:
-		f.With("content-type", contentType)
-	}
-	for _, h := range session.UserHeaders(st) {
-		name := session.LiteralOf(h.Name)
-		if _, repeated := f.Lookup(name); !repeated && !g.profileHas(name) {
-			f.With(name, h.Value.String())
-		}
-	}
-	if st.Frame.Value(session.RepeatedHeader) != nil && g.Version != "1.0" {
-		f.With(session.RepeatedHeader, "first").With(session.RepeatedHeader, "second")
-	}
-	if st.Frame.Value(session.TagHeader) != nil {
-		f.With(session.TagHeader, g.s.Unique("tag"))
-	}
-	return g.inTransaction(st, f), key
-}
-
-// profileHas reports whether the profile gives every SEND that header, which a drawn one must not override.
-func (g *Guide) profileHas(name string) bool {
-	_, has := g.s.WithProfile(wire.NewFrame("SEND")).Lookup(name)
-	return has
-}
-
-func (g *Guide) inTransaction(st Step, f *wire.Frame) *wire.Frame {
-	if session.InTransaction(st) {
-		f.With("transaction", g.ids.onWire(handleOf(st)))
-	}
-	return f
+	g.compose.ids.end(h, id)
+	g.write(st, f)
 }
 
 func (g *Guide) settle(st Step) {
-	c := session.Conn(st)
-	if st.Frame.Settles == scenario.SettlesUnknown {
-		never := wire.NewFrame("MESSAGE", "message-id", "never", "ack", "never", "subscription", "never")
-		g.write(st, nil, g.inTransaction(st, g.peers[c].AckFrame(st.Frame.Command, never)))
-		return
-	}
-	if st.Frame.Settles != "" {
-		g.settleOne(st, g.Judge.Doubtful(c, st.Frame.Settles))
-		return
-	}
-	for left := st.Again; left >= 0; left-- {
-		one := st
-		if one.Unordered = st.Unordered || left > 0; !g.acknowledge(one) {
-			return
+	switch st.Frame.Settles {
+	case scenario.SettlesUnknown:
+		g.settleMessage(st, nil, codec.NewFrame("MESSAGE", "message-id", "never", "ack", "never", "subscription", "never"))
+	case scenario.SettlesAgain, scenario.SettlesLate:
+		if h := g.Judge.Doubtful(session.Conn(st), st.Frame.Settles); h != nil {
+			g.settleMessage(st, h, h.Frame())
+		}
+	default:
+		for left := st.Again; left >= 0; left-- {
+			one := st
+			if one.Unordered = st.Unordered || left > 0; !g.acknowledge(one) {
+				return
+			}
 		}
 	}
 }
@@ -167,41 +90,42 @@ func (g *Guide) acknowledge(st Step) bool {
 		return len(waiting) > 0
 	}
 	// A message that the model does not count on, as after a consumer has left, gets a moment.
-	if !g.until(func() bool { return found() || g.Judge.Unmet() == nil }, time.Now().Add(g.s.Timing().Quiet)) || len(waiting) == 0 {
-		g.until(found, time.Now().Add(g.moment()))
+	if !g.waitFor(g.s.Timing().Quiet, func() bool { return found() || g.Judge.Unmet() == nil }) || len(waiting) == 0 {
+		g.waitFor(g.moment(), found)
 	}
 	if len(waiting) == 0 {
 		return false
 	}
 	h := waiting[st.Frame.Pick%len(waiting)]
-	return !(st.Sends("NACK") && g.Judge.NackIsAmbiguous(h)) && g.settleOne(st, h)
+	return !(st.Sends("NACK") && g.Judge.NackIsAmbiguous(h)) && g.settleMessage(st, h, h.Frame())
 }
 
-func (g *Guide) settleOne(st Step, h *oracle.Delivery) bool {
-	c := session.Conn(st)
-	if h == nil || !g.open(c) {
+// settleMessage sends the ACK or NACK of a MESSAGE. h is its delivery; nil if it has never come.
+func (g *Guide) settleMessage(st Step, h *oracle.Delivery, message *codec.Frame) bool {
+	// A MESSAGE may lack what an ACK has to repeat, which the monitor judges.
+	if traits.AckFrame(st.Frame.Command, message, g.Version, false).Headers[0].Value == "" {
 		return false
 	}
-	f := g.peers[c].AckFrame(st.Frame.Command, h.Frame())
-	// A MESSAGE may lack what an ACK has to repeat, which the monitor judges.
-	return f.Headers[0].Value != "" && g.write(st, h, g.inTransaction(st, f))
+	const name = "message"
+	g.peers[session.Conn(st)].settles = h
+	g.player.Capture(name, message)
+	return g.write(st, g.compose.inTransaction(st, scenario.Frame{Command: st.Frame.Command, Settles: name}))
 }
 
-// write sends the frames of a step. Unless that is unordered, the last asks for a receipt, which is waited for. hand is the delivery that
-// an ACK or NACK names. It reports whether there is a point in going on with the connection.
-func (g *Guide) write(st Step, hand *oracle.Delivery, frames ...*wire.Frame) bool {
-	c, last := session.Conn(st), frames[len(frames)-1]
+// write has the frames of a step played. Unless that is unordered, the last asks for a receipt, which is waited for. It reports whether
+// there is a point in going on with the connection.
+func (g *Guide) write(st Step, frames ...scenario.Frame) bool {
+	c, last := session.Conn(st), &frames[len(frames)-1]
 	if !g.open(c) {
 		return false
 	}
 	if !st.Unordered {
-		last.With("receipt", g.receiptFor(st))
+		add(last, "receipt", g.compose.receipt(st))
 	}
-	for _, f := range frames {
-		g.Judge.Sent(c, f, hand)
-		g.Observer.Wrote(c, f, hand)
+	if st.Packing.Framing != "" {
+		g.peers[c].framing = st.Packing.Framing
 	}
-	if g.emit(c, st.Packing, frames); g.peers[c].WriteTimedOut {
+	if g.player.Do(unordered(g.peers[c].name, st.Packing, frames...)...); g.player.NotRead(g.peers[c].name) {
 		g.stop(NotRead, "the target did not read a frame within %v", g.s.Timing().Reply)
 	}
 	switch id := last.Get("receipt"); {
@@ -215,19 +139,7 @@ func (g *Guide) write(st Step, hand *oracle.Delivery, frames ...*wire.Frame) boo
 		// A target may answer for a transactional frame at COMMIT only.
 		g.tardy = g.tardy || !g.await(c, id, g.s.Timing().Quiet) && g.open(c)
 	default:
-		g.demandReceipt(c, last)
+		g.demandReceipt(c, id, last.Command)
 	}
 	return g.open(c)
-}
-
-func (g *Guide) receiptFor(st Step) string {
-	c, id := session.Conn(st), session.Receipt(st)
-	if last := g.Judge.LastReceipt(c); st.Frame.Value("receipt").Has(scenario.NameAgain) && g.Judge.HasAnswered(c, last) {
-		return last
-	}
-	for id == "" || g.Judge.HasAsked(c, id) {
-		g.serial++
-		id = fmt.Sprint("r", g.serial)
-	}
-	return id
 }

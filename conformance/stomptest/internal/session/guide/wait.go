@@ -1,14 +1,12 @@
 package guide
 
 import (
-	"slices"
 	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/suite/casecontext"
 	"github.com/assay/assay/conformance/internal/suite/scenario"
 	"github.com/assay/assay/conformance/stomptest/internal/connection/traits"
-	"github.com/assay/assay/conformance/stomptest/internal/connection/wire"
 	"github.com/assay/assay/conformance/stomptest/internal/judge/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/session"
 	"github.com/assay/assay/conformance/stomptest/internal/session/generator"
@@ -50,15 +48,38 @@ func (g *Guide) replyDeadline() time.Duration {
 	return g.s.Patience()
 }
 
-// await reads connection c, and no other, until the receipt of that id came.
-func (g *Guide) await(c int, id string, within time.Duration) bool {
-	for began := time.Now(); ; {
-		g.take(c)
-		deadline := g.extended(began, within)
-		if g.Judge.HasAnswered(c, id) || !g.open(c) || time.Now().After(deadline) || !g.read(c, deadline) {
-			return g.Judge.HasAnswered(c, id)
-		}
+// waitFor reads all connections until done holds, which it reports, or until the time is over.
+func (g *Guide) waitFor(longest time.Duration, done func() bool) bool {
+	return g.player.Until(done, time.Now().Add(longest))
+}
+
+// Collect reads all connections for some time.
+func (g *Guide) Collect(during time.Duration) { g.waitFor(during, func() bool { return false }) }
+
+// drain takes what has arrived on all connections, without waiting.
+func (g *Guide) drain() { g.Collect(0) }
+
+// linger watches all connections for a part of the quiet window: what is wrong and comes late is caught by one of the many runs.
+func (g *Guide) linger() { g.Collect(g.moment()) }
+
+func (g *Guide) moment() time.Duration {
+	if g.s.Input() != nil && g.s.Replaying() == nil {
+		return 0 // a fuzzer needs many sessions a second, and the markers at the end of each bring out what is wrong
 	}
+	return g.s.Timing().Quiet / 8
+}
+
+// readUntil reads connection c, and no other, until done holds, which it reports.
+func (g *Guide) readUntil(c int, done func() bool, deadline func() time.Time) bool {
+	for !done() && g.player.Read(g.peers[c].name, deadline()) {
+	}
+	return done()
+}
+
+// await reads connection c until the receipt of that id came.
+func (g *Guide) await(c int, id string, within time.Duration) bool {
+	began := time.Now()
+	return g.readUntil(c, func() bool { return g.Judge.HasAnswered(c, id) }, func() time.Time { return g.extended(began, within) })
 }
 
 // extended returns the deadline of a wait. A target that is still sending frames gets more time, but not without end.
@@ -66,24 +87,24 @@ func (g *Guide) extended(began time.Time, within time.Duration) time.Time {
 	if time.Since(began) > g.s.Timing().Reply {
 		casecontext.ServerOf(g.s.Context()).Overdue()
 	}
-	if g.reads.Latest.After(began) {
+	if latest := g.player.LastProgress(); latest.After(began) {
 		// An answer may stand behind a whole queue that a slow target delivers.
 		delivering := time.Duration(min(len(g.Judge.Deliveries()), 4*generator.MostMessages)) * g.s.Timing().Quiet / 2
-		return earlier(g.reads.Latest.Add(within), began.Add(4*within+delivering))
+		return began.Add(min(latest.Sub(began)+within, 4*within+delivering))
 	}
 	return began.Add(within)
 }
 
 // demandReceipt waits for the RECEIPT of a frame, and ends the session if it does not come. Utmost patience is needed only while no later
 // RECEIPT has overtaken it.
-func (g *Guide) demandReceipt(c int, f *wire.Frame) {
-	id, command, within := f.Get("receipt"), f.Command, g.patience()
+func (g *Guide) demandReceipt(c int, id, command string) {
+	within := g.patience()
 	waited := g.s.WithoutUtmost(within)
 	if g.await(c, id, waited) || !g.open(c) {
 		return
 	}
 	if waited < within {
-		if g.peers[c].ReceiptOvertaken(f) {
+		if g.player.ReceiptOvertaken(g.peers[c].name) {
 			within = waited + g.s.Timing().Quiet
 		}
 		if g.await(c, id, within-waited) || !g.open(c) {
@@ -94,7 +115,7 @@ func (g *Guide) demandReceipt(c int, f *wire.Frame) {
 	// Only c has been read meanwhile. A message that has reached another connection would count as lost.
 	g.drain()
 	if owed := g.owedDespitePrefetch(); owed != nil && owed.Key != "" && g.open(c) {
-		if !g.s.CatchUp(g.conns()...) {
+		if !g.player.CatchUp() {
 			g.stop(NoReceipt, "no RECEIPT of %s within %v, while a connection stood still", command, within)
 		}
 		g.drain()
@@ -123,7 +144,7 @@ func (g *Guide) demandReceipt(c int, f *wire.Frame) {
 // again.
 func (g *Guide) awaitDeliveries(c, count int) {
 	arrived := func() bool { return g.Judge.Holds(c) >= min(count, g.Judge.Posted()) }
-	g.withholds = g.withholds || !g.until(arrived, time.Now().Add(g.s.Timing().Quiet))
+	g.withholds = g.withholds || !g.waitFor(g.s.Timing().Quiet, arrived)
 }
 
 // holding returns the connections whose prefetch limit could explain that an idle subscriber of dest gets nothing.
@@ -150,46 +171,8 @@ func (g *Guide) acknowledgeHeld(dest string) (sent bool) {
 	return sent
 }
 
-// own returns a step that the player adds by itself, with a receipt if the target gives one.
+// own returns a step that the guide adds by itself, with a receipt if the target gives one.
 func (g *Guide) own(st Step) Step {
 	st.Unordered = g.Mute[st.Frame.Command]
 	return st
-}
-
-// Paused reports whether the session has had a pause.
-func (g *Guide) Paused() bool { return !g.resumed.IsZero() }
-
-// pause sends nothing. Meanwhile a broker may expire the messages that are not settled, and delete a destination that nobody reads.
-func (g *Guide) pause(length time.Duration) {
-	const slice = session.PauseMargin / 2
-	g.Collect(min(slice, length))
-	for _, key := range g.Judge.MayExpire() {
-		g.mayExpire[key] = true
-	}
-	for _, dest := range g.places.all {
-		used := slices.ContainsFunc(g.Played, func(st Step) bool { return g.places.of(st) == dest })
-		if used && g.Judge.Subscribers(dest) == 0 {
-			g.Judge.MayLose(dest)
-		}
-	}
-	g.resumed = time.Now().Add(length - slice)
-	for g.Going() && time.Now().Before(g.resumed) && !g.needless() {
-		time.Sleep(min(time.Until(g.resumed), slice))
-		g.drain()
-	}
-}
-
-// Excused returns why what a session has found may be legal after a pause; empty if there is no such reason.
-func (g *Guide) Excused() string {
-	switch f := g.Judge.Found; {
-	case g.Paused() && g.Cause == Refused:
-		return "the target has ended a session that was idle"
-	case f == nil:
-		return ""
-	case g.mayExpire[f.Key]:
-		return "a message may have timed out"
-	case g.Paused() && f.Timed && casecontext.PaceOf(g.s.Context()).Stalled(g.resumed) >= g.s.Timing().Reply/2:
-		return "Assay itself has stood still"
-	}
-	return ""
 }

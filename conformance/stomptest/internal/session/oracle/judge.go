@@ -80,7 +80,8 @@ type Judge struct {
 
 // New returns the judge of a session in which nothing has been sent.
 func New(c Config) *Judge {
-	j := &Judge{book: newBook(c.Version, c.Topics, c.Conns), messages: messages{byBody: map[string]*message{}}, mayLose: map[string]bool{}}
+	j := &Judge{book: newBook(c.Version, c.Topics, c.Conns), mayLose: map[string]bool{}}
+	j.messages = messages{keys: map[string]string{}, byBody: map[string]*message{}}
 	if j.redelivers = c.Redelivers; c.Lenient {
 		return j
 	}
@@ -96,7 +97,7 @@ func New(c Config) *Judge {
 
 // Sent tells that the client writes f on conn. hand is the delivery that an ACK or NACK names; nil if it names none.
 func (j *Judge) Sent(conn int, f *codec.Frame, hand *Delivery) {
-	if j.acc != nil {
+	if j.messages.add(f); j.acc != nil {
 		j.acc.MaxStates = maxStates(j.Posted())
 	}
 	j.follow(conn, j.messages.keyed(f), hand)

@@ -20,27 +20,35 @@ type message struct {
 }
 
 type messages struct {
+	keys    map[string]string // of the bodies that have been given out
 	byBody  map[string]*message
 	inOrder []*message
 }
 
-// NewSend returns the next SEND, whose body has that text and is padded to that size, and the key by which the judge knows its message.
-// No two bodies are the same, so that what is seen has one source. Only one can be empty.
-func (j *Judge) NewSend(dest, text string, size int, empty bool) (f *codec.Frame, key string) {
-	key = fmt.Sprintf("m%d.", len(j.messages.inOrder)+1)
-	for j.messages.byBody[key] != nil { // a word of the dictionary may look like a key
+// NewBody returns that of the next SEND, which has that text and is padded to that size, and the key by which the judge knows its
+// message. No two bodies are the same, so that what is seen has one source. Only one can be empty.
+func (j *Judge) NewBody(text string, size int, empty bool) (body, key string) {
+	keys := j.messages.keys
+	key = fmt.Sprintf("m%d.", len(keys)+1)
+	for keys[key] != "" { // a word of the dictionary may look like a key
 		key += "."
 	}
-	body := text
-	switch {
+	switch body = text; {
 	case size > len(text)+len(key):
 		body += key + strings.Repeat("b", size-len(text)-len(key))
-	case j.messages.byBody[text] != nil || text == "" && !empty:
+	case keys[text] != "" || text == "" && !empty:
 		body = key + text
 	}
-	m := &message{key, codec.NewFrame("SEND", "destination", dest).Carrying(body)}
-	j.messages.byBody[body], j.messages.inOrder = m, append(j.messages.inOrder, m)
-	return m.frame, key
+	keys[body] = key
+	return body, key
+}
+
+// add keeps a SEND whose body is one of [Judge.NewBody].
+func (all *messages) add(f *codec.Frame) {
+	if key := all.keys[string(f.Body)]; key != "" && f.Command == "SEND" {
+		m := &message{key, f}
+		all.byBody[string(f.Body)], all.inOrder = m, append(all.inOrder, m)
+	}
 }
 
 // keyed returns a frame with the key of its message for a body.

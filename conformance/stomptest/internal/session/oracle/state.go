@@ -7,7 +7,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/connection/codec"
 )
 
-// These are the questions by which a player decides what to send next, and what to wait for.
+// These are the questions by which a guide decides what to send next, and what to wait for.
 
 // Frame returns the MESSAGE.
 func (h *Delivery) Frame() *codec.Frame { return h.frame }
