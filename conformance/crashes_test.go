@@ -110,6 +110,28 @@ func TestEachCrashIsOneDefect(t *testing.T) {
 	}
 }
 
+// A case that still runs may reach the new process before the health check does.
+func TestACrashRightAfterARestartDoesNotEndTheRun(t *testing.T) {
+	for crashes, goesOn := range map[int32]bool{1: true, always: false} {
+		synctest.Test(t, func(t *testing.T) {
+			p := new(process)
+			var restarts atomic.Int32
+			cfg := p.config(t)
+			cfg.Revive = func(ctx context.Context) error {
+				err := p.revive(ctx)
+				if restarts.Add(1) <= crashes {
+					p.end(panicIn("route"))
+				}
+				return err
+			}
+			res := suitetest.Whole(t, p.suite(p.ends("a", panicIn("route"), 1), p.harmless("b")), cfg, time.Hour)
+			if f := res.Footer; (f.Stopped == "") != goesOn || restarts.Load() > 3 || goesOn && headlinesOf(res) != "Crashes with panic in main.route" {
+				t.Errorf("%d crashes: %q, %v, %d restarts: %s", crashes, headlinesOf(res), f.Counts, restarts.Load(), f.Stopped)
+			}
+		})
+	}
+}
+
 func TestAKillFromOutsideIsNoDefect(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := new(process)

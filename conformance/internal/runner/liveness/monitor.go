@@ -260,17 +260,17 @@ func (m *Monitor) markDead(ctx context.Context, why string) {
 		return
 	}
 	_, m.crash = m.Crashes.Collect(suspects)
-	if m.Restart == nil || m.MaxRestarts > 0 && m.restarts >= m.MaxRestarts || ctx.Err() != nil {
+	if !m.mayRestart(ctx) {
 		m.dead = death
 		m.hang.forGood.Store(hung && m.hang.total.Load())
 		return
 	}
 	served := m.wear.opened.Load()
-	if err := m.restart(ctx); err != nil {
+	switch alive, err := m.revive(ctx, suspects); {
+	case err != nil:
 		m.dead = death + ". " + restartFailure(err)
 		return
-	}
-	if alive, _ := m.Answers(ctx); !alive {
+	case !alive:
 		m.dead = death
 		return
 	}
@@ -303,6 +303,28 @@ func (m *Monitor) markDead(ctx context.Context, why string) {
 		death = "the target was restarted, and no case killed it again. Before that: " + death
 	}
 	m.undecided = cmp.Or(m.undecided, death)
+}
+
+func (m *Monitor) mayRestart(ctx context.Context) bool {
+	return m.Restart != nil && (m.MaxRestarts == 0 || m.restarts < m.MaxRestarts) && ctx.Err() == nil
+}
+
+// revive restarts the target, and reports whether it answers then. A case that is still running may crash the new process before that
+// is asked, so a crash is worth another try.
+func (m *Monitor) revive(ctx context.Context, suspects []string) (alive bool, err error) {
+	const tries = 3
+	for range tries {
+		if err := m.restart(ctx); err != nil {
+			return false, err
+		}
+		if alive, _ := m.Answers(ctx); alive {
+			return true, nil
+		}
+		if _, again := m.Crashes.Collect(suspects); again == nil || !m.mayRestart(ctx) {
+			break
+		}
+	}
+	return false, nil
 }
 
 func (m *Monitor) restart(ctx context.Context) error {
