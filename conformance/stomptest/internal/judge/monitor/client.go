@@ -239,6 +239,9 @@ func (c *Conn) clientSubscribes(f frame) {
 	}
 	ended, _ := c.unsubscribed.get(c.m.hash(0, sub.key()))
 	sub.reused = earlier != nil || ended != nil
+	if earlier == nil && ended != nil && ended.confirmed.Frame != nil && (!ended.reused || !ended.othersEnded.IsZero()) {
+		sub.othersEnded = ended.confirmed.At
+	}
 	c.subscriptions[sub.key()] = sub
 }
 

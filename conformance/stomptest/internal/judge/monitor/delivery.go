@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/connection/codec"
@@ -85,12 +86,22 @@ func (d delivery) judgeEndedSubscription() {
 		return
 	}
 	r, symptom := endsSubscriptions, InFlight
-	if d.msg != nil && c.m.complete() && !slices.ContainsFunc(d.msg.sends, func(s *send) bool { return !s.At.After(sub.confirmed.At) }) {
+	if c.m.sentAfter(d.msg, sub.confirmed.At) {
 		r, symptom = stopsSubscribers, Unsubscribed
 	}
 	if c.breaks(r, true) {
 		c.reportFrame(r, symptom, sub.unsubscribe, sub.confirmed, d.frame)
 	}
+}
+
+// sentAfter reports whether a message is known to have had no SEND until some time.
+func (m *Monitor) sentAfter(msg *message, then time.Time) bool {
+	return msg != nil && m.complete() && !slices.ContainsFunc(msg.sends, func(s *send) bool { return !s.At.After(then) })
+}
+
+// mayBeForEarlier reports whether a MESSAGE may have been on its way to an earlier subscription with the id of sub.
+func (m *Monitor) mayBeForEarlier(sub *subscription, f frame, body uint64) bool {
+	return sub.reused && (sub.othersEnded.IsZero() || !m.sentAfter(m.messageOf(sub, f, body), sub.othersEnded))
 }
 
 // suspectDoomed waits for the ERROR that makes the frame before a SEND a fatal one.

@@ -78,11 +78,12 @@ func told(found []Finding) string {
 }
 
 const (
-	subscribed = "a=1.2; a>SUBSCRIBE|id:s|destination:q; "
-	acking     = "a=1.2; a>SUBSCRIBE|id:s|destination:q|ack:client; "
-	staged     = "a=1.2; a>BEGIN|transaction:t; a>SEND|destination:q|transaction:t|receipt:s; a<RECEIPT|receipt-id:s; "
-	aMessage   = "a<MESSAGE|destination:q|subscription:s|message-id:"
-	beating    = "a>CONNECT|accept-version:1.1|host:h|heart-beat:1000,1000; a<CONNECTED|version:1.1|heart-beat:"
+	subscribed   = "a=1.2; a>SUBSCRIBE|id:s|destination:q; "
+	resubscribes = "a>SUBSCRIBE|id:s|destination:q|ack:client; "
+	acking       = "a=1.2; a>SUBSCRIBE|id:s|destination:q|ack:client; "
+	staged       = "a=1.2; a>BEGIN|transaction:t; a>SEND|destination:q|transaction:t|receipt:s; a<RECEIPT|receipt-id:s; "
+	aMessage     = "a<MESSAGE|destination:q|subscription:s|message-id:"
+	beating      = "a>CONNECT|accept-version:1.1|host:h|heart-beat:1000,1000; a<CONNECTED|version:1.1|heart-beat:"
 )
 
 // grammarFaults are frames that either side may get wrong in the same way. %s is a valid start of a frame. The last column is the
@@ -312,6 +313,7 @@ func TestLegalAndDoubtfulTrafficIsNotAccused(t *testing.T) {
 		"receipts out of order":               "a=1.2; a>SEND|destination:q|receipt:1; a>SEND|destination:q|receipt:2; a<RECEIPT|receipt-id:2; a<RECEIPT|receipt-id:1",
 		"in flight at UNSUBSCRIBE":            subscribed + "a>UNSUBSCRIBE|id:s|receipt:r; " + aMessage + "1; a<RECEIPT|receipt-id:r",
 		"an id is used again":                 subscribed + "a>UNSUBSCRIBE|id:s|receipt:r; a>SUBSCRIBE|id:s|destination:q|ack:client; " + aMessage + "1; a<RECEIPT|receipt-id:r; " + aMessage + "2|ack:2",
+		"a late message under a reused id":    subscribed + "a>SEND|destination:q; a>UNSUBSCRIBE|id:s|receipt:r; a<RECEIPT|receipt-id:r; " + resubscribes + aMessage + "1",
 		"a temporary queue":                   "a=1.2; a>SEND|destination:q|reply-to:s; " + aMessage + "1; a>UNSUBSCRIBE|id:s",
 		"a durable subscription":              "a=1.2; a>UNSUBSCRIBE|id:s|durable:true",
 		"a server's own headers":              subscribed + "a>SEND|destination:q|persistent:TRUE|priority:04|AMQ_SCHEDULED_DELAY:1; " + aMessage + "1|persistent:true|priority:4",
@@ -444,4 +446,18 @@ func FuzzStompMonitor(f *testing.F) {
 			}
 		}
 	})
+}
+
+func TestAReusedIDExcusesNoMessageThatWasSentAfterItsEnd(t *testing.T) {
+	const ends = "a>UNSUBSCRIBE|id:s|receipt:r; a<RECEIPT|receipt-id:r; "
+	for before, want := range map[string]string{
+		ends:                   "server SUBSCRIBE-011 MESSAGE has no ack header",
+		"a>UNSUBSCRIBE|id:s; ": "",
+		"a>UNSUBSCRIBE|id:s; " + resubscribes + ends: "",
+	} {
+		_, found := play(Config{Complete: true}, subscribed+before+resubscribes+"a>SEND|destination:q; "+aMessage+"1", whole)
+		if got := told(found); got != want {
+			t.Errorf("behind %q: got %q, want %q", before, got, want)
+		}
+	}
 }

@@ -198,7 +198,7 @@ func (c *Conn) serverDelivers(f frame) {
 	if sub == nil {
 		return
 	}
-	if c.version == "1.2" && sub.acked && !sub.reused {
+	if c.version == "1.2" && sub.acked && !c.m.mayBeForEarlier(sub, f, body) {
 		c.serverLacks(carriesAck, f, "ack", sub.frame)
 	}
 	c.m.delivered(c, sub, f, body)

@@ -1,5 +1,7 @@
 package monitor
 
+import "time"
+
 const (
 	// maxOpen is how many subscriptions, transactions and unanswered receipts of a connection are followed.
 	maxOpen = 100_000
@@ -50,8 +52,9 @@ type subscription struct {
 	on              *Conn
 	serial          uint64
 	id, destination string
-	acked           bool // its mode is client or client-individual
-	reused          bool // an earlier one had its id, and messages for that may still come
+	acked           bool      // its mode is client or client-individual
+	reused          bool      // an earlier one had its id, and messages for that may still come
+	othersEnded     time.Time // by when the end of all those was confirmed; zero if it was not
 	unsubscribe     frame
 	confirmed       frame         // the RECEIPT of that UNSUBSCRIBE
 	unsettled       []*settlement // in client mode, the oldest first
