@@ -116,6 +116,9 @@ func (p *parser) modelAction(l *line, st *Step) {
 }
 
 func (p *parser) modelFrame(l *line) (f Frame) {
+	if l.peek() == "raw" {
+		return p.sent(l)
+	}
 	f.Command = l.oneOf("frame that a client sends", clientCommands...)
 	switch settles := f.Command == "ACK" || f.Command == "NACK"; {
 	case settles && atNumber(l):

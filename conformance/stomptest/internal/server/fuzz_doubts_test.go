@@ -149,6 +149,22 @@ func TestAHeadlineNamesItsDoubtfulFrameAlthoughShrinkingIsCutShort(t *testing.T)
 	})
 }
 
+func TestAHeartBeatOfASessionReachesTheBroker(t *testing.T) {
+	t.Parallel()
+	losesBehindBeat := fault{apply: func(_ *link, f *passing) {
+		if f.is("SEND") && f.eols != "" {
+			f.set("destination", "/topic/nobody")
+		}
+	}}
+	for beat, want := range map[string]conformance.Verdict{"": conformance.Pass, `c0 > raw "\n"`: conformance.Fail} {
+		virtual.Run(t, string(want), func(t *testing.T) {
+			if got := playScenario(t, "model\n"+beat+"\nc0 > SEND destination:{queue}\n", losesBehindBeat); got.Verdict != want {
+				t.Error(suitetest.Told(got))
+			}
+		})
+	}
+}
+
 func TestAUsersFileIsPlayedOnTheModel(t *testing.T) {
 	t.Parallel()
 	const text = `model

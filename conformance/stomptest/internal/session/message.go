@@ -24,6 +24,9 @@ const (
 
 // Body returns the text of a message, and the size to which it is padded; 0: it is not.
 func Body(st Step) (text string, size int) {
+	if IsRaw(st) {
+		return "", 0
+	}
 	body := st.Frame.Body
 	if n := len(body) - 1; n >= 0 && body[n].Literal == padding && body[n].Again > 0 {
 		text = body[:n].String()
@@ -40,6 +43,9 @@ func Size(st Step) int {
 
 // SetBody changes both. Without either, the guide makes up a body.
 func SetBody(st *Step, text string, size int) {
+	if IsRaw(*st) {
+		return
+	}
 	st.Frame.Body = nil
 	if text != "" {
 		st.Frame.Body = scenario.Literal(text)

@@ -81,7 +81,7 @@ func (s spelling) follow(st *Step) {
 	own := handle{st.Of, label.header, cmp.Or(s.latest[label], label.id)}
 	st.Capture = ""
 	switch {
-	case st.Sends("CONNECT"):
+	case Connects(*st):
 		maps.DeleteFunc(s.open, func(h handle, _ string) bool { return h.conn == st.Of })
 	case Opens(*st):
 		own.id = s.free(label, ID(*st))

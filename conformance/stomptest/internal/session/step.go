@@ -51,6 +51,12 @@ func Visit(visitors int) Step {
 	return st
 }
 
+// Connects reports whether a step opens its connection.
+func Connects(st Step) bool { return st.Sends("CONNECT", "STOMP") }
+
+// IsRaw reports whether a step writes bytes that are no frame.
+func IsRaw(st Step) bool { return st.Sends("") }
+
 // IsVisit reports whether visitors subscribe.
 func IsVisit(st Step) bool { return st.Of == scenario.Visitors && st.Do == scenario.Send }
 

@@ -68,7 +68,7 @@ func stepName(st session.Step) string {
 		return "visitors leave " + st.Argument
 	case st.Do == scenario.Leave:
 		return leavings[st.Argument]
-	case st.Sends("CONNECT"):
+	case session.Connects(st):
 		return ""
 	case st.Doubtful:
 		return "a doubtful " + name

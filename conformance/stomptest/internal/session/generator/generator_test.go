@@ -63,6 +63,19 @@ func TestEachDoubtIsDrawnAndNamed(t *testing.T) {
 	}
 }
 
+func TestEachOperationWithAWeightIsDrawn(t *testing.T) {
+	t.Parallel()
+	seen := map[string]bool{}
+	for _, st := range slices.Concat(drawn(everything("1.2", 2), 100)...) {
+		seen[kindOf(st).name] = true
+	}
+	for _, k := range kinds {
+		if k.weight > 0 && !seen[k.name] {
+			t.Errorf("no session has the operation %s; see its methods draw and allowed, and the headers in its row", k.name)
+		}
+	}
+}
+
 func TestSessionsKeepToWhatTheTargetCanDo(t *testing.T) {
 	t.Parallel()
 	for _, st := range slices.Concat(drawn(session.Abilities{Peers: 3, Version: "1.2"}, 20)...) {
@@ -102,6 +115,7 @@ func TestTheLastStepMakesNoSense(t *testing.T) {
 		"a destination behind a prefix":            {"c0 > SEND destination:/queue/orders,{queue}"},
 		"a header that lets a message expire":      {send + " expires:1"},
 		"a header that the model does not know":    {subscribes + " selector:x"},
+		"raw bytes that are no heart-beat":         {`c0 > raw "\n"`, `c0 > raw "DISCONNECT\n\n\0"`},
 		"too many messages":                        {send + " times 1000", send + " times 101"},
 	} {
 		if at := FirstImpossible(everything("1.2", 2), session.Lines(lines...)); at != len(lines)-1 {

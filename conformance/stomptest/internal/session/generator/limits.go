@@ -99,7 +99,7 @@ func carries(a session.Abilities, st Step) bool {
 		return false
 	}
 	text, size := session.Body(st)
-	return st.Frame.Body == nil || isSend && hasOnlyNames(st.Frame.Body) && (a.Binary || codec.IsText(text)) && (a.MaxBody == 0 || size <= a.MaxBody)
+	return st.Frame.Body == nil || session.IsRaw(st) || isSend && hasOnlyNames(st.Frame.Body) && (a.Binary || codec.IsText(text)) && (a.MaxBody == 0 || size <= a.MaxBody)
 }
 
 // carriesHeader takes a header with a meaning only if that gives a broker no reason to lose the message. Shrinking could otherwise turn a

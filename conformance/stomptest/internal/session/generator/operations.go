@@ -34,6 +34,13 @@ type doubtDrawer interface {
 	drawDoubt(st Step, r *rand.Rand) Step
 }
 
+// A form is an operation whose steps a command does not tell: raw bytes, or a frame that another operation also sends.
+type form interface {
+	is(st Step) bool
+	// when words the operation as a condition of a failure.
+	when() string
+}
+
 type kind struct {
 	name   string
 	weight int // the usual one, if it is drawn
@@ -71,13 +78,30 @@ var kindsOfInputs = []kind{
 	{opWatch, 1, watch{}, nil},
 }
 
-// otherKinds is the place for a new one. A campaign draws those that have a weight.
+// otherKinds is the place for a new one. The generator fuzz/sessions draws those that have a weight, which have to be a [drawer].
 var otherKinds = []kind{
+	{"EOL", 2, beat{}, nil}, // the family of the framing with the same bytes, so that both lead to one defect
 	{opAwait, 0, await{}, nil},
 	{opChurn, 0, churn{}, []string{"destination"}},
 	{opVisit, 0, visit{}, []string{"destination"}},
 	{opDismiss, 0, dismiss{}, nil},
 	{opSetting, 0, setting{}, nil},
+}
+
+// A Form is an operation that a failure may need, and that no command names.
+type Form struct {
+	When, Family string // the family groups the findings that need it, and is the name of its row
+	Has          func(Step) bool
+}
+
+// Forms returns every such operation.
+func Forms() (all []Form) {
+	for _, k := range otherKinds {
+		if f, isForm := k.operation.(form); isForm {
+			all = append(all, Form{f.when(), k.name, f.is})
+		}
+	}
+	return all
 }
 
 // A Doubt is a kind of frame whose outcome STOMP leaves open.
@@ -140,6 +164,11 @@ var byAction = map[scenario.Action]string{
 
 // kindOf returns nil for a step that no session has.
 func kindOf(st Step) *kind {
+	for i, k := range otherKinds {
+		if f, isForm := k.operation.(form); isForm && st.Of != scenario.Visitors && f.is(st) {
+			return &otherKinds[i]
+		}
+	}
 	name := st.Frame.Command
 	switch {
 	case st.Of == scenario.Visitors && st.Sends("SUBSCRIBE"):
@@ -344,6 +373,19 @@ func (watch) draw(*swarm, int, *rand.Rand) Step { return session.Watch }
 func (watch) allowed(_ *scene, _ *connection, st Step) bool {
 	return st.Time.Deadline == "" && st.Time.Fixed <= session.Pause(longestPause).Time.Fixed
 }
+
+// beat is a heart-beat, which a client may send between any two frames.
+type beat struct{}
+
+func (beat) is(st Step) bool { return session.IsRaw(st) && st.Frame.Body.String() == "\n" }
+
+func (beat) when() string { return "the client sends a heart-beat" }
+
+func (beat) draw(_ *swarm, conn int, _ *rand.Rand) Step {
+	return Step{Of: scenario.ModelConns[conn], Frame: scenario.Frame{Body: scenario.Literal("\n")}}
+}
+
+func (beat) allowed(s *scene, _ *connection, _ Step) bool { return s.Version != "1.0" }
 
 type await struct{}
 

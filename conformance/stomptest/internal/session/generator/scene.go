@@ -44,7 +44,9 @@ func (s *scene) allows(st Step) bool {
 	}
 	c := &s.conns[session.Conn(st)]
 	switch {
-	case st.Of != "" && c.closed != st.Sends("CONNECT"):
+	case st.Of != "" && c.closed != session.Connects(st):
+		return false
+	case session.IsRaw(st) && (st.Again > 0 || st.Packing.Framing != ""):
 		return false
 	case st.Doubtful:
 		doubt, can := kind.operation.(doubter)
@@ -151,7 +153,7 @@ func Reconnecting(steps []Step) (whole []Step) {
 	var closed [session.MaxPeers]bool
 	for _, st := range steps {
 		if conn := session.Conn(st); st.Of != "" && st.Of != scenario.Visitors {
-			if closed[conn] && st.Do == scenario.Send && !st.Sends("CONNECT") {
+			if closed[conn] && st.Do == scenario.Send && !session.Connects(st) {
 				whole = append(whole, session.Frame(conn, "CONNECT"))
 			}
 			closed[conn] = st.Do == scenario.Leave || st.Sends("DISCONNECT")

@@ -205,7 +205,7 @@ func (w *swarm) draw(s *scene, op drawer, r *rand.Rand) Step {
 }
 
 func mayAskReceipt(st Step) bool {
-	return st.Do == scenario.Send && !st.Sends("CONNECT") && !session.IsVisit(st)
+	return st.Do == scenario.Send && !session.IsRaw(st) && !session.Connects(st) && !session.IsVisit(st)
 }
 
 // mutate returns a session like one that has reached something new. another returns a second such session, which few mutations need.

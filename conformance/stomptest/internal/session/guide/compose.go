@@ -85,20 +85,16 @@ func (c *composer) message(st Step) (f scenario.Frame, key string) {
 	if session.Uncounted(st) && isText {
 		f.Headers = append(f.Headers, session.NoLength)
 	}
-	return c.inTransaction(st, f), key
+	if session.InTransaction(st) {
+		add(&f, "transaction", c.ids.onWire(handleOf(st)))
+	}
+	return f, key
 }
 
 // profileHas reports whether the profile gives every SEND that header, which a drawn one must not override.
 func (c *composer) profileHas(name string) bool {
 	_, has := c.s.WithProfile(codec.NewFrame("SEND")).Lookup(name)
 	return has
-}
-
-func (c *composer) inTransaction(st Step, f scenario.Frame) scenario.Frame {
-	if session.InTransaction(st) {
-		add(&f, "transaction", c.ids.onWire(handleOf(st)))
-	}
-	return f
 }
 
 // receipt returns the id that the last frame of a step asks for.

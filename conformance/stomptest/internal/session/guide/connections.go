@@ -59,12 +59,15 @@ func (g *Guide) dial(c int) bool {
 	return true
 }
 
-func (g *Guide) connect(c int) {
+// connect opens a connection again, unless it is open.
+func (g *Guide) connect(c int) { g.connectBy(c, connectFrame) }
+
+func (g *Guide) connectBy(c int, f scenario.Frame) {
 	if g.peers[c].state == connected || !g.dial(c) {
 		return
 	}
 	g.compose.ids.forget(c)
-	g.player.Do(Step{Of: g.peers[c].name, Frame: connectFrame, Unordered: true})
+	g.player.Do(Step{Of: g.peers[c].name, Frame: f, Unordered: true})
 	deadline := time.Now().Add(g.s.Timing().Reply)
 	if !g.readUntil(c, func() bool { return g.Judge.Greeted(c) }, func() time.Time { return deadline }) && g.open(c) {
 		g.stop(NotConnected, "CONNECT is not answered")

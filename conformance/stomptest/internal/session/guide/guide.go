@@ -174,8 +174,8 @@ func (g *Guide) perform(st Step) {
 		g.pause(st.Time.Fixed)
 	case st.Do == scenario.Wait:
 		g.linger()
-	case st.Sends("CONNECT"):
-		g.connect(c)
+	case session.Connects(st):
+		g.connectBy(c, g.compose.frame(st))
 	case !g.open(c):
 	case st.Do == scenario.Await:
 		g.awaitDeliveries(c, st.Count)

@@ -16,6 +16,8 @@ func (g *Guide) send(st Step) {
 	c, h, ids := session.Conn(st), handleOf(st), &g.compose.ids
 	switch {
 	case h.id != "" && generator.NeedsOpen(st) && !ids.isOpen(h): // it has ended with a connection that was refused
+	case session.IsRaw(st):
+		g.player.Do(raw(g.peers[c].name, st.Frame.Body.String()))
 	case st.Sends("SEND"):
 		frames := make([]scenario.Frame, st.Again+1)
 		for i := range frames {
@@ -106,10 +108,10 @@ func (g *Guide) settleMessage(st Step, h *oracle.Delivery, message *codec.Frame)
 	if traits.AckFrame(st.Frame.Command, message, g.Version, false).Headers[0].Value == "" {
 		return false
 	}
-	const name = "message"
-	g.peers[session.Conn(st)].settles = h
-	g.player.Capture(name, message)
-	return g.write(st, g.compose.inTransaction(st, scenario.Frame{Command: st.Frame.Command, Settles: name}))
+	f := g.compose.frame(st)
+	f.Settles, g.peers[session.Conn(st)].settles = "message", h
+	g.player.Capture(f.Settles, message)
+	return g.write(st, f)
 }
 
 // write has the frames of a step played. Unless that is unordered, the last asks for a receipt, which is waited for. It reports whether

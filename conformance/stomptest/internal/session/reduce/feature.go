@@ -102,7 +102,7 @@ func WithReceipts(steps []Step) []Step { return session.EditIf(steps, isBare, or
 var Overflow = grouping(ofLeaving("another subscriber stops reading", "overflow", "", scenario.ByOverflow, scenario.BeforeFlood))
 
 // Plain are the features without a number or a text. Shrinking takes them out in this order, and a headline names them in it.
-var Plain = slices.Concat(Doubts, spellings(), operations())
+var Plain = slices.Concat(Doubts, forms(), spellings(), operations())
 
 // Doubts has a feature for each kind of doubtful frame.
 var Doubts = doubts()
@@ -110,6 +110,13 @@ var Doubts = doubts()
 func doubts() (all []Feature) {
 	for _, d := range generator.AllDoubts {
 		all = append(all, grouping(ofFrames(d.When, d.Family, "", d.Has, session.Drop)))
+	}
+	return all
+}
+
+func forms() (all []Feature) {
+	for _, f := range generator.Forms() {
+		all = append(all, grouping(ofFrames(f.When, f.Family, "", f.Has, session.Drop)))
 	}
 	return all
 }

@@ -58,7 +58,7 @@ func framesOf(steps []Step) (frames [session.MaxPeers]int) {
 	for _, st := range steps {
 		if st.Do == scenario.Churn {
 			frames[session.Conn(st)] += 2 * st.Count
-		} else if st.Do == scenario.Send && !st.Sends("CONNECT") && !session.IsVisit(st) {
+		} else if st.Do == scenario.Send && !session.Connects(st) && !session.IsVisit(st) {
 			frames[session.Conn(st)] += st.Again + 1
 		}
 	}
