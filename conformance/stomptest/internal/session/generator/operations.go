@@ -39,6 +39,8 @@ type form interface {
 	is(st Step) bool
 	// when words the operation as a condition of a failure.
 	when() string
+	// plain turns a step into the control of such a failure: the same frame in its usual form, or else no step.
+	plain(st *Step)
 }
 
 type kind struct {
@@ -92,13 +94,14 @@ var otherKinds = []kind{
 type Form struct {
 	When, Family string // the family groups the findings that need it, and is the name of its row
 	Has          func(Step) bool
+	Remove       func(*Step)
 }
 
 // Forms returns every such operation.
 func Forms() (all []Form) {
 	for _, k := range otherKinds {
 		if f, isForm := k.operation.(form); isForm {
-			all = append(all, Form{f.when(), k.name, f.is})
+			all = append(all, Form{f.when(), k.name, f.is, f.plain})
 		}
 	}
 	return all
@@ -380,6 +383,8 @@ type beat struct{}
 func (beat) is(st Step) bool { return session.IsRaw(st) && st.Frame.Body.String() == "\n" }
 
 func (beat) when() string { return "the client sends a heart-beat" }
+
+func (beat) plain(st *Step) { session.Drop(st) }
 
 func (beat) draw(_ *swarm, conn int, _ *rand.Rand) Step {
 	return Step{Of: scenario.ModelConns[conn], Frame: scenario.Frame{Body: scenario.Literal("\n")}}

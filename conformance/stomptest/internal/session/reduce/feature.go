@@ -116,7 +116,7 @@ func doubts() (all []Feature) {
 
 func forms() (all []Feature) {
 	for _, f := range generator.Forms() {
-		all = append(all, grouping(ofFrames(f.When, f.Family, "", f.Has, session.Drop)))
+		all = append(all, grouping(ofFrames(f.When, f.Family, "", f.Has, f.Remove)))
 	}
 	return all
 }
