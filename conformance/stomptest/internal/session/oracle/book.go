@@ -75,6 +75,8 @@ type post struct {
 	session *connection
 	tx      string
 	fate    postFate
+	// transient says that it has persistent:false.
+	transient bool
 }
 
 type handState int
@@ -184,7 +186,7 @@ func (s *connection) subscribe(f *codec.Frame) *subscription {
 }
 
 func (b *book) post(s *connection, f *codec.Frame) *post {
-	p := &post{number: len(b.posts), dest: f.Get("destination"), session: s}
+	p := &post{number: len(b.posts), dest: f.Get("destination"), session: s, transient: f.Get("persistent") == "false"}
 	b.posts[string(f.Body)] = p
 	return p
 }
@@ -305,9 +307,6 @@ func (b *book) abandon(s *connection) {
 		}
 	}
 }
-
-// dropped takes in the end of a connection.
-func (b *book) dropped(conn int) { b.abandon(b.session(conn)) }
 
 // read takes in a frame that the machine allowed.
 func (b *book) read(conn int, f *codec.Frame) {

@@ -147,13 +147,24 @@ func clientFrame(f *codec.Frame, hand *Delivery) stompmodel.ClientFrame {
 // Dropped tells that the client closes conn.
 func (j *Judge) Dropped(conn int) {
 	j.own(stompmodel.Dropped(conn))
-	j.dropped(conn)
+	j.ended(conn)
 }
 
 // Closed tells that the target closed conn.
 func (j *Judge) Closed(conn int) {
 	j.own(stompmodel.Closed(conn))
-	j.dropped(conn)
+	j.ended(conn)
+}
+
+// ended takes in the end of a connection. For a SEND with persistent:false, RabbitMQ makes a queue that ends with its sender.
+func (j *Judge) ended(conn int) {
+	s := j.session(conn)
+	j.abandon(s)
+	for _, p := range j.posts {
+		if p.session == s && p.transient && !j.IsTopic(p.dest) {
+			j.MayLose(p.dest)
+		}
+	}
 }
 
 // own takes a step that the machine allows whatever the target did.

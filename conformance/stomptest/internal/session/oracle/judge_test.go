@@ -343,3 +343,26 @@ func TestAnErrorMayNameAStagedFrameUntilItsCommitIsConfirmed(t *testing.T) {
 		}
 	}
 }
+
+func TestATransientQueueMayEndWithItsSender(t *testing.T) {
+	for name, tc := range map[string]struct {
+		persistent string
+		leaves     bool
+		owed       bool
+	}{
+		"its sender leaves":    {"false", true, false},
+		"its sender stays":     {"false", false, true},
+		"a persistent message": {"true", true, true},
+	} {
+		k := newTalk(t, "1.2")
+		k.send(1, codec.NewFrame("SEND", "destination", queueA, "persistent", tc.persistent, "receipt", "r").Carrying("m"))
+		k.get(1, receipt("r"))
+		if tc.leaves {
+			k.Dropped(1)
+		}
+		k.subscribe(0, "s", queueA, "auto")
+		if owed := k.Unmet(); (owed != nil) != tc.owed {
+			t.Errorf("%s: owed is %+v", name, owed)
+		}
+	}
+}
