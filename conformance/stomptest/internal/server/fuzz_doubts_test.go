@@ -188,6 +188,12 @@ c1 > SUBSCRIBE id:orders destination:{queue}
 	if _, err := WithScenarios(file); err == nil || !strings.Contains(err.Error(), "mine.stomp:7") {
 		t.Errorf("a COMMIT of no transaction: %v", err)
 	}
+	if err := os.WriteFile(file, []byte("model\n"+`c0 > raw "\n"`), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := WithScenarios(file); err == nil || !strings.Contains(err.Error(), "sends no frame") {
+		t.Errorf("only a heart-beat: %v", err)
+	}
 }
 
 // A later session gets the same queue, and would take the marker for a changed message of its own.

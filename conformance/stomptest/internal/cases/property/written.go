@@ -19,7 +19,7 @@ import (
 // any broker.
 func Written(prefix string, sc *scenario.Scenario) (conformance.Case, error) {
 	steps := generator.Reconnecting(sc.Steps)
-	if !slices.ContainsFunc(steps, session.Does(scenario.Send)) {
+	if !slices.ContainsFunc(steps, func(st step) bool { return st.Frame.Command != "" }) {
 		return conformance.Case{}, fmt.Errorf("%s:%d: the scenario sends no frame, so it could not fail", sc.File, sc.Line)
 	}
 	if at := firstSenseless(steps, sc.Versions); at >= 0 {
