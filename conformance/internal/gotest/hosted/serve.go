@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/gotest/descriptors"
 	"github.com/assay/assay/conformance/internal/process/gauge"
 )
 
@@ -47,7 +48,7 @@ func serve(t testing.TB, socket, address, setup string) {
 	defer context.AfterFunc(ctx, func() { _ = first.Close() })()
 	time.Sleep(dialTime)
 	questions, answers := json.NewDecoder(first), json.NewEncoder(first)
-	var answer any = Greeting{Address: address, Setup: setup, DialsOut: dialsOut()}
+	var answer any = Greeting{Address: address, Setup: setup, DialsOut: descriptors.Connection() != ""}
 	for question := ""; answers.Encode(answer) == nil && questions.Decode(&question) == nil; {
 		if question == askStacks {
 			answer = whereItWaits()

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/gotest/descriptors"
 	"github.com/assay/assay/conformance/internal/gotest/second"
 	"github.com/assay/assay/conformance/internal/process/child"
 	"github.com/assay/assay/conformance/internal/process/service"
@@ -32,7 +33,7 @@ type Target struct {
 
 // AtAddress returns the server at HOST:PORT; nil if it is in another process.
 func AtAddress(address, instead string) *Target {
-	if !listensHere(address) {
+	if !descriptors.ListensAt(address) {
 		return nil
 	}
 	return &Target{Start: func(context.Context, testing.TB, string) string { return address }, Made: true, Instead: instead}
