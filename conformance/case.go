@@ -61,7 +61,7 @@ type Case struct {
 	// Lasts is the duration of a load test. It extends the deadline. Such a case is not repeated to confirm its verdict, so its findings
 	// must not depend on timing.
 	Lasts time.Duration
-	// Waits is how long the case pauses on purpose. It extends the deadline.
+	// Waits is how long the case pauses on purpose. It extends the deadline, and lets go test play an Alone case on virtual time.
 	Waits time.Duration
 	// Feature makes the case a question of a compatibility report, which it answers with [T.Supports].
 	Feature *result.Feature

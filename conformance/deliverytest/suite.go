@@ -17,6 +17,7 @@ import (
 	"github.com/assay/assay/conformance/deliverytest/internal/driver"
 	"github.com/assay/assay/conformance/deliverytest/internal/sweep"
 	"github.com/assay/assay/conformance/internal/gotest/suiterun"
+	"github.com/assay/assay/conformance/internal/gotest/testcache"
 	"github.com/assay/assay/conformance/internal/suite/suitedef"
 	"github.com/assay/assay/conformance/suitetest"
 )
@@ -164,6 +165,9 @@ func SuiteFor(library Library) *conformance.Suite {
 // Test runs the suite on a library, with a subtest for each case.
 func Test(t *testing.T, library Library, s Settings, o suitetest.Options) {
 	t.Helper()
+	if s.Broker != "" || s.Database != "" {
+		testcache.Disable()
+	}
 	o.Profile.Sections = append([]conformance.Section{Section{Delivery: s}}, o.Profile.Sections...)
 	suiterun.Run(t, SuiteFor(library), o.Config(suitetest.InGo()), suiterun.Library{})
 }

@@ -62,7 +62,8 @@ func (x *tester) sift(t *testing.T, f *parts.Failure, play func([]parts.Step) pa
 		if unknown == nil {
 			return x.list.Pointer(met) == ""
 		}
-		if !x.list.Add(t, x.diagnose(t, unknown.Detail)) {
+		if report := x.diagnose(t, unknown.Detail); !x.list.Add(t, report) {
+			x.note.Found("FAIL  "+report.Headline, t.Name())
 			return false
 		}
 		if seedrun.IsWorker() {

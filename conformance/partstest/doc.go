@@ -28,8 +28,8 @@
 // # The second process
 //
 // The factory and the part run in a second process of the test binary, which runs the test up to the call of this package. So a panic on a
-// goroutine of the part, or a fatal error, is a defect like any other. ASSAY_IN_PROCESS=1 keeps the part in the test's own process, as
-// does a build for a debugger.
+// goroutine of the part, or a fatal error, is a defect like any other. If that process would repeat more than the test function, such as
+// TestMain or a parent test, the part stays in the test's own process, unless the test has called suitetest.AllowRestarts.
 //
 // # Known defects
 //

@@ -104,6 +104,7 @@ type fuzzer struct {
 func (z *fuzzer) testInput(t *testing.T, input []byte) {
 	z.inputs++
 	z.met = nil
+	z.note.Running(t.Name())
 	if !z.prepared {
 		z.prepareInput(t, input)
 	}

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/gotest/postmortem"
 	"github.com/assay/assay/conformance/internal/gotest/second"
 	"github.com/assay/assay/conformance/internal/gotest/seedrun"
 	"github.com/assay/assay/conformance/internal/process/child"
@@ -14,7 +15,8 @@ import (
 
 // supervise has the part made in second processes of the test binary, unless those are unwanted.
 func (x *tester) supervise(tb testing.TB, call second.Call) {
-	if why := second.Unwanted(); why != "" {
+	tb.Cleanup(func() { x.note.Close() })
+	if why := call.Unwanted(); why != "" {
 		x.stayInProcess(tb, why)
 		return
 	}
@@ -45,10 +47,16 @@ func (x *tester) connectInWorker(tb testing.TB) {
 	}
 }
 
+// bubbleAdvice stands in for the second process, which would fall back to real time by itself.
+const bubbleAdvice = "If Go's message speaks of a synctest bubble, the part has no defect: set RealTime in its contract."
+
 func (x *tester) stayInProcess(tb testing.TB, why string) {
 	// Nothing could try out whether the part has a finalizer.
 	x.supervisor, x.KeepsParts = nil, true
-	fmt.Fprintf(tb.Output(), "the part runs in the test's own process, and may end it: %s\n", why)
+	fmt.Fprintln(tb.Output(), second.Stays(why))
+	if !seedrun.IsWorker() {
+		x.note = postmortem.Open(tb.Name(), second.Stays(why)+" "+bubbleAdvice)
+	}
 }
 
 func (x *tester) prepare(t *testing.T) error {

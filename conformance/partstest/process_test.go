@@ -215,7 +215,7 @@ func TestAFactoryMaySkip(t *testing.T) {
 }
 
 func TestAPartMayStayInTheProcess(t *testing.T) {
-	const stays = "the part runs in the test's own process"
+	const stays = "runs in the test's own process"
 	rerun.NewPackage(t).Run("alone", wholeTest+"/repeats", "-test.v").Passes(stays, "--- PASS: TestUserTable/repeats")
 	t.Setenv(second.InProcessVariable, "1")
 	rerun.NewPackage(t).Run("timed finalizer", wholeTest+"/retention", "-test.v").Passes(stays, "--- PASS: TestUserTable/retention")

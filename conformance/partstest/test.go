@@ -40,6 +40,7 @@ func (x *tester) test(t *testing.T) {
 		t.Run(check.Name, func(t *testing.T) {
 			t.Helper()
 			ran++
+			x.note.Running(t.Name())
 			x.testCheck(t, check)
 			passed = true
 		})

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/internal/gotest/defects"
+	"github.com/assay/assay/conformance/internal/gotest/postmortem"
 	"github.com/assay/assay/conformance/internal/suite/parts"
 )
 
@@ -36,6 +37,7 @@ type tester struct {
 	factory string
 
 	supervisor *parts.Supervisor // nil if the parts are made in this process
+	note       *postmortem.Note  // nil if they are made in others
 	list       *defects.List
 	met        []defects.Defect // the known ones that the present check or input has come across
 

@@ -2,6 +2,7 @@ package ssetest_test
 
 import (
 	"net/http"
+	"sync/atomic"
 	"testing"
 
 	"github.com/assay/assay/conformance"
@@ -34,8 +35,16 @@ func FuzzAHandler(f *testing.F) {
 func TestAHandler(t *testing.T) {
 	testtier.Slow(t)
 	handler, profile := newServer(t)
-	ssetest.TestServer(t, handler, "/events", suitetest.Options{
+	var served atomic.Bool
+	noting := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		served.Store(true)
+		handler.ServeHTTP(w, r)
+	})
+	ssetest.TestServer(t, noting, "/events", suitetest.Options{
 		Profile: profile,
 		Only:    testtier.Pick([]string{"sse/server/{stream,delivery,resume}/*"}, nil),
 	})
+	if !served.Load() {
+		t.Error("another process has served, and so has run this package's TestMain again")
+	}
 }

@@ -20,8 +20,9 @@ import (
 // TestServer serves h and tests the event stream at path, with one subtest per case. Delivery and replay are tested if the profile has a
 // [Section] that says how to publish.
 //
-// The test is run again in other processes of the test binary, up to this call, and the handlers of those are tested. So a panic or a
-// deadlock is a defect, and the run goes on, and the handler gets virtual time if it can live in a bubble of testing/synctest.
+// A plain test is run again in other processes of the test binary, up to this call, and the handlers of those are tested. So a panic or
+// a deadlock is a defect, and the run goes on, and the cases that wait get virtual time. If that would repeat more than the test
+// function, such as TestMain or a parent test, h itself is tested; see [suitetest.AllowRestarts].
 //
 // A violated MUST or an inconclusive result fails the subtest. A violated SHOULD or an informational result is logged. Cases that do
 // not apply are skipped.
@@ -32,8 +33,9 @@ func TestServer(t *testing.T, h http.Handler, path string, o suitetest.Options) 
 	suiterun.Run(t, sseserver.Suite(), configAt(t, path, o), suiterun.Server{Target: target})
 }
 
-// TestHandler is [TestServer] for the handler that newHandler makes. Use it in a subtest or a parallel test, which cannot be run in a
-// bubble, and for a handler that connects to a database or a queue, of which only one must exist at a time.
+// TestHandler is [TestServer] for the handler that newHandler makes. Only one such handler exists at a time: the cleanups of one have
+// run, or its process has died, before the next is made. Use it for a handler that has a database or a queue, and in a parallel test,
+// whose handler gets virtual time only in this way.
 func TestHandler(t *testing.T, newHandler func(testing.TB) http.Handler, path string, o suitetest.Options) {
 	t.Helper()
 	start := func(ctx context.Context, t testing.TB, _ string) string { return serve(ctx, t, newHandler(t)) }

@@ -17,7 +17,8 @@ import (
 // TestListener tests the broker that serve runs on a listener, with one subtest per case. serve is called on a goroutine of its own, and
 // may block until the listener is closed. It should make the broker too, so that the broker can run on virtual time.
 //
-// The broker runs in a second process of the test binary, so a panic or a deadlock is a defect, and the run goes on.
+// The broker of a plain test runs in a second process of the test binary, so a panic or a deadlock is a defect, and the run goes on.
+// For a test with TestMain or a parent, see [suitetest.AllowRestarts].
 //
 // A violated MUST or an inconclusive result fails the subtest. A violated SHOULD or an informational result is logged. Cases that do
 // not apply are skipped. With [suitetest.Options.Scenarios] it plays those, and Assay's own cases only if Only selects them.
@@ -40,8 +41,8 @@ func onListener(serve func(testing.TB, net.Listener)) hosted.Target {
 }
 
 // TestBroker is [TestListener] for the broker at url (tcp://, tls://, ws:// or wss://), on real time. An empty url selects the reference
-// broker. Start the broker on a loopback address first. If the test binary itself listens there, the test is run again in a second
-// process, up to this call, and the broker of that process is tested.
+// broker. Start the broker on a loopback address first. If the test binary itself listens there, a plain test is run again in a
+// second process, up to this call, and the broker of that process is tested. The result for any other broker is never cached.
 func TestBroker(t *testing.T, url string, o suitetest.Options) {
 	t.Helper()
 	suite, cfg := brokerRun(t, url, o)

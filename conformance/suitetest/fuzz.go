@@ -8,6 +8,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/gotest/fuzzdefect"
+	"github.com/assay/assay/conformance/internal/gotest/hosted"
 	"github.com/assay/assay/conformance/internal/gotest/parsefuzz"
 	"github.com/assay/assay/conformance/internal/gotest/second"
 	"github.com/assay/assay/conformance/internal/gotest/seedrun"
@@ -26,6 +27,7 @@ func AddSeeds(f *testing.F, protocol string) {
 func Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Config) {
 	defects := fuzzdefect.Open(f, second.Enter(f), cfg.Baseline, Told)
 	defer defects.Close(f)
+	hosted.UncacheIfElsewhere(cfg.Target)
 	wait := seedrun.Add(f, func() []seedrun.Seed { return []seedrun.Seed{{Values: []any{uint64(1)}, Mutate: true}} })
 	defer wait()
 	// A seed that differs a little plays a wholly different round.

@@ -12,6 +12,8 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/gotest/goadvice"
+	"github.com/assay/assay/conformance/internal/gotest/hosted"
+	"github.com/assay/assay/conformance/internal/gotest/second"
 	"github.com/assay/assay/conformance/internal/gotest/suiterun"
 	"github.com/assay/assay/conformance/internal/selftest/virtual"
 	"github.com/assay/assay/conformance/internal/text/oneline"
@@ -34,6 +36,13 @@ func (o Options) Config(target conformance.Target) conformance.Config {
 		Target: target, Profile: o.Profile, Baseline: o.Baseline, Selection: conformance.Selection{Only: o.Only},
 	}
 }
+
+// AllowRestarts says that everything around a test may run again in other processes, while the first one still runs: TestMain, the
+// parent tests, and what the test has done so far, each with its tear-down. Call it before a helper, in that test or in a parent.
+//
+// A helper then runs its target in a second process, where a crash is a defect like any other, and a server gets virtual time. Without
+// the call, it does so only if nothing but the test function would be repeated.
+func AllowRestarts(t testing.TB) { second.Allow(t) }
 
 // Target parses a target as written on the command line. An empty string selects the reference.
 func Target(t testing.TB, text string) conformance.Target {
@@ -62,6 +71,7 @@ func Run(t *testing.T, suite *conformance.Suite, cfg conformance.Config) {
 // target is unsupported.
 func One(t testing.TB, suite *conformance.Suite, cfg conformance.Config, id string) conformance.CaseResult {
 	t.Helper()
+	hosted.UncacheIfElsewhere(cfg.Target)
 	cfg.Selection = conformance.Selection{Only: []string{id}}
 	for _, c := range run(t, suite, cfg).Cases {
 		if c.ID != id {

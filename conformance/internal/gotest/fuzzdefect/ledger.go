@@ -12,6 +12,7 @@ import (
 	"github.com/assay/assay/conformance/baseline"
 	"github.com/assay/assay/conformance/internal/gotest/defects"
 	"github.com/assay/assay/conformance/internal/gotest/known"
+	"github.com/assay/assay/conformance/internal/gotest/postmortem"
 	"github.com/assay/assay/conformance/internal/gotest/second"
 	"github.com/assay/assay/conformance/internal/gotest/seedrun"
 	"github.com/assay/assay/conformance/result"
@@ -19,6 +20,9 @@ import (
 
 // A Ledger has the defects of one fuzz test in one process. [Ledger.Knows] is safe for concurrent use.
 type Ledger struct {
+	// Note, if not nil, gets each defect that fails the test.
+	Note *postmortem.Note
+
 	test string
 	// tell writes out a whole result.
 	tell func(result.CaseResult) string
@@ -147,6 +151,7 @@ func (l *Ledger) show(t *testing.T, res result.CaseResult, f result.Finding) {
 		second.Fail(t, text+l.advice())
 		return
 	}
+	l.Note.Found("FAIL  "+headline(f), t.Name())
 	l.shown = l.shown.UpdateDefects("", alone(f))
 	second.Fail(t, text+indent+second.Command(t.Name()))
 }

@@ -67,7 +67,10 @@ func (p Inputs) Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Con
 	defects := fuzzdefect.Open(f, call, cfg.Baseline, suitetest.Told)
 	defer defects.Close(f)
 	if p.Server != nil {
-		p.Network = p.startServer(f, call, &cfg, defects.ListsCrash())
+		p.Network, defects.Note = p.startServer(f, call, &cfg, defects.ListsCrash())
+		defer defects.Note.Close()
+	} else {
+		hosted.UncacheIfElsewhere(cfg.Target)
 	}
 	whole := network.With(f.Context(), p.Network)
 	fuzzer, err := conformance.NewFuzzer(whole, suite.Campaign(), cfg)
@@ -102,6 +105,7 @@ func (p Inputs) Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Con
 			generator, steps = p.Pick(generators, input)
 			t.Logf("this input names no generator, so it depends on Options.Only; to keep it, save it as []byte(%q)", generator.ID()+"\n"+string(steps))
 		}
+		defects.Note.Running(t.Name() + " (" + generator.ID() + ")")
 		ctx, cancel := suitetest.InputContext(t)
 		defer cancel()
 		if deadline, limited := ctx.Deadline(); limited && p.MustDecide {

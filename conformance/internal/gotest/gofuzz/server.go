@@ -7,25 +7,32 @@ import (
 	"github.com/assay/assay/conformance/internal/connection/network"
 	"github.com/assay/assay/conformance/internal/gotest/defects"
 	"github.com/assay/assay/conformance/internal/gotest/hosted"
+	"github.com/assay/assay/conformance/internal/gotest/postmortem"
 	"github.com/assay/assay/conformance/internal/gotest/second"
 	"github.com/assay/assay/conformance/internal/gotest/seedrun"
 )
 
-// startServer points cfg at the server, and returns the network on which that listens.
+// startServer points cfg at the server, and returns the network on which that listens. note is for a crash of this process; nil if
+// the server is in another, or if nobody would read it.
 //
 // A server runs in a second process, so that its crash is a defect like any other. Only a worker of the fuzzer needs its coverage, and
 // gives that up if it has to go on after a crash.
-func (p Inputs) startServer(f *testing.F, call second.Call, cfg *conformance.Config, listsCrash bool) network.Network {
-	if !seedrun.IsWorker() || listsCrash || defects.Writing() {
-		server, why := p.Server.Host(f.Context(), call.NewStarter(), cfg)
-		if server != nil {
+func (p Inputs) startServer(f *testing.F, call second.Call, cfg *conformance.Config, listsCrash bool) (_ network.Network, note *postmortem.Note) {
+	why := call.Unwanted()
+	if why == "" && (!seedrun.IsWorker() || listsCrash || defects.Writing()) {
+		server, err := p.Server.Host(f.Context(), call.NewStarter(), cfg)
+		if err == nil {
 			f.Cleanup(func() { server.Close(f) })
-			return nil
+			return nil, nil
 		}
-		f.Logf("The target runs in the test's own process, where a crash ends the test: %s.", why)
+		why = err.Error()
+	}
+	if !seedrun.IsWorker() {
+		f.Log(second.Stays(why))
+		note = postmortem.Open(call.Name(), second.Stays(why))
 	}
 	*cfg = hosted.At(*cfg, p.Server.Start(network.ForTarget(network.With(f.Context(), p.Network)), f, ""))
-	return p.Network
+	return p.Network, note
 }
 
 // serve is the second process's side of startServer. It ends the test.

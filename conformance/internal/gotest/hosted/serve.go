@@ -51,7 +51,7 @@ func serve(t testing.TB, socket, address, setup string) {
 	var answer any = Greeting{Address: address, Setup: setup, DialsOut: descriptors.Connection() != ""}
 	for question := ""; answers.Encode(answer) == nil && questions.Decode(&question) == nil; {
 		if question == askStacks {
-			answer = whereItWaits()
+			answer = WhereItWaits()
 		} else {
 			answer, _ = gauge.OfRuntime(ctx) // it never fails
 		}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/connection/network"
+	"github.com/assay/assay/conformance/internal/gotest/descriptors"
 	"github.com/assay/assay/conformance/internal/gotest/second"
 	"github.com/assay/assay/conformance/internal/process/child"
 	"github.com/assay/assay/conformance/internal/process/gauge"
@@ -90,6 +91,7 @@ func (s *Server) awaitGreeting(ctx context.Context, proc *child.Process) error {
 	if s.Greeting == (Greeting{}) {
 		s.Greeting = g
 	}
+	descriptors.NoteTarget(g.Address)
 	s.undoMove = network.Move(s.Address, g.Address)
 	return nil
 }

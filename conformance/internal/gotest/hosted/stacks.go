@@ -26,8 +26,8 @@ var lockWaits = map[string]string{
 // A place is where some goroutines of the target are.
 type place struct{ waitsFor, frames string }
 
-// whereItWaits returns the places at which the goroutines of the target are, those that look like a deadlock first.
-func whereItWaits() string {
+// WhereItWaits returns the places at which the goroutines of a target in this process are, those that look like a deadlock first.
+func WhereItWaits() string {
 	counts := map[place]int{}
 	for _, stack := range gauge.ForeignStacks() {
 		if p := placeOf(stack); p.frames != "" {

@@ -12,6 +12,8 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/gotest/descriptors"
 	"github.com/assay/assay/conformance/internal/gotest/second"
+	"github.com/assay/assay/conformance/internal/gotest/testcache"
+	"github.com/assay/assay/conformance/internal/gotest/testinfo"
 	"github.com/assay/assay/conformance/internal/process/child"
 	"github.com/assay/assay/conformance/internal/process/service"
 )
@@ -39,6 +41,13 @@ func AtAddress(address, instead string) *Target {
 	return &Target{Start: func(context.Context, testing.TB, string) string { return address }, Made: true, Instead: instead}
 }
 
+// UncacheIfElsewhere keeps go test from caching the result for a target in another process, whose changes it cannot see.
+func UncacheIfElsewhere(target conformance.Target) {
+	if target.Command != "" || target.Address != "" && !descriptors.ListensAt(target.Address) {
+		testcache.Disable()
+	}
+}
+
 // Advised adds the remedy to a reason that would not hold if the helper made the server itself.
 func (t Target) Advised(reason string) string {
 	if t.Instead == "" {
@@ -54,33 +63,44 @@ type Orders struct {
 	Argument string
 }
 
-// Host starts the server in a second process and points cfg at it, or returns why that would not be the server which the test means.
-func (t Target) Host(ctx context.Context, starter *second.Starter, cfg *conformance.Config) (server *Server, whyNot string) {
-	if why := second.Unwanted(); why != "" {
-		return nil, why
-	}
+// A Refusal says why a server in a second process would not be the one that the test means.
+type Refusal string
+
+func (r Refusal) Error() string { return string(r) }
+
+// Host starts the server in a second process and points cfg at it. An error is a [Refusal].
+func (t Target) Host(ctx context.Context, starter *second.Starter, cfg *conformance.Config) (*Server, error) {
 	server, err := start(ctx, starter.Folder(), second.StartTime(), func(socket, variable string) (*child.Process, error) {
 		orders := Orders{Folder: starter.Folder(), Socket: socket, Argument: t.Argument}
 		return starter.Start(orders, child.Config{Env: []string{variable}, LargePipe: true})
 	})
 	if failed, ok := errors.AsType[*service.StartError](err); ok {
-		return nil, t.Advised(fmt.Sprintf("in a second process, %v, as it does with a fixed port or file", failed))
+		return nil, Refusal(t.Advised(fmt.Sprintf("in a second process, %v, as it does with a fixed port or file", failed)))
 	} else if err != nil {
-		return nil, err.Error()
+		return nil, Refusal(err.Error())
 	}
+	var why string
 	switch {
 	case server.Setup != setupOf(*cfg):
-		whyNot = "its profile or path is different in each process"
+		why = "its profile or path is different in each process"
 	case t.Made && server.DialsOut:
 		// They might compete for the messages of one queue, and each would seem to lose some.
-		whyNot = t.Advised("the test has connected it to another process, which a second copy of it would share")
+		why = t.Advised("the test has connected it to another process, which a second copy of it would share")
 	default:
 		*cfg = At(*cfg, server.Address)
 		server.supervise(cfg)
-		return server, ""
+		return server, nil
 	}
 	server.stop()
-	return nil, whyNot
+	return nil, Refusal(why)
+}
+
+// StartHere starts the server in this process, and returns cfg for it.
+func (t Target) StartHere(ctx context.Context, tb testing.TB, cfg conformance.Config) conformance.Config {
+	cfg = At(cfg, t.Start(ctx, tb, t.Argument))
+	// What a parallel test allocates would look like a leak of the server.
+	cfg.InProcess = !testinfo.IsParallel(tb)
+	return cfg
 }
 
 // Serve is the second process's side of [Target.Host]. It returns when the first has no more use for this one.

@@ -1,18 +1,17 @@
 // Package second lets a call of a helper go on in a second process of the test binary, so that the test survives the death of its target.
 //
 // The second process runs the same test from its beginning, and so makes a target of its own. When it gets to the same call, the helper
-// finds the orders of the first process, carries them out, and ends the test.
+// finds the orders of the first process, carries them out, and ends the test. [Call.Unwanted] says when that would do harm.
 package second
 
 import (
 	"encoding/json"
 	"fmt"
 	"os"
-	"runtime/debug"
-	"slices"
-	"strings"
 	"sync"
 	"testing"
+
+	"github.com/assay/assay/conformance/internal/gotest/testinfo"
 )
 
 // ordersVariable holds the [envelope] of a second process.
@@ -51,19 +50,26 @@ const (
 type Call struct {
 	tb     testing.TB
 	number int // among those of its test, from 1
+	// followsSubtests says that the test had run subtests before its first call, which adds some of its own.
+	followsSubtests bool
 }
 
 var calls = struct {
 	sync.Mutex
-	byTest map[testing.TB]int
-}{byTest: map[testing.TB]int{}}
+	latest map[testing.TB]Call
+}{latest: map[testing.TB]Call{}}
 
 // Enter counts a call. Each helper calls it once, before anything else.
 func Enter(tb testing.TB) Call {
 	calls.Lock()
 	defer calls.Unlock()
-	calls.byTest[tb]++
-	return Call{tb, calls.byTest[tb]}
+	c, hasCalled := calls.latest[tb]
+	if !hasCalled {
+		c = Call{tb: tb, followsSubtests: testinfo.HasSubtests(tb)}
+	}
+	c.number++
+	calls.latest[tb] = c
+	return c
 }
 
 // Name returns the name of the test, with a number behind it from the test's second call on. It is the same in every process.
@@ -96,19 +102,3 @@ func (c Call) Orders(orders any) {
 
 // End ends the test in a second process. Its cleanups run, and its checks behind the helper do not.
 func (c Call) End() { c.tb.SkipNow() }
-
-// InProcessVariable keeps every target in the process of its test.
-const InProcessVariable = "ASSAY_IN_PROCESS"
-
-// Unwanted returns why targets have to stay in this process; empty if they need not. Debuggers do not follow into a second process, and
-// they all build without optimisation.
-func Unwanted() (why string) {
-	if os.Getenv(InProcessVariable) != "" {
-		return InProcessVariable + " is set"
-	}
-	forDebugger := func(s debug.BuildSetting) bool { return s.Key == "-gcflags" && strings.HasPrefix(s.Value, "all=-N") }
-	if info, ok := debug.ReadBuildInfo(); ok && slices.ContainsFunc(info.Settings, forDebugger) {
-		return "the test is built for a debugger"
-	}
-	return ""
-}

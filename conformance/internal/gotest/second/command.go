@@ -15,6 +15,9 @@ func Command(name string) string {
 		parts[last] = "^" + parts[last] + "$"
 	}
 	command := "go test -run '" + strings.ReplaceAll(strings.Join(parts, "/"), "'", `'\''`) + "'"
+	if tags := buildSetting("-tags"); tags != "" {
+		command += " -tags " + tags
+	}
 	if info, ok := debug.ReadBuildInfo(); ok && strings.HasSuffix(info.Path, ".test") && info.Path != "command-line-arguments.test" {
 		command += " " + strings.TrimSuffix(info.Path, ".test")
 	}

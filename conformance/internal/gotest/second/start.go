@@ -88,10 +88,9 @@ func (s *Starter) Start(orders any, cfg child.Config) (*child.Process, error) {
 	if flagValue("test.fuzz") != "" {
 		fuzz = "^$" // it matches no test, and a test that runs only under -fuzz still sees the flag
 	}
-	// -test.gocoverdir stays, so that go test adds the coverage of this process to that of the first.
 	cfg.Args = Arguments(slices.Concat([]string{
 		"-test.run=" + Pattern(s.call.tb.Name()), "-test.skip=", "-test.fuzz=" + fuzz, "-test.fuzzworker=false",
-		"-test.bench=", "-test.count=1", "-test.timeout=0",
+		"-test.bench=", "-test.count=1", "-test.timeout=0", "-test.gocoverdir=" + coverageFolder(),
 		fmt.Sprint("-test.cpu=", runtime.GOMAXPROCS(0)), "-test.v=false", "-test.artifacts=false",
 		"-test.coverprofile=", "-test.cpuprofile=", "-test.memprofile=", "-test.blockprofile=", "-test.mutexprofile=", "-test.trace=",
 		"-test.testlogfile=" + filepath.Join(s.folder, fmt.Sprint(inputLog, ".", s.started.Add(1))),

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/internal/gotest/second"
+	"github.com/assay/assay/conformance/internal/gotest/testinfo"
 )
 
 // playerVariable is set in the player, to the file that it creates once every seed has passed. An exit code of 0 would not show that,
@@ -42,6 +43,11 @@ func startPlayer(f *testing.F) (wait func()) {
 		return func() {}
 	}
 
+	// The player ends with the tear-down of TestMain, which may remove what the workers need.
+	if testinfo.HasTestMain() {
+		return playAfterFuzzing(f, folder)
+	}
+
 	fmt.Println("fuzz: mutating a few seeds, while another process plays all of them")
 	var failure string
 	playing, stopPlaying := context.WithCancel(context.Background())
@@ -68,6 +74,21 @@ func startPlayer(f *testing.F) (wait func()) {
 			<-played
 		}
 		if failure != "" {
+			second.Fail(f, failure)
+		}
+	})
+	f.Cleanup(wait)
+	return wait
+}
+
+func playAfterFuzzing(f *testing.F, folder string) (wait func()) {
+	fmt.Println("fuzz: mutating a few seeds; all of them are played afterwards, since the package has a TestMain")
+	wait = sync.OnceFunc(func() {
+		if f.Failed() || f.Skipped() {
+			return
+		}
+		fmt.Println("fuzz: playing all seeds")
+		if failure := play(context.Background(), f.Name(), folder); failure != "" {
 			second.Fail(f, failure)
 		}
 	})
@@ -122,8 +143,8 @@ func play(ctx context.Context, test, folder string) (failure string) {
 	case cmd.ProcessState == nil || !cmd.ProcessState.Exited():
 		return fmt.Sprintf("Not all seeds were played, so there is no verdict: %v\n%s", exit, clip(string(printed)))
 	}
-	return fmt.Sprintf("The test fails on its seeds or saved inputs. This is the first failure; go test -run '^%s$' shows all.\n%s",
-		test, strings.TrimSuffix(clip(string(printed)), "\nFAIL\n"))
+	return fmt.Sprintf("The test fails on its seeds or saved inputs. This is the first failure; %s shows all.\n%s",
+		second.Command(test), strings.TrimSuffix(clip(string(printed)), "\nFAIL\n"))
 }
 
 // endOfAPass is left out of the player's output, since the fuzzer may still fail.

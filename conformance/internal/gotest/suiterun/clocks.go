@@ -3,30 +3,32 @@ package suiterun
 import (
 	"fmt"
 	"slices"
-	"sync"
+
+	"github.com/dustin/go-humanize/english"
 
 	"github.com/assay/assay/conformance"
 )
 
-// A server is first tested on virtual time and a network in memory, where waiting costs nothing. That rehearsal can only spare a case its
-// play on real time. Whatever would turn the test red is played again on real sockets, so a bubble never accuses a server.
+// The cases that wait are first played on virtual time and a network in memory, where waiting costs nothing. Work costs nothing there
+// either, so that no timeout of the server ever cuts it short: all other cases are played on real time. So is whatever would turn the
+// test red, and a bubble never accuses a server.
+//
+// One process ends before the next begins, since each has a server of its own, and those may share a folder or a database.
 
-func (s Server) playOnBothClocks(r *run, cfg conformance.Config) (outcome, error) {
-	if why := s.whyNoRehearsal(r); why != "" {
-		r.remark("Played on real time: %s.", why)
-		return r.play(cfg)
+func (s Server) playOnBothClocks(r *run) (outcome, error) {
+	parts := partsOf(r.suite, r.cfg)
+	if parts == nil {
+		return s.playHosted(r, nil)
 	}
-	var (
-		early      rehearsal
-		rehearsing sync.WaitGroup
-	)
-	rehearsing.Go(func() { early = s.rehearse(r) })
-	races, err := r.playRaces(cfg)
-	if rehearsing.Wait(); err != nil {
+	why, err := s.whyNoRehearsal(r)
+	if err != nil {
 		return outcome{}, err
 	}
-	cfg.Settled = slices.Concat(races, early.settled)
-	out, err := r.play(cfg)
+	early := rehearsal{whyNot: why}
+	if why == "" {
+		early = s.rehearse(r, parts)
+	}
+	out, err := s.playHosted(r, early.settled)
 	if err != nil || out.Footer.Stopped != "" {
 		return out, err
 	}
@@ -35,45 +37,15 @@ func (s Server) playOnBothClocks(r *run, cfg conformance.Config) (outcome, error
 	case difference != "":
 		// The bubble may also have hidden something, or the case may need those that were played before it.
 		r.remark("Played on real time, since on virtual time %s.", difference)
-		cfg.Settled = slices.DeleteFunc(played, func(c conformance.CaseResult) bool { return !accuses(c) })
-		r.renew(cfg)
-		return r.play(cfg)
+		return s.playHosted(r, slices.DeleteFunc(played, func(c conformance.CaseResult) bool { return !accuses(c) }))
 	case early.whyNot != "" && len(early.settled) > 0:
 		r.remark("Played partly on real time: %s.", early.whyNot)
 	case early.whyNot != "":
 		r.remark("Played on real time: %s.", early.whyNot)
-	default:
-		r.print("Played on virtual time. The cases about races, and those that did not hold there, were played on real time.")
+	case len(early.settled) > 0:
+		r.print("Played on virtual time: " + english.Plural(len(early.settled), "case that waits", "cases that wait") + ".")
 	}
 	return out, nil
-}
-
-// playRaces returns the results of the selected cases that look for races.
-func (r *run) playRaces(cfg conformance.Config) ([]conformance.CaseResult, error) {
-	var ids []string
-	for _, in := range selectedOf(r.suite, cfg.Selection) {
-		if in.Case.Races {
-			ids = append(ids, in.ID())
-		}
-	}
-	if ids == nil {
-		return nil, nil
-	}
-	defer r.renew(cfg)
-	cfg.Selection = conformance.Selection{Only: ids}
-	out, err := r.play(cfg)
-	if err != nil {
-		return nil, err
-	}
-	// What is undecided gets another try among the other cases, which may tell why.
-	return slices.DeleteFunc(out.Cases, func(c conformance.CaseResult) bool {
-		return !c.Verdict.Decided() && c.Unconfirmed == "" && (c.Verdict != conformance.Unsupported || c.Attempts == 0)
-	}), nil
-}
-
-// renew restarts the server between two runs, since each expects a young one.
-func (r *run) renew(cfg conformance.Config) {
-	_ = cfg.Revive(r.ctx) // the probe reports a server that is not there
 }
 
 func selectedOf(suite *conformance.Suite, selection conformance.Selection) (instances []conformance.Instance) {

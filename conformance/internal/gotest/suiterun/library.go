@@ -23,7 +23,7 @@ import (
 type Library struct{}
 
 func (l Library) judge(r *run) (outcome, error) {
-	if why := second.Unwanted(); why != "" {
+	if why := r.call.Unwanted(); why != "" {
 		return l.judgeHere(r, why)
 	}
 	var settled []conformance.CaseResult
@@ -53,8 +53,9 @@ func (l Library) judge(r *run) (outcome, error) {
 }
 
 func (Library) judgeHere(r *run, why string) (outcome, error) {
-	r.remark("The target ran in the test's own process, where a crash ends the test: %s.", why)
-	return r.play(r.cfg)
+	note := r.stay(why)
+	defer note.Close()
+	return r.play(noting(r.cfg, note))
 }
 
 // resume has a second process play the cases that are not settled.

@@ -5,13 +5,14 @@ import (
 	"os"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
+	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/connection/network"
 	"github.com/assay/assay/conformance/internal/gotest/bubble"
 	"github.com/assay/assay/conformance/internal/gotest/hosted"
+	"github.com/assay/assay/conformance/internal/gotest/testinfo"
 	"github.com/assay/assay/conformance/internal/process/crash"
 	"github.com/assay/assay/conformance/internal/selftest/virtual"
 	"github.com/assay/assay/conformance/internal/text/oneline"
@@ -24,79 +25,66 @@ type rehearsal struct {
 	whyNot  string                   // why a run has no result; empty if all have one
 }
 
-// whyNoRehearsal returns what rules virtual time out from the start; empty if nothing does.
-func (s Server) whyNoRehearsal(r *run) string {
+// whyNoRehearsal returns what rules virtual time out from the start; empty if nothing does. It looks at a server on real time, since
+// one that stops the virtual clock has to be ended without its cleanups.
+func (s Server) whyNoRehearsal(r *run) (string, error) {
 	switch {
 	case s.NeedsSockets != "":
-		return s.Advised(s.NeedsSockets)
+		return s.Advised(s.NeedsSockets), nil
 	case s.Made && bubble.TestFunction(r.t) == nil:
-		return s.Advised("a subtest has made the server")
+		return s.Advised("a subtest has made the server"), nil
+	case s.Made && testinfo.IsParallel(r.t):
+		return s.Advised("a parallel test has made the server"), nil
 	}
-	return ""
+	trial, err := s.Host(r.ctx, r.starter, new(r.cfg))
+	if err != nil {
+		return "", err
+	}
+	defer trial.Close(r.t)
+	if trial.DialsOut {
+		return "the server has a connection to another process", nil
+	}
+	return "", nil
 }
 
-// rehearse plays the parts of a run side by side, each in a process of its own.
-func (s Server) rehearse(r *run) (early rehearsal) {
-	parts := partsOf(r.suite, r.cfg.Selection)
-	results, whyNot := make([]*conformance.Result, len(parts)), make([]string, len(parts))
-	var playing sync.WaitGroup
-	for i, part := range parts {
-		playing.Go(func() { results[i], whyNot[i] = s.rehearsePart(r, part.selection) })
-	}
-	playing.Wait()
-
-	var open []string
-	for i, res := range results {
-		var settled []conformance.CaseResult
-		if res != nil {
-			settled, early.cases = settledBy(res), append(early.cases, res.Cases...)
+// rehearse plays the parts of a run, each in a process of its own. What keeps one from its result would do so with the next.
+func (s Server) rehearse(r *run, parts []conformance.Selection) (early rehearsal) {
+	for _, part := range parts {
+		res, whyNot := s.rehearsePart(r, part)
+		if res == nil {
+			early.whyNot = whyNot
+			break
 		}
-		early.settled = append(early.settled, settled...)
-		open = append(open, slices.DeleteFunc(parts[i].ids, func(id string) bool { return find(settled, id) != nil })...)
+		early.cases, early.settled = append(early.cases, res.Cases...), append(early.settled, settledBy(res)...)
 	}
-	early.settled = slices.DeleteFunc(early.settled, func(c conformance.CaseResult) bool { return slices.Contains(open, c.ID) })
-	early.whyNot = cmp.Or(whyNot...)
 	return early
 }
 
-// A part is some cases that are rehearsed on one server.
-type part struct {
-	selection conformance.Selection
-	ids       []string
-}
-
-// partsOf gives each load test a new server, together with the cases that compare an old server with its youth. A server that keeps its
-// history is slow after the floods of other cases, and on virtual time no deadline would cut a load test short.
-func partsOf(suite *conformance.Suite, selection conformance.Selection) (parts []part) {
-	rest := part{selection: selection}
-	var (
-		loads []conformance.Instance
-		ofAge []string
-	)
-	for _, in := range selectedOf(suite, selection) {
-		switch c := in.Case; {
-		case c.Races:
-			rest.selection.Skip = append(slices.Clip(rest.selection.Skip), in.ID())
-		case c.Lasts > 0 && !c.Explores:
-			rest.selection.Skip, loads = append(slices.Clip(rest.selection.Skip), in.ID()), append(loads, in)
-		case c.Before != nil:
-			ofAge = append(ofAge, in.ID())
-			fallthrough
+// partsOf returns the parts of the cases that may wait. It gives each load test a new server: one that keeps its history is slow after
+// the floods of other cases, and on virtual time no deadline would cut a load test short.
+func partsOf(suite *conformance.Suite, cfg conformance.Config) (parts []conformance.Selection) {
+	var light []string
+	for _, in := range selectedOf(suite, cfg.Selection) {
+		switch {
+		case !mayWait(in, cfg.Baseline), in.Case.Explores && len(cfg.Selection.Only) == 0: // a generator runs only if it is asked for
+		case in.Case.Lasts > 0 && !in.Case.Explores:
+			parts = append(parts, conformance.Selection{Only: []string{in.ID()}})
 		default:
-			rest.ids = append(rest.ids, in.ID())
+			light = append(light, in.ID())
 		}
 	}
-	if rest.ids != nil {
-		parts = append(parts, rest)
-	}
-	for _, in := range loads {
-		ids := []string{in.ID()}
-		if !in.Case.Final {
-			ids = append(ids, ofAge...)
-		}
-		parts = append(parts, part{conformance.Selection{Only: slices.Clone(ids)}, ids})
+	if light != nil {
+		parts = append(parts, conformance.Selection{Only: light})
 	}
 	return parts
+}
+
+// mayWait reports whether a case is worth a rehearsal. One that runs alone is a load, unless it says that it waits, or has a known
+// defect, for which it may wait until a deadline.
+func mayWait(in conformance.Instance, known *conformance.Baseline) bool {
+	isListed := known != nil && slices.ContainsFunc(known.Entries, func(e conformance.BaselineEntry) bool { return e.Case == in.ID() })
+	c := in.Case
+	return !c.Races && (!c.Alone || c.Idles || c.Waits > 0 || isListed)
 }
 
 // rehearsePart returns the result of a whole run, or why there is none. The beginning of a run is of no use, since a case that has passed
@@ -126,14 +114,18 @@ func (s Server) rehearsePart(r *run, selection conformance.Selection) (res *conf
 	return nil, s.Advised(whyNot)
 }
 
-// settledBy returns the results that leave the test green.
+// leastWait is how long a case must have waited on virtual time to be spared its play on real time.
+const leastWait = time.Second
+
+// settledBy returns the results that leave the test green, of the cases that have waited.
 func settledBy(res *conformance.Result) (settled []conformance.CaseResult) {
 	delta := cmp.Or(res.Footer.Baseline, &conformance.BaselineDelta{})
 	for _, c := range res.Cases {
 		excused := slices.ContainsFunc(delta.Excused, func(e conformance.Excuse) bool { return e.Case == c.ID })
 		differs := slices.Contains(delta.Changed, c.ID) || slices.Contains(delta.Fixed, c.ID)
 		// A case without an attempt has its verdict from the probe, and the run on real time has a probe of its own.
-		if c.Attempts > 0 && !differs && (excused || !c.Verdict.Deviation()) {
+		hasWaited := c.Attempts > 0 && c.Millis >= float64(leastWait.Milliseconds())
+		if hasWaited && !differs && (excused || !c.Verdict.Deviation()) {
 			settled = append(settled, c)
 		}
 	}

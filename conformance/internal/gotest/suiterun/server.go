@@ -1,6 +1,7 @@
 package suiterun
 
 import (
+	"errors"
 	"strings"
 
 	"github.com/assay/assay/conformance"
@@ -23,29 +24,48 @@ func AtURL(target conformance.Target, instead string) Target {
 }
 
 func (s Server) judge(r *run) (outcome, error) {
-	cfg := r.cfg
-	server, why := s.Host(r.ctx, r.starter, &cfg)
-	if server == nil {
-		r.remark("The target ran in the test's own process and on real time, where a crash ends the test: %s.", why)
-		cfg = hosted.At(cfg, s.Start(r.ctx, r.t, s.Argument))
-		cfg.InProcess = true
-		return r.play(cfg)
+	if why := r.call.Unwanted(); why != "" {
+		return s.judgeHere(r, why)
 	}
 	defer func() {
-		server.Close(r.t)
 		if stack := hosted.FirstPanic(r.starter.Folder()); stack != "" {
 			r.remark("The handler has panicked, and net/http has recovered:\n%s", stack)
 		}
 	}()
-	if server.DialsOut {
-		s.NeedsSockets = "the server has a connection to another process"
-	}
-	out, err := s.playOnBothClocks(r, cfg)
-	if err == nil && out.Footer.Stopped != "" && out.Footer.Output == nil && r.ctx.Err() == nil {
-		// A server that still accepts connections may be stuck in a deadlock.
-		out.Footer.Output = strings.Split(r.masked(cfg.Output()), "\n")
+	out, err := s.playOnBothClocks(r)
+	if why, stays := errors.AsType[hosted.Refusal](err); stays {
+		return s.judgeHere(r, string(why))
 	}
 	return out, err
+}
+
+// playHosted plays the cases that are not settled on a new server, whose process has ended when it returns.
+func (s Server) playHosted(r *run, settled []conformance.CaseResult) (outcome, error) {
+	cfg := r.cfg
+	server, err := s.Host(r.ctx, r.starter, &cfg)
+	if err != nil {
+		return outcome{}, err
+	}
+	defer server.Close(r.t)
+	cfg.Settled = settled
+	out, err := r.play(cfg)
+	r.addStacks(out, cfg.Output)
+	return out, err
+}
+
+func (s Server) judgeHere(r *run, why string) (outcome, error) {
+	note := r.stay(why)
+	defer note.Close()
+	out, err := r.play(noting(s.StartHere(r.ctx, r.t, r.cfg), note))
+	r.addStacks(out, hosted.WhereItWaits)
+	return out, err
+}
+
+// addStacks is for a run that has ended early. A server that still accepts connections may be stuck in a deadlock.
+func (r *run) addStacks(out outcome, stacks func() string) {
+	if out.Result != nil && out.Footer.Stopped != "" && out.Footer.Output == nil && r.ctx.Err() == nil {
+		out.Footer.Output = strings.Split(r.masked(stacks()), "\n")
+	}
 }
 
 func (s Server) obey(r *run, o orders) {

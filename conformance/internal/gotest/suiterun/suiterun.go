@@ -11,6 +11,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/gotest/defects"
+	"github.com/assay/assay/conformance/internal/gotest/descriptors"
 	"github.com/assay/assay/conformance/internal/gotest/goadvice"
 	"github.com/assay/assay/conformance/internal/gotest/hosted"
 	"github.com/assay/assay/conformance/internal/gotest/known"
@@ -69,6 +70,7 @@ func Run(t *testing.T, suite *conformance.Suite, cfg conformance.Config, target 
 		r.call.End()
 	}
 
+	descriptors.NoteTarget(cfg.Target.Address)
 	waiting := subtests{}
 	defer waiting.skipRest(t)
 	if filtersSubtests() {
@@ -122,7 +124,10 @@ func (r *run) play(cfg conformance.Config) (outcome, error) {
 // AsConfigured is a target that stays where the configuration has it: in this process, or in one that Assay has not started.
 type AsConfigured struct{}
 
-func (AsConfigured) judge(r *run) (outcome, error) { return r.play(r.cfg) }
+func (AsConfigured) judge(r *run) (outcome, error) {
+	hosted.UncacheIfElsewhere(r.cfg.Target)
+	return r.play(r.cfg)
+}
 
 // obey is called if only the first process has a server at the URL. The test then ends without a greeting.
 func (AsConfigured) obey(*run, orders) {}

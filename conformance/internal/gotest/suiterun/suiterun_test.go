@@ -18,7 +18,7 @@ func runUsers(t *testing.T, test, quirk string) rerun.Output {
 }
 
 const (
-	onVirtual = "Played on virtual time."
+	onVirtual = "Played on virtual time: "
 	trimming  = "FAIL Trims"
 )
 
@@ -27,26 +27,40 @@ func TestASoundHandlerPassesWhereverItHasToRun(t *testing.T) {
 	taken, free := listen(t), listen(t)
 	_ = free.Close()
 	for quirk, remark := range map[string]string{
-		"sound":                 onVirtual,
-		"has a global worker":   "synctest channel from outside bubble",
-		"has a socket":          "stops the virtual clock",
-		"is parallel":           "try ssetest.TestHandler",
-		"trims on virtual time": "since on virtual time sse/server/data/leading-spaces is fail, and not pass (Trims",
-		"has a new token":       "its profile or path is different in each process",
-		"asks to stay":          "ASSAY_IN_PROCESS is set",
+		"sound":               onVirtual,
+		"has a global worker": "synctest channel from outside bubble",
+		"has a socket":        "stops the virtual clock",
+		"is parallel":         "try ssetest.TestHandler",
+		"has a new token":     "its profile or path is different in each process",
+		"asks to stay":        "ASSAY_IN_PROCESS is set",
 
 		"has a fixed port at " + free.Addr().String(): "the test ends before it gets to the helper",
-		"has a client at " + taken.Addr().String():    "which a second copy of it would share",
+		"has a client at " + taken.Addr().String():    "would share what this one has open (a connection to port",
+
+		"has a client and allows restarts at " + taken.Addr().String(): "which a second copy of it would share",
 	} {
 		name, _, _ := strings.Cut(quirk, " at ")
 		t.Run(name, func(t *testing.T) {
-			if name == "has a client" && runtime.GOOS == "windows" {
+			if strings.HasPrefix(name, "has a client") && runtime.GOOS == "windows" {
 				t.Skip("a process cannot list its sockets")
 			}
 			t.Parallel()
-			runUsers(t, "TestUsersServer", quirk).Passes(remark, "No defects. Decided 4 of 4")
+			runUsers(t, "TestUsersServer", quirk).Passes(remark, "No defects. Decided 5 of 5")
 		})
 	}
+}
+
+func TestVirtualTimeAccusesNobody(t *testing.T) {
+	testtier.Slow(t)
+	t.Parallel()
+	out := rerun.NewPackage(t).Write("mangles on virtual time", "-test.v", "-test.run=^TestUsersListener$")
+	out.Passes("since on virtual time stomp/server/", "it excuses 0 cases")
+}
+
+func TestWorkTakesTime(t *testing.T) {
+	testtier.Slow(t)
+	t.Parallel()
+	runUsers(t, "TestUsersServer", "has a short timeout").Fails("FAIL Loses events")
 }
 
 func TestTheRunOutlivesItsTarget(t *testing.T) {
@@ -120,7 +134,6 @@ func TestFromADefectToAGreenBaseline(t *testing.T) {
 	}
 	user.Run("trims", "-test.run="+again).Fails(trimming, "Decided 1 of 1")
 
-	user.Write("trims on virtual time", whole, "-test.v").Passes("it excuses 0 cases")
 	user.Write("trims", whole).Passes("Wrote " + filepath.Join("testdata", "assay", "TestUsersServer.yaml") + ": it excuses 1 case")
 	user.Run("trims", whole, "-test.v").Passes("known: Trims")
 	user.Run("sound", whole).Fails("no longer deviates", "To bring the baseline up to date")

@@ -3,9 +3,11 @@ package suiterun_test
 import (
 	"bytes"
 	"crypto/rand"
+	"crypto/sha256"
 	"log"
 	"net"
 	"net/http"
+	"os"
 	"runtime"
 	"strings"
 	"sync"
@@ -52,7 +54,11 @@ func newFeed(t testing.TB, quirk string) http.Handler {
 				explode()
 			case quirk == "exits" && hasCR:
 				log.Fatal("last words")
-			case quirk == "trims", quirk == "trims on virtual time" && onVirtualTime():
+			case quirk == "trims, then exits" && len(text) > 8192:
+				os.Exit(3)
+			case quirk == "has a short timeout" && len(text) > 8192 && timesOut(text):
+				continue
+			case quirk == "trims", quirk == "trims, then exits":
 				text = strings.TrimLeft(text, " ")
 			}
 			bus.Publish(eventbus.Input{Type: "message", Value: text})
@@ -90,6 +96,13 @@ func newFeed(t testing.TB, quirk string) http.Handler {
 	return mux
 }
 
+// timesOut is true wherever work takes time.
+func timesOut(text string) bool {
+	began := time.Now()
+	_ = sha256.Sum256([]byte(text))
+	return time.Since(began) > 5*time.Nanosecond
+}
+
 func onVirtualTime() bool {
 	stack := make([]byte, 100)
 	return bytes.Contains(stack[:runtime.Stack(stack, false)], []byte("synctest bubble"))
@@ -110,7 +123,7 @@ func feedOptions(quirk string) suitetest.Options {
 		path += "&token=" + rand.Text()
 	}
 	o, deadline := ssetest.PublishAt(path), conformance.Duration(500*time.Millisecond)
-	o.Only = []string{"sse/server/data/{line-feed,carriage-return,leading-spaces,large}"}
+	o.Only = []string{"sse/server/data/{line-feed,carriage-return,leading-spaces,large}", "sse/server/departure/then-silence"}
 	o.Profile.Deadlines = conformance.ProfileDeadlines{Reply: deadline, Close: deadline}
 	return o
 }
@@ -120,9 +133,12 @@ func TestUsersServer(t *testing.T) {
 	switch quirk {
 	case "is parallel":
 		t.Parallel()
-	case "asks to stay":
+	case "asks to stay", "trims, then exits":
 		t.Setenv("ASSAY_IN_PROCESS", "1")
-	case "has a client":
+	case "has a client", "has a client and allows restarts":
+		if quirk != "has a client" {
+			suitetest.AllowRestarts(t)
+		}
 		c, err := net.Dial("tcp", address)
 		if err != nil {
 			t.Fatal(err)
@@ -140,6 +156,7 @@ func TestUsersServer(t *testing.T) {
 
 func TestUsersHandlers(t *testing.T) {
 	quirk := rerun.Setup(t)
+	suitetest.AllowRestarts(t)
 	t.Run("a table", func(t *testing.T) {
 		t.Parallel()
 		for _, quirk := range []string{"sound", quirk} {
@@ -151,21 +168,28 @@ func TestUsersHandlers(t *testing.T) {
 // A touchyListener has connections that crash the process at a content-type.
 type touchyListener struct {
 	net.Listener
-	_ []byte // a broker must not need to compare it
+	mangles bool   // it only changes that header, and only on virtual time
+	_       []byte // a broker must not need to compare it
 }
 
-type touchyConn struct{ net.Conn }
+type touchyConn struct {
+	net.Conn
+	mangles bool
+}
 
 func (l touchyListener) Accept() (net.Conn, error) {
 	c, err := l.Listener.Accept()
-	return touchyConn{c}, err
+	return touchyConn{c, l.mangles}, err
 }
 
 func (c touchyConn) Read(p []byte) (int, error) {
 	n, err := c.Conn.Read(p)
-	if bytes.Contains(p[:n], []byte("content-type:")) {
+	switch at := bytes.Index(p[:n], []byte("content-type:")); {
+	case at >= 0 && !c.mangles:
 		go explode()
 		select {}
+	case at >= 0 && onVirtualTime():
+		p[at] = 'x'
 	}
 	return n, err
 }
@@ -184,8 +208,8 @@ func serveBroker(quirk string) func(testing.TB, net.Listener) {
 			}
 			_ = c.Close()
 		}
-		if quirk == "panics" {
-			l = touchyListener{Listener: l}
+		if quirk == "panics" || quirk == "mangles on virtual time" {
+			l = touchyListener{Listener: l, mangles: quirk != "panics"}
 		}
 		_ = b.Serve(t.Context(), l)
 	}

@@ -5,6 +5,7 @@ package rerun
 import (
 	"os"
 	"os/exec"
+	"slices"
 	"strings"
 	"testing"
 
@@ -26,10 +27,11 @@ func Setup(tb testing.TB) string {
 type Package struct {
 	t      *testing.T
 	Folder string
+	Env    []string // added to that of the test
 }
 
 // NewPackage returns an empty one.
-func NewPackage(t *testing.T) Package { return Package{t, t.TempDir()} }
+func NewPackage(t *testing.T) Package { return Package{t: t, Folder: t.TempDir()} }
 
 // Output is what a run has printed.
 type Output struct {
@@ -50,7 +52,7 @@ func (p Package) run(write, setup string, flags []string) Output {
 		p.t.Fatal(err)
 	}
 	cmd := exec.CommandContext(p.t.Context(), binary, append(flags, "-test.timeout=5m", "-test.fuzzcachedir="+p.t.TempDir())...)
-	cmd.Dir, cmd.Env = p.Folder, append(os.Environ(), setupVariable+"="+setup, defects.WriteVariable+"="+write)
+	cmd.Dir, cmd.Env = p.Folder, slices.Concat(os.Environ(), p.Env, []string{setupVariable + "=" + setup, defects.WriteVariable + "=" + write})
 	text, err := cmd.CombinedOutput()
 	return Output{p.t, string(text), err != nil}
 }

@@ -18,7 +18,7 @@ import (
 // DepartureCases are about clients that leave.
 func DepartureCases() []conformance.Case {
 	return []conformance.Case{
-		check.NewCase("departure/then-silence", "clients leave, and nothing is published for a while", judge.LawDeparture, inSteps(silenceAfterLeaving), feed.HasPublish),
+		silenceCase(),
 		churnCase(),
 		check.NewCase("departure/together", "clients leave at once while events are published to others", judge.LawDelivery, inSteps(crowdsLeave), feed.HasPublish, feed.HasFanOut),
 	}
@@ -36,6 +36,12 @@ func crowdsLeave(t *session) {
 	if !reached {
 		t.Unsupported("this needs two streams that leave, one that stays and events meanwhile, and the server has refused or ended some of them")
 	}
+}
+
+func silenceCase() conformance.Case {
+	c := check.NewCase("departure/then-silence", "clients leave, and nothing is published for a while", judge.LawDeparture, inSteps(silenceAfterLeaving), feed.HasPublish)
+	c.Waits = 2 * conformance.Profile{}.Timing().Close
+	return c
 }
 
 func churnCase() conformance.Case {

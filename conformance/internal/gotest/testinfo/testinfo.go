@@ -1,0 +1,76 @@
+// Package testinfo tells what package testing knows of a test, and does not export.
+package testinfo
+
+import (
+	"reflect"
+	"runtime"
+	"strings"
+	"sync"
+	"testing"
+)
+
+// HasTestMain reports whether the test binary has a TestMain. Without one, the generated main function calls M.Run itself.
+var HasTestMain = sync.OnceValue(func() bool {
+	var records []runtime.StackRecord
+	n, fits := runtime.NumGoroutine(), false
+	for !fits {
+		records = make([]runtime.StackRecord, 2*n)
+		n, fits = runtime.GoroutineProfile(records)
+	}
+	for _, record := range records[:n] {
+		if callerOf("testing.(*M).Run", record.Stack()) == "main.main" {
+			return false
+		}
+	}
+	return true
+})
+
+func callerOf(function string, stack []uintptr) string {
+	for frames, more := runtime.CallersFrames(stack), len(stack) > 0; more; {
+		var frame runtime.Frame
+		if frame, more = frames.Next(); frame.Function == function {
+			frame, _ = frames.Next()
+			return frame.Function
+		}
+	}
+	return ""
+}
+
+// Entry returns the address of the Test or Fuzz function of tb, if the caller is on its goroutine. It returns 0 in a subtest, and in
+// a framework that runs its own tests on other goroutines.
+func Entry(tb testing.TB) uintptr {
+	const deepest = 256
+	stack := make([]uintptr, deepest)
+	var callee runtime.Frame
+	for frames, more := runtime.CallersFrames(stack[:runtime.Callers(0, stack)]), true; more; {
+		var frame runtime.Frame
+		frame, more = frames.Next()
+		isRunner := frame.Function == "testing.tRunner" || frame.Function == "testing.fRunner"
+		if isRunner && strings.HasSuffix(callee.Function, "."+tb.Name()) {
+			return callee.Entry
+		}
+		callee = frame
+	}
+	return 0
+}
+
+// HasSubtests reports whether the test has called Run.
+func HasSubtests(tb testing.TB) bool { return mayBeSet(common(tb), "hasSub") }
+
+// IsParallel reports whether the test, or one that it is a subtest of, has called Parallel.
+func IsParallel(tb testing.TB) bool {
+	for test := common(tb); test.IsValid(); test = test.FieldByName("parent").Elem() {
+		if mayBeSet(test, "isParallel") {
+			return true
+		}
+	}
+	return false
+}
+
+// mayBeSet also holds for a field that a later Go has renamed. That is the safe answer to both questions.
+func mayBeSet(test reflect.Value, name string) bool {
+	field := test.FieldByName(name)
+	return !field.IsValid() || !field.IsZero()
+}
+
+func common(tb testing.TB) reflect.Value { return reflect.ValueOf(tb).Elem().FieldByName("common") }
