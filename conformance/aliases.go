@@ -325,6 +325,9 @@ func WithVariables(command string) (pasted string, variables []string) {
 	return shell.WithVariables(command)
 }
 
+// Redacting returns a writer that masks the secrets of this process's runs and environment. Write whole lines to it.
+func Redacting(w io.Writer) io.Writer { return mask.Writer(w) }
+
 // Redact masks the credentials in a text that may quote an address or a command line. Results are masked already.
 func Redact(text string) string {
 	if command, isTarget := strings.CutPrefix(text, "exec:"); isTarget {

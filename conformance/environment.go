@@ -118,6 +118,7 @@ func (e *environment) connect(ctx context.Context) (stop func(), err error) {
 	e.atEnd = append(e.atEnd, dropRaces, e.testees.Close, e.adapters.Close)
 	if err == nil {
 		e.masker = e.newMasker()
+		e.masker.Join(ctx)
 		e.cfg.Command = e.masker.With(Redact, e.cfg.Command)
 		e.dialer, err = dial.New(e.suite.carrier(e.cfg.Target), e.cfg.Profile, e.suite.Subprotocols)
 	}

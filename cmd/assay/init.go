@@ -73,7 +73,7 @@ func (c *initCommand) Run(ctx context.Context, s streams) (err error) {
 	}
 	next := []string{"next: assay test", suite.Name, conformance.Quote(c.Target), "--profile", conformance.Quote(c.Out)}
 	if c.Access.Publish != "" {
-		// Only as a command is every word masked that is not plainly harmless, such as the one in redis-cli -a WORD.
+		// Only as a command is every argument masked, such as the one in redis-cli -a WORD.
 		masked := strings.TrimPrefix(conformance.Redact("exec:"+c.Access.Publish), "exec:")
 		next = append(next, "--publish", conformance.Quote(masked))
 	}

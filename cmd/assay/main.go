@@ -48,9 +48,11 @@ type cli struct {
 type streams struct {
 	in       io.Reader // commands; nil: there are none
 	out, err io.Writer
-	terminal bool // err is a terminal
-	onScreen bool // out is one
-	color    bool
+	// rawOut and rawErr are not masked. They are for a watched command and for a node, which need the terminal itself.
+	rawOut, rawErr io.Writer
+	terminal       bool // err is a terminal
+	onScreen       bool // out is one
+	color          bool
 }
 
 func main() {
@@ -71,6 +73,7 @@ func execute(ctx context.Context, args []string, s streams) (status int) {
 	if len(args) == 1 && args[0] == "--version" {
 		args = []string{"version"}
 	}
+	s.rawOut, s.rawErr, s.out, s.err = s.out, s.err, conformance.Redacting(s.out), conformance.Redacting(s.err)
 	var c cli
 	exited := -1
 	parser, err := newParser(&c, s, func(code int) { exited = code; panic(exitPanic{}) })

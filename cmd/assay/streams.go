@@ -30,6 +30,7 @@ func (s streams) complain(err error) {
 	}
 }
 
+// console is for a node, which shows its user's own messages on the terminal.
 func (s streams) console() console.Streams {
-	return console.Streams{In: s.in, Out: s.out, Err: s.err, Terminal: s.terminal}
+	return console.Streams{In: s.in, Out: s.rawOut, Err: s.rawErr, Terminal: s.terminal}
 }

@@ -131,7 +131,7 @@ func (c *watchCommand) during(ctx context.Context, s streams, cfg conformance.Co
 	fmt.Fprintln(s.err, watching)
 	command := exec.CommandContext(ctx, c.Command[0], c.Command[1:]...)
 	command.Env = append(os.Environ(), "ASSAY_ADDRESS="+address)
-	command.Stdin, command.Stdout, command.Stderr = s.in, c.commandOutput(s), s.err
+	command.Stdin, command.Stdout, command.Stderr = s.in, c.commandOutput(s), s.rawErr
 	command.Cancel = func() error { return command.Process.Signal(os.Interrupt) }
 	command.WaitDelay = commandGrace
 	if err := command.Run(); err != nil && !errors.Is(err, exec.ErrWaitDelay) {
@@ -143,7 +143,7 @@ func (c *watchCommand) during(ctx context.Context, s streams, cfg conformance.Co
 // commandOutput keeps the command's lines out of JSON that a program reads.
 func (c *watchCommand) commandOutput(s streams) io.Writer {
 	if slices.Contains(c.Format, "json") {
-		return s.err
+		return s.rawErr
 	}
-	return s.out
+	return s.rawOut
 }

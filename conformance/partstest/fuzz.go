@@ -12,6 +12,7 @@ import (
 	"github.com/assay/assay/conformance/internal/gotest/defects"
 	"github.com/assay/assay/conformance/internal/gotest/second"
 	"github.com/assay/assay/conformance/internal/gotest/seedrun"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 	"github.com/assay/assay/conformance/internal/suite/parts"
 )
 
@@ -64,7 +65,7 @@ func (x *tester) fuzz(f *testing.F) {
 	x.noteBubble(f.Name())
 	// With fewer inputs the user has picked some with -run.
 	if !seedrun.Fuzzing(f) && !f.Failed() && z.inputs >= len(seeds) && x.testedNothing() {
-		second.Fail(f, nothingTested)
+		testlog.Fail(f, nothingTested)
 	}
 }
 
@@ -109,7 +110,7 @@ func (z *fuzzer) testInput(t *testing.T, input []byte) {
 		z.prepareInput(t, input)
 	}
 	if z.untestable != "" && string(input) == z.failedInput {
-		t.Fatal(z.untestable)
+		testlog.Of(t).Fatal(z.untestable)
 	} else if z.untestable != "" {
 		t.Skip("an earlier input has failed")
 	}
@@ -127,10 +128,10 @@ func (z *fuzzer) testInput(t *testing.T, input []byte) {
 	switch {
 	case t.Failed():
 	case out.Failure != nil:
-		t.Skip(z.list.Pointer(z.met)) // the test has failed of that defect already
+		testlog.Of(t).Skip(z.list.Pointer(z.met)) // the test has failed of that defect already
 	default:
 		if z.untestable, z.failedInput = whyUntestable(t, z.Role, out), string(input); z.untestable != "" {
-			t.Fatal(z.untestable)
+			testlog.Of(t).Fatal(z.untestable)
 		}
 	}
 }
@@ -174,7 +175,7 @@ func (z *fuzzer) playSeedOrInput(t *testing.T, input []byte) parts.Outcome {
 	switch {
 	case !whole:
 	case check.Inapplicable(z.Contract) != "":
-		t.Skip("not tested:", check.Inapplicable(z.Contract))
+		testlog.Of(t).Skip("not tested:", check.Inapplicable(z.Contract))
 	case check.Sleeps(z.Contract) > 0:
 		t.Skip("not tested: only a Test function waits in real time")
 	case check.Concurrent() && z.list.HasReported():
@@ -195,11 +196,11 @@ func (x *tester) playInput(t *testing.T, input []byte) parts.Outcome {
 func whyUntestable(t *testing.T, role *parts.Role, out parts.Outcome) string {
 	switch {
 	case errors.Is(out.Undecided, parts.ErrTooSlow):
-		t.Skipf("not finished: out of time after %d calls, all of them right", out.Calls)
+		testlog.Of(t).Skipf("not finished: out of time after %d calls, all of them right", out.Calls)
 	case out.Doubt() != nil:
-		t.Skipf("not decided in %d calls: %v", out.Calls, out.Undecided)
+		testlog.Of(t).Skipf("not decided in %d calls: %v", out.Calls, out.Undecided)
 	case errors.Is(out.Undecided, parts.ErrSlowIO), role != parts.Queues && errors.Is(out.Undecided, parts.ErrOnMutexes):
-		t.Skip("not tested:", out.Undecided)
+		testlog.Of(t).Skip("not tested:", out.Undecided)
 	case out.Undecided != nil:
 		return "cannot be tested, which is no verdict on the part: " + out.Undecided.Error()
 	}

@@ -9,8 +9,10 @@ import (
 	"github.com/assay/assay/conformance/internal/gotest/postmortem"
 	"github.com/assay/assay/conformance/internal/gotest/second"
 	"github.com/assay/assay/conformance/internal/gotest/seedrun"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 	"github.com/assay/assay/conformance/internal/process/child"
 	"github.com/assay/assay/conformance/internal/suite/parts"
+	"github.com/assay/assay/conformance/internal/text/mask"
 )
 
 // supervise has the part made in second processes of the test binary, unless those are unwanted.
@@ -20,7 +22,7 @@ func (x *tester) supervise(tb testing.TB, call second.Call) {
 		x.stayInProcess(tb, why)
 		return
 	}
-	starter := call.NewStarter()
+	starter := call.NewStarter(mask.NewSet(nil))
 	// With -test.v the process prints why it skips its test.
 	cfg := child.Config{Args: []string{"-test.v=true"}}
 	supervisor := &parts.Supervisor{
@@ -53,7 +55,7 @@ const bubbleAdvice = "If Go's message speaks of a synctest bubble, the part has 
 func (x *tester) stayInProcess(tb testing.TB, why string) {
 	// Nothing could try out whether the part has a finalizer.
 	x.supervisor, x.KeepsParts = nil, true
-	fmt.Fprintln(tb.Output(), second.Stays(why))
+	testlog.Print(tb, second.Stays(why))
 	if !seedrun.IsWorker() {
 		x.note = postmortem.Open(tb.Name(), second.Stays(why)+" "+bubbleAdvice)
 	}
@@ -85,6 +87,6 @@ func (x *tester) play(t *testing.T, steps []parts.Step, limits parts.Limits) par
 // that are skipped for it would go unnoticed.
 func (x *tester) noteBubble(test string) {
 	if x.supervisor != nil && x.supervisor.LeftBubble {
-		fmt.Println(test + ": the part runs in real time, since it shares channels, timers or goroutines with code outside its factory")
+		testlog.Printf("%s: the part runs in real time, since it shares channels, timers or goroutines with code outside its factory\n", test)
 	}
 }

@@ -2,13 +2,13 @@ package partstest
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/assay/assay/conformance/internal/gotest/defects"
 	"github.com/assay/assay/conformance/internal/gotest/second"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 	"github.com/assay/assay/conformance/internal/suite/parts"
 )
 
@@ -31,7 +31,7 @@ func (x *tester) test(t *testing.T) {
 	if err := x.prepare(t); t.Skipped() {
 		t.SkipNow()
 	} else if err != nil {
-		t.Fatal(err)
+		testlog.Of(t).Fatal(err)
 	}
 	x.logTraits(t)
 
@@ -53,7 +53,7 @@ func (x *tester) test(t *testing.T) {
 	switch whole := ran == len(checks); {
 	case t.Failed():
 	case whole && x.testedNothing():
-		second.Fail(t, nothingTested)
+		testlog.Fail(t, nothingTested)
 	case whole && !x.cutShort && !x.Undecided && x.Volume() == x.FullVolume():
 		x.list.DropStale()
 	}
@@ -65,13 +65,13 @@ func (x *tester) test(t *testing.T) {
 func (x *tester) logTraits(t *testing.T) {
 	t.Helper()
 	if x.Goroutines > 0 {
-		t.Logf("the queues run goroutines, so InFlight is taken to be %d", x.Queues.InFlight)
+		testlog.Of(t).Logf("the queues run goroutines, so InFlight is taken to be %d", x.Queues.InFlight)
 	}
 	if x.Clock == parts.RealClock {
 		t.Log("the part does not follow the test's clock, so the test waits in real time")
 	}
 	if x.FullVolume() < parts.MaxCount {
-		t.Logf("as the contract states, the largest sequences have %d entries", x.FullVolume())
+		testlog.Of(t).Logf("as the contract states, the largest sequences have %d entries", x.FullVolume())
 	}
 }
 
@@ -82,7 +82,7 @@ func (x *tester) testCheck(t *testing.T, check parts.Check) {
 	switch {
 	case check.Inapplicable(x.Contract) != "":
 		x.cutShort = x.cutShort || check.RuledOut(x.Contract) == "" && check.WaitsForExpiry(x.Contract)
-		t.Skip("not tested:", check.Inapplicable(x.Contract))
+		testlog.Of(t).Skip("not tested:", check.Inapplicable(x.Contract))
 	case x.Spinning():
 		x.cutShort = true
 		t.Skip("not tested: calls that do not return keep the processors busy")
@@ -96,10 +96,10 @@ func (x *tester) testCheck(t *testing.T, check parts.Check) {
 	case errors.Is(out.Undecided, parts.ErrLeftBubble):
 		x.testCheck(t, check)
 	case out.Failure != nil:
-		second.Fail(t, x.list.Pointer(x.met))
+		testlog.Fail(t, x.list.Pointer(x.met))
 		t.FailNow()
 	case x.met != nil && out.Undecided == nil:
-		fmt.Fprintln(t.Output(), "no pass: it meets a known defect, and no other")
+		testlog.Print(t, "no pass: it meets a known defect, and no other")
 		t.SkipNow()
 	default:
 		x.conclude(t, check, out)
@@ -111,16 +111,16 @@ func (x *tester) conclude(t *testing.T, check parts.Check, out parts.Outcome) {
 	t.Helper()
 	switch {
 	case errors.Is(out.Undecided, parts.ErrTooSlow):
-		t.Skip("not finished:", x.Unfinished(out))
+		testlog.Of(t).Skip("not finished:", x.Unfinished(out))
 	case out.Doubt() != nil:
-		t.Skipf("not decided in %d calls: %v", out.Calls, out.Undecided)
+		testlog.Of(t).Skipf("not decided in %d calls: %v", out.Calls, out.Undecided)
 	case check.Concurrent() && errors.Is(out.Undecided, parts.ErrOnMutexes):
-		t.Skip("not tested:", out.Undecided)
+		testlog.Of(t).Skip("not tested:", out.Undecided)
 	case out.Undecided != nil:
-		t.Fatal("cannot be tested, which is no verdict on the part:", out.Undecided)
+		testlog.Of(t).Fatal("cannot be tested, which is no verdict on the part:", out.Undecided)
 	case check.Missed(x.Contract, out) != "":
-		t.Skipf("not reached in %d calls: %s", out.Calls, check.Missed(x.Contract, out))
+		testlog.Of(t).Skipf("not reached in %d calls: %s", out.Calls, check.Missed(x.Contract, out))
 	}
 	reached := slices.DeleteFunc(slices.Clone(check.Laws), func(law string) bool { return !out.Reached[law] })
-	t.Logf("%s: %d calls keep %s", check.Title, out.Calls, strings.Join(reached, ", "))
+	testlog.Of(t).Logf("%s: %d calls keep %s", check.Title, out.Calls, strings.Join(reached, ", "))
 }

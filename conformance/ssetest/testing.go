@@ -11,6 +11,7 @@ import (
 	"github.com/assay/assay/conformance/internal/connection/network"
 	"github.com/assay/assay/conformance/internal/gotest/hosted"
 	"github.com/assay/assay/conformance/internal/gotest/suiterun"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 	"github.com/assay/assay/conformance/ssetest/internal/client"
 	"github.com/assay/assay/conformance/ssetest/internal/sseproxy"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver"
@@ -61,7 +62,7 @@ func configAt(t testing.TB, path string, o suitetest.Options) conformance.Config
 func serve(ctx context.Context, t testing.TB, h http.Handler) (address string) {
 	address, stop, err := sseserver.Serve(ctx, hosted.NotingPanics(h))
 	if err != nil {
-		t.Fatal(err)
+		testlog.Of(t).Fatal(err)
 	}
 	t.Cleanup(stop)
 	return address
@@ -73,7 +74,7 @@ func TestProxy(t *testing.T, build func(upstream *url.URL) http.Handler, path st
 	t.Helper()
 	upstream, err := network.Listen(t.Context(), "127.0.0.1:0")
 	if err != nil {
-		t.Fatal(err)
+		testlog.Of(t).Fatal(err)
 	}
 	t.Cleanup(func() { _ = upstream.Close() })
 	start := func(ctx context.Context, t testing.TB, upstream string) string {

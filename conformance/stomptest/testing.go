@@ -9,6 +9,7 @@ import (
 	"github.com/assay/assay/conformance/internal/connection/network"
 	"github.com/assay/assay/conformance/internal/gotest/hosted"
 	"github.com/assay/assay/conformance/internal/gotest/suiterun"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 	"github.com/assay/assay/conformance/stomptest/internal/client"
 	"github.com/assay/assay/conformance/stomptest/internal/server"
 	"github.com/assay/assay/conformance/suitetest"
@@ -32,7 +33,7 @@ func onListener(serve func(testing.TB, net.Listener)) hosted.Target {
 	return hosted.Target{Start: func(ctx context.Context, t testing.TB, _ string) string {
 		l, err := network.Listen(ctx, conformance.DefaultListen)
 		if err != nil {
-			t.Fatal(err)
+			testlog.Of(t).Fatal(err)
 		}
 		t.Cleanup(func() { _ = l.Close() }) // the broker may have closed it
 		go serve(t, l)
@@ -55,7 +56,7 @@ func brokerRun(t *testing.T, url string, o suitetest.Options) (*conformance.Suit
 	if o.Scenarios != "" {
 		var err error
 		if suite, err = server.WithScenarios(o.Scenarios); err != nil {
-			t.Fatal(err)
+			testlog.Of(t).Fatal(err)
 		}
 		if len(o.Only) == 0 {
 			o.Only = []string{ScenarioCases}

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 	"github.com/assay/assay/conformance/internal/selftest/virtual"
 )
 
@@ -55,23 +56,23 @@ func GoesRed(t *testing.T, atOnce int, all []Broken, every []conformance.Case) {
 		}
 		virtual.Subtest(t, b.Name, func(t *testing.T) {
 			if outcomes[i].err != nil {
-				t.Fatal(outcomes[i].err)
+				testlog.Of(t).Fatal(outcomes[i].err)
 			}
-			t.Logf("%d cases are red, in %.0f ms", len(red), outcomes[i].res.Footer.Millis)
+			testlog.Of(t).Logf("%d cases are red, in %.0f ms", len(red), outcomes[i].res.Footer.Millis)
 			if b.found(outcomes[i].res, red) {
 				return
 			}
-			t.Errorf("what should be red for %s is not: %v", b.Law, outcomes[i].res.Footer.Counts)
+			testlog.Of(t).Errorf("what should be red for %s is not: %v", b.Law, outcomes[i].res.Footer.Counts)
 			for _, c := range outcomes[i].res.Cases {
 				if c.Verdict != conformance.NotRun {
-					t.Logf("%s is %s", c.ID, Told(c))
+					testlog.Of(t).Logf("%s is %s", c.ID, Told(c))
 				}
 			}
 		})
 	}
 	for _, c := range every {
 		if !reached[c.ID] {
-			t.Errorf("no broken target turns %s red", c.ID)
+			testlog.Of(t).Errorf("no broken target turns %s red", c.ID)
 		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 	"github.com/assay/assay/spec"
 )
 
@@ -39,7 +40,7 @@ type Catalogue struct {
 func (c Catalogue) Check(t *testing.T, cases []conformance.Case) {
 	t.Helper()
 	for _, fault := range c.faults(cases) {
-		t.Error(fault)
+		testlog.Of(t).Error(fault)
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/assay/assay/conformance/internal/gotest/parsefuzz"
 	"github.com/assay/assay/conformance/internal/gotest/second"
 	"github.com/assay/assay/conformance/internal/gotest/seedrun"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 	"github.com/assay/assay/conformance/internal/text/oneline"
 )
 
@@ -39,7 +40,7 @@ func Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Config) {
 		defer cancel()
 		res, err := conformance.Run(ctx, suite.Campaign(), cfg)
 		if err != nil {
-			t.Fatal(err)
+			testlog.Of(t).Fatal(err)
 		}
 		for _, c := range res.Cases {
 			// What there was no time to confirm is shown too, or it would never be seen.
@@ -48,11 +49,11 @@ func Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Config) {
 			}
 		}
 		if ctx.Err() != nil && !t.Failed() {
-			t.Skipf("the round took over %v; go test without -fuzz has no such limit", inputTime)
+			testlog.Of(t).Skipf("the round took over %v; go test without -fuzz has no such limit", inputTime)
 		} else if res.Footer.Stopped != "" && ctx.Err() == nil {
-			t.Errorf("the run ended early: %s", oneline.Safe(res.Footer.Stopped))
+			testlog.Of(t).Errorf("the run ended early: %s", oneline.Safe(res.Footer.Stopped))
 		} else if !slices.ContainsFunc(res.Cases, func(c conformance.CaseResult) bool { return c.Verdict.Decided() }) {
-			t.Errorf("no session could be judged: %v", res.Footer.Counts)
+			testlog.Of(t).Errorf("no session could be judged: %v", res.Footer.Counts)
 		}
 	})
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance/adapter"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 )
 
 // A Page checks the examples in spec/adapter-PROTOCOL.md against an adapter. It sends them in order, over one
@@ -25,13 +26,13 @@ func (p Page) Check(t *testing.T) {
 	t.Helper()
 	page, err := os.ReadFile("../../spec/adapter-" + p.Protocol + ".md")
 	if err != nil {
-		t.Fatal(err)
+		testlog.Of(t).Fatal(err)
 	}
 	c := adapter.Local(p.Adapter, adapter.Config{})
 	defer c.Close()
 	// The first request of the page is hello.
 	if err := c.Call(t.Context(), "hello", adapter.HelloRequest{Protocol: p.Protocol}, nil); err != nil {
-		t.Fatal(err)
+		testlog.Of(t).Fatal(err)
 	}
 	inside, asked := false, 0
 	var got map[string]any
@@ -47,16 +48,16 @@ func (p Page) Check(t *testing.T) {
 		case inside && mark == "<":
 			var want map[string]any
 			if err := json.Unmarshal([]byte(data), &want); err != nil {
-				t.Fatal(err)
+				testlog.Of(t).Fatal(err)
 			}
 			delete(want, "n")
 			if !p.Agrees(want, got) {
-				t.Errorf("the page says\n%s, the reference\n%v", data, got)
+				testlog.Of(t).Errorf("the page says\n%s, the reference\n%v", data, got)
 			}
 		}
 	}
 	if asked < p.Least {
-		t.Errorf("only %d examples were found", asked)
+		testlog.Of(t).Errorf("only %d examples were found", asked)
 	}
 }
 
@@ -66,7 +67,7 @@ func replyTo(t *testing.T, c *adapter.Conn, request string) map[string]any {
 	var members map[string]json.RawMessage
 	var op string
 	if err := errors.Join(json.Unmarshal([]byte(request), &members), json.Unmarshal(members["op"], &op)); err != nil {
-		t.Fatalf("%s: %v", request, err)
+		testlog.Of(t).Fatalf("%s: %v", request, err)
 	}
 	delete(members, "n")
 	delete(members, "op")
@@ -77,14 +78,14 @@ func replyTo(t *testing.T, c *adapter.Conn, request string) map[string]any {
 		for name, raw := range thrown.Members {
 			var v any
 			if err := json.Unmarshal(raw, &v); err != nil {
-				t.Fatal(err)
+				testlog.Of(t).Fatal(err)
 			}
 			bad[name] = v
 		}
 		return map[string]any{"error": bad}
 	}
 	if err != nil {
-		t.Fatalf("%s: %v", request, err)
+		testlog.Of(t).Fatalf("%s: %v", request, err)
 	}
 	return map[string]any{"ok": ok}
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 )
 
 // Calibrate runs a suite on its reference and returns the result. Every case must pass, be informational, or be unsupported, as is one
@@ -30,7 +31,7 @@ func Calibrate(t *testing.T, suite *conformance.Suite, cfg conformance.Config, a
 		case conformance.Pass, conformance.Info, conformance.Unsupported:
 		default:
 			if !ruledOut(suite, c, pointless) && !slices.Contains(cfg.Selection.Skip, c.ID) {
-				t.Errorf("%s is %s", c.ID, Told(c))
+				testlog.Of(t).Errorf("%s is %s", c.ID, Told(c))
 			}
 		}
 	}
@@ -40,7 +41,7 @@ func Calibrate(t *testing.T, suite *conformance.Suite, cfg conformance.Config, a
 	cfg.Selection.Only = again
 	for _, c := range run(t, suite, cfg).Cases {
 		if c.Verdict != verdicts[c.ID] && c.Verdict != conformance.NotRun {
-			t.Errorf("%s was %s at first, and then is %s", c.ID, verdicts[c.ID], Told(c))
+			testlog.Of(t).Errorf("%s was %s at first, and then is %s", c.ID, verdicts[c.ID], Told(c))
 		}
 	}
 	return first

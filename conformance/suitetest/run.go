@@ -15,6 +15,7 @@ import (
 	"github.com/assay/assay/conformance/internal/gotest/hosted"
 	"github.com/assay/assay/conformance/internal/gotest/second"
 	"github.com/assay/assay/conformance/internal/gotest/suiterun"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 	"github.com/assay/assay/conformance/internal/selftest/virtual"
 	"github.com/assay/assay/conformance/internal/text/oneline"
 )
@@ -49,7 +50,7 @@ func Target(t testing.TB, text string) conformance.Target {
 	t.Helper()
 	target, err := conformance.ParseTarget(text)
 	if err != nil {
-		t.Fatal(err)
+		testlog.Of(t).Fatal(err)
 	}
 	return target
 }
@@ -78,14 +79,14 @@ func One(t testing.TB, suite *conformance.Suite, cfg conformance.Config, id stri
 			continue
 		}
 		if c.Unfinished {
-			t.Fatalf("%s did not end: %s", id, oneline.Safe(c.Reason))
+			testlog.Of(t).Fatalf("%s did not end: %s", id, oneline.Safe(c.Reason))
 		}
 		if c.Verdict == conformance.NotRun {
 			c.Verdict = conformance.Unsupported
 		}
 		return c
 	}
-	t.Fatalf("%s is not among the cases", id)
+	testlog.Of(t).Fatalf("%s is not among the cases", id)
 	return conformance.CaseResult{}
 }
 
@@ -94,7 +95,7 @@ func run(t testing.TB, suite *conformance.Suite, cfg conformance.Config) *confor
 	t.Helper()
 	res, err := conformance.Run(virtual.Context(t), suite, cfg)
 	if err != nil {
-		t.Fatal(goadvice.Of(suite).Text(err.Error()))
+		testlog.Of(t).Fatal(goadvice.Of(suite).Text(err.Error()))
 	}
 	return res
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 	"github.com/assay/assay/conformance/suitetest/peer"
 )
 
@@ -34,15 +35,15 @@ func Survives(t *testing.T, suite *conformance.Suite, scheme string, profile con
 				Target: Target(t, scheme+"://"+peer.Serve(t, h.Serve)), Profile: profile,
 			}, within)
 			if res.Footer.Exit != conformance.ExitInconclusive {
-				t.Errorf("exit %d, want %d", res.Footer.Exit, conformance.ExitInconclusive)
+				testlog.Of(t).Errorf("exit %d, want %d", res.Footer.Exit, conformance.ExitInconclusive)
 			}
 			first := res.Cases[0]
 			if first.Verdict != conformance.Inconclusive || !strings.Contains(first.Reason, h.Why) || len(first.Transcript) == 0 {
-				t.Errorf("first case is %s with %d records: %s", first.Verdict, len(first.Transcript), first.Reason)
+				testlog.Of(t).Errorf("first case is %s with %d records: %s", first.Verdict, len(first.Transcript), first.Reason)
 			}
 			for _, c := range res.Cases[1:] {
 				if c.Verdict != conformance.Blocked && (c.Verdict != conformance.NotRun || !explores[c.ID]) {
-					t.Errorf("%s is %s: a target that cannot be judged is found out once", c.ID, c.Verdict)
+					testlog.Of(t).Errorf("%s is %s: a target that cannot be judged is found out once", c.ID, c.Verdict)
 				}
 			}
 		})
@@ -56,15 +57,15 @@ func Whole(t testing.TB, suite *conformance.Suite, cfg conformance.Config, withi
 	start := time.Now()
 	res := run(t, suite, cfg)
 	if took := time.Since(start); took > within {
-		t.Errorf("the run took %v, allowed are %v", took, within)
+		testlog.Of(t).Errorf("the run took %v, allowed are %v", took, within)
 	}
 	f, err := os.Open(filepath.Join(cfg.Out, "result.jsonl"))
 	if err != nil {
-		t.Fatal(err)
+		testlog.Of(t).Fatal(err)
 	}
 	defer f.Close()
 	if _, err := conformance.ReadResult(f); err != nil {
-		t.Error(err)
+		testlog.Of(t).Error(err)
 	}
 	return res
 }

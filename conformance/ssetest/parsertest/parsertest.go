@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance/internal/gotest/parsefuzz"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 	"github.com/assay/assay/conformance/ssetest/internal/parsecheck"
 	"github.com/assay/assay/model/eventbusmodel/ssestream"
 )
@@ -38,7 +39,7 @@ type Options struct {
 func Fuzz(f *testing.F, o Options, parse func(t *testing.T, body []byte) []Event) {
 	f.Helper()
 	if min(o.Line, o.Event) < 0 {
-		f.Fatalf("limits {Line:%d Event:%d}: a limit cannot be negative; 0 means none", o.Line, o.Event)
+		testlog.Of(f).Fatalf("limits {Line:%d Event:%d}: a limit cannot be negative; 0 means none", o.Line, o.Event)
 	}
 	if parse == nil {
 		f.Fatal("parse is nil")

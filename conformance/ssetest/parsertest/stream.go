@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance/internal/gotest/parsefuzz"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 	"github.com/assay/assay/conformance/ssetest/internal/parsecheck"
 )
 
@@ -73,7 +74,7 @@ func streamOf(f *testing.F, p Parser) *parsecheck.Stream {
 	limits, lacks := parsecheck.Enforced{Line: o.Line, Data: o.Data, Event: o.Event}, parsecheck.Lacks{IDs: o.NoIDs, Types: o.NoTypes}
 	stream, err := parsecheck.NewStream(limits, lacks, parsefuzz.Lax(f, p.Name))
 	if err != nil {
-		f.Fatal(err)
+		testlog.Of(f).Fatal(err)
 	}
 	return stream
 }

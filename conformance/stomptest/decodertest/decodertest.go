@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance/internal/gotest/parsefuzz"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 	"github.com/assay/assay/conformance/stomptest/internal/decodecheck"
 	"github.com/assay/assay/model/stompmodel/stompcodec"
 )
@@ -40,7 +41,7 @@ type Options struct {
 func Fuzz(f *testing.F, o Options, decode func(t *testing.T, stream []byte) []Frame) {
 	f.Helper()
 	if min(o.Line, o.Headers, o.Body, o.Frame) < 0 {
-		f.Fatalf("limits %+v: a limit cannot be negative; 0 means none", o)
+		testlog.Of(f).Fatalf("limits %+v: a limit cannot be negative; 0 means none", o)
 	}
 	if decode == nil {
 		f.Fatal("decode is nil")

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance/internal/gotest/parsefuzz"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 	"github.com/assay/assay/conformance/stomptest/internal/decodecheck"
 	"github.com/assay/assay/conformance/stomptest/internal/framelimits"
 )
@@ -73,7 +74,7 @@ func streamOf(f *testing.F, d Decoder) *decodecheck.Stream {
 	}
 	stream, err := decodecheck.NewStream(framelimits.Sizes(d.Options), parsefuzz.Lax(f, d.Name))
 	if err != nil {
-		f.Fatal(err)
+		testlog.Of(f).Fatal(err)
 	}
 	return stream
 }

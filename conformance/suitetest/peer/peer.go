@@ -11,6 +11,8 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 )
 
 // A Handler does to one connection what it is there for, which is closed when it returns. It returns soon after stop is closed or
@@ -22,7 +24,7 @@ func Serve(t testing.TB, serve Handler) (address string) {
 	t.Helper()
 	address, stop, err := Listen(serve)
 	if err != nil {
-		t.Fatal(err)
+		testlog.Of(t).Fatal(err)
 	}
 	t.Cleanup(stop)
 	return address

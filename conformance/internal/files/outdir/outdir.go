@@ -12,6 +12,8 @@ import (
 	"strings"
 
 	"github.com/google/renameio/v2/maybe"
+
+	"github.com/assay/assay/conformance/internal/text/mask"
 )
 
 // manifest has a line for each file: its SHA-256, two spaces and its name.
@@ -20,12 +22,16 @@ const manifest = ".assay-files"
 // LockFile returns the file whose lock a run holds while it writes into dir.
 func LockFile(dir string) string { return filepath.Join(dir, ".assay-lock") }
 
-// Write writes a file whole and records it. The name has slashes and is relative to dir.
+// WriteFile writes a file whole, without the secrets that the process knows.
+func WriteFile(file string, data []byte) error { return maybe.WriteFile(file, mask.Bytes(data), 0o644) }
+
+// Write is [WriteFile] that also records the file. The name has slashes and is relative to dir.
 func Write(dir, name string, data []byte) error {
 	file := filepath.Join(dir, filepath.FromSlash(name))
 	if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
 		return err
 	}
+	data = mask.Bytes(data)
 	if err := maybe.WriteFile(file, data, 0o644); err != nil {
 		return err
 	}

@@ -6,16 +6,18 @@
 package defects
 
 import (
-	"flag"
 	"fmt"
-	"os"
+	"hash/crc32"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/assay/assay/conformance/internal/files/outdir"
 	"github.com/assay/assay/conformance/internal/gotest/second"
 	"github.com/assay/assay/conformance/internal/gotest/seedrun"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
+	"github.com/assay/assay/conformance/internal/text/mask"
 )
 
 // A List has the defects that one call of a helper knows: those of its baseline, and those that it has reported. It is not safe for
@@ -37,7 +39,7 @@ func Open(tb testing.TB, call second.Call) *List {
 	l.path = filepath.Join(second.PackageFolder(), l.shown)
 	f, err := read(l.path)
 	if err != nil {
-		tb.Fatalf("baseline %s: %v", l.shown, err)
+		testlog.Of(tb).Fatalf("baseline %s: %v", l.shown, err)
 	}
 	l.listed, l.opened = f.Defects, f.Defects
 	return l
@@ -67,7 +69,7 @@ type Report struct {
 }
 
 func (r Report) defect() Defect {
-	d := Defect{Headline: r.Headline, Key: r.Key, Verdict: failVerdict, Link: r.Law, Intermittent: r.Intermittent}
+	d := Defect{Headline: string(mask.Bytes([]byte(r.Headline))), Key: r.Key, Verdict: failVerdict, Link: r.Law, Intermittent: r.Intermittent}
 	if r.Needs != nil {
 		d.Cause = causePrefix + strings.Join(r.Needs, ", ")
 	}
@@ -95,10 +97,10 @@ func (l *List) Add(t *testing.T, r Report) (written bool) {
 	}
 	if seedrun.IsWorker() {
 		// Go saves the input, and prints the command that plays it.
-		second.Fail(t, strings.Join(append(lines, Advice(second.Command(l.tb.Name()))), "\n"))
+		testlog.Fail(t, strings.Join(append(lines, Advice(second.Command(l.tb.Name()))), "\n"))
 		return false
 	}
-	second.Fail(t, strings.Join(append(lines, indent(second.Command(t.Name()))), "\n"))
+	testlog.Fail(t, strings.Join(append(lines, indent(second.Command(t.Name()))), "\n"))
 	l.reported, l.reporter[d] = append(l.reported, d), t.Name()
 	return false
 }
@@ -111,7 +113,7 @@ func (l *List) change(tb testing.TB, change func(*file)) {
 		change(f)
 	})
 	if err != nil {
-		tb.Fatalf("baseline %s: %v", l.shown, err)
+		testlog.Of(tb).Fatalf("baseline %s: %v", l.shown, err)
 	}
 	l.listed = f.Defects
 }
@@ -137,10 +139,10 @@ func (l *List) DropStale() {
 	default:
 		for _, d := range l.listed {
 			if isStale(d) {
-				second.Fail(l.tb, "STALE  "+d.Headline)
+				testlog.Fail(l.tb, "STALE  "+d.Headline)
 			}
 		}
-		second.Fail(l.tb, fmt.Sprintf("%s lists these, and they are gone. To drop them: %s=1 %s", l.shown, WriteVariable, second.Command(l.tb.Name())))
+		testlog.Fail(l.tb, fmt.Sprintf("%s lists these, and they are gone. To drop them: %s=1 %s", l.shown, WriteVariable, second.Command(l.tb.Name())))
 	}
 }
 
@@ -149,7 +151,7 @@ func (l *List) Conclude() {
 	if seedrun.IsWorker() {
 		return
 	}
-	out := l.tb.Output()
+	out := testlog.Of(l.tb).Output()
 	for _, d := range l.listed {
 		if l.met[d] && !d.hasExpired() {
 			fmt.Fprintln(out, "known:", d.Headline)
@@ -169,17 +171,17 @@ func (l *List) Conclude() {
 func (l *List) printChanges() {
 	f, err := read(l.path)
 	if err != nil {
-		l.tb.Errorf("baseline %s: %v", l.shown, err)
+		testlog.Of(l.tb).Errorf("baseline %s: %v", l.shown, err)
 		return
 	}
 	for _, d := range f.Defects {
 		if !slices.Contains(l.opened, d) {
-			fmt.Printf("%s: added: %s\n", l.shown, d.Headline)
+			testlog.Printf("%s: added: %s\n", l.shown, d.Headline)
 		}
 	}
 	for _, d := range l.opened {
 		if !slices.Contains(f.Defects, d) {
-			fmt.Printf("%s: dropped: %s\n", l.shown, d.Headline)
+			testlog.Printf("%s: dropped: %s\n", l.shown, d.Headline)
 		}
 	}
 }
@@ -204,18 +206,10 @@ func shorten(t *testing.T, details string) string {
 		return details
 	}
 	where := "go test -artifacts keeps them"
-	if f, err := os.CreateTemp(t.ArtifactDir(), "defect-*.txt"); err == nil {
-		_, _ = f.WriteString(details + "\n") // the verdict does not depend on it
-		_ = f.Close()
-		if keepsArtifacts() {
-			where = "see " + f.Name()
-		}
+	file := filepath.Join(t.ArtifactDir(), fmt.Sprintf("defect-%08x.txt", crc32.ChecksumIEEE([]byte(details))))
+	if second.KeepsArtifacts() && outdir.WriteFile(file, []byte(details+"\n")) == nil {
+		where = "see " + file
 	}
 	gap := fmt.Sprintf("(%d lines left out; %s)", len(lines)-2*shownAtEachEnd, where)
 	return strings.Join(slices.Replace(lines, shownAtEachEnd, len(lines)-shownAtEachEnd, gap), "\n")
-}
-
-func keepsArtifacts() bool {
-	f := flag.Lookup("test.artifacts")
-	return f != nil && f.Value.String() == "true"
 }

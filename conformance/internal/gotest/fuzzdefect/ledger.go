@@ -15,6 +15,7 @@ import (
 	"github.com/assay/assay/conformance/internal/gotest/postmortem"
 	"github.com/assay/assay/conformance/internal/gotest/second"
 	"github.com/assay/assay/conformance/internal/gotest/seedrun"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 	"github.com/assay/assay/conformance/result"
 )
 
@@ -120,7 +121,7 @@ func (l *Ledger) Judge(t *testing.T, res result.CaseResult, explain func(result.
 	switch {
 	case t.Failed():
 	case repeated != "":
-		t.Skip("the test has failed for this already: " + repeated)
+		testlog.Of(t).Skip("the test has failed for this already: " + repeated)
 	default:
 		l.excused++
 	}
@@ -133,7 +134,7 @@ func (l *Ledger) write(t *testing.T, f result.Finding) {
 		return b.UpdateDefects(cmp.Or(b.Target, l.test), alone(f))
 	})
 	if err != nil {
-		t.Fatal(err)
+		testlog.Of(t).Fatal(err)
 	}
 	now.File = l.listed.File
 	l.listed = now
@@ -148,12 +149,12 @@ func (l *Ledger) show(t *testing.T, res result.CaseResult, f result.Finding) {
 	text += indent + keep(t, l.tell(res)) + "\n"
 	if seedrun.IsWorker() {
 		// Go names the input only once it has saved it, and must see it fail again while it minimises. No Close follows a failure.
-		second.Fail(t, text+l.advice())
+		testlog.Fail(t, text+l.advice())
 		return
 	}
 	l.Note.Found("FAIL  "+headline(f), t.Name())
 	l.shown = l.shown.UpdateDefects("", alone(f))
-	second.Fail(t, text+indent+second.Command(t.Name()))
+	testlog.Fail(t, text+indent+second.Command(t.Name()))
 }
 
 func (l *Ledger) advice() string { return defects.Advice(second.Command(l.test)) }
@@ -162,8 +163,8 @@ func (l *Ledger) advice() string { return defects.Advice(second.Command(l.test))
 func (l *Ledger) Close(f *testing.F) {
 	f.Helper()
 	if len(l.shown.Defects) > 0 {
-		second.Fail(f, l.advice())
+		testlog.Fail(f, l.advice())
 	} else if l.excused > 0 {
-		f.Logf("%d sessions have ended at a defect that the baseline lists", l.excused)
+		testlog.Of(f).Logf("%d sessions have ended at a defect that the baseline lists", l.excused)
 	}
 }

@@ -3,13 +3,13 @@ package fuzzdefect
 import (
 	"cmp"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/assay/assay/conformance/internal/connection/transport"
+	"github.com/assay/assay/conformance/internal/files/outdir"
 	"github.com/assay/assay/conformance/internal/gotest/second"
 	"github.com/assay/assay/conformance/internal/text/oneline"
 	"github.com/assay/assay/conformance/result"
@@ -91,7 +91,7 @@ func keep(t *testing.T, told string) string {
 		return "go test -artifacts keeps the whole transcript"
 	}
 	file := filepath.Join(t.ArtifactDir(), "transcript.txt")
-	if err := os.WriteFile(file, []byte(told+"\n"), 0o644); err != nil {
+	if err := outdir.WriteFile(file, []byte(told+"\n")); err != nil {
 		return "the transcript could not be written: " + err.Error()
 	}
 	return "whole transcript: " + file

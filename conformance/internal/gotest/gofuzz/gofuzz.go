@@ -18,6 +18,7 @@ import (
 	"github.com/assay/assay/conformance/internal/gotest/hosted"
 	"github.com/assay/assay/conformance/internal/gotest/second"
 	"github.com/assay/assay/conformance/internal/gotest/seedrun"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 	"github.com/assay/assay/conformance/internal/runner/confirm"
 	"github.com/assay/assay/conformance/internal/selftest/virtual"
 	"github.com/assay/assay/conformance/suitetest"
@@ -52,7 +53,7 @@ var Lockstep = Inputs{
 func (p Inputs) Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Config) {
 	if file := savedSeed(f.Name()); file != "" && p.Network == nil {
 		// Go refuses a saved input of another type, and it must go on being a regression test.
-		f.Logf("%s is a seed for whole rounds, which coverage cannot guide; remove such files to fuzz single sessions", file)
+		testlog.Of(f).Logf("%s is a seed for whole rounds, which coverage cannot guide; remove such files to fuzz single sessions", file)
 		suitetest.Fuzz(f, suite, cfg)
 		return
 	}
@@ -66,20 +67,21 @@ func (p Inputs) Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Con
 	}
 	defects := fuzzdefect.Open(f, call, cfg.Baseline, suitetest.Told)
 	defer defects.Close(f)
+	secrets := hosted.SecretsOf(suite, cfg)
 	if p.Server != nil {
-		p.Network, defects.Note = p.startServer(f, call, &cfg, defects.ListsCrash())
+		p.Network, defects.Note = p.startServer(f, call, &cfg, secrets, defects.ListsCrash())
 		defer defects.Note.Close()
 	} else {
 		hosted.UncacheIfElsewhere(cfg.Target)
 	}
-	whole := network.With(f.Context(), p.Network)
+	whole := network.With(secrets.Collecting(f.Context()), p.Network)
 	fuzzer, err := conformance.NewFuzzer(whole, suite.Campaign(), cfg)
 	if err != nil {
-		f.Fatal(terms.Text(err.Error()))
+		testlog.Of(f).Fatal(terms.Text(err.Error()))
 	}
 	defer func() {
 		if err := fuzzer.Close(context.WithoutCancel(whole)); err != nil {
-			f.Error(err)
+			testlog.Of(f).Error(err)
 		}
 	}()
 	fuzzer.Known, fuzzer.Direct, fuzzer.Brief = defects.Knows, p.Direct, true
@@ -93,7 +95,7 @@ func (p Inputs) Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Con
 	seedrun.LimitMinimising("0x")
 	played, decided := 0, 0
 	selected, all := byName(generators), byName(conformance.Instances(suite.Campaign().Cases))
-	isWorker, journal := seedrun.IsWorker(), openJournal(f)
+	isWorker, journal := seedrun.IsWorker(), openJournal(f, secrets)
 	defer journal.close()
 	f.Fuzz(func(t *testing.T, input []byte) {
 		name, steps := cutName(input)
@@ -103,7 +105,7 @@ func (p Inputs) Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Con
 		generator, named := all[name]
 		if !named {
 			generator, steps = p.Pick(generators, input)
-			t.Logf("this input names no generator, so it depends on Options.Only; to keep it, save it as []byte(%q)", generator.ID()+"\n"+string(steps))
+			testlog.Of(t).Logf("this input names no generator, so it depends on Options.Only; to keep it, save it as []byte(%q)", generator.ID()+"\n"+string(steps))
 		}
 		defects.Note.Running(t.Name() + " (" + generator.ID() + ")")
 		ctx, cancel := suitetest.InputContext(t)
@@ -129,13 +131,13 @@ func (p Inputs) Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Con
 		res = terms.Result(res)
 		if err != nil {
 			res.Findings = nil
-			t.Fatalf("%v\n%s was last: %s", err, res.ID, suitetest.Told(res))
+			testlog.Of(t).Fatalf("%v\n%s was last: %s", err, res.ID, suitetest.Told(res))
 		} else if p.MustDecide && !res.Verdict.Decided() && res.Verdict != conformance.Unsupported {
-			t.Fatalf("%s could not be judged (if its last request has no reply, that call hangs): %s", res.ID, suitetest.Told(res))
+			testlog.Of(t).Fatalf("%s could not be judged (if its last request has no reply, that call hangs): %s", res.ID, suitetest.Told(res))
 		} else if played-decided >= 50 && decided == 0 {
-			t.Fatalf("no session could be judged; the last was %s", suitetest.Told(res))
+			testlog.Of(t).Fatalf("no session could be judged; the last was %s", suitetest.Told(res))
 		} else if _, ok := selected[generator.ID()]; !ok && !res.Verdict.Decided() {
-			t.Skipf("%s could not be played: %s", res.ID, suitetest.Told(res))
+			testlog.Of(t).Skipf("%s could not be played: %s", res.ID, suitetest.Told(res))
 		}
 	})
 	if played > 1 && decided == 0 {

@@ -14,7 +14,9 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/gotest/seedrun"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 	"github.com/assay/assay/conformance/internal/suite/casecontext"
+	"github.com/assay/assay/conformance/internal/text/mask"
 	"github.com/assay/assay/conformance/internal/text/oneline"
 )
 
@@ -39,7 +41,7 @@ type journal struct {
 	close  func()
 }
 
-func openJournal(f *testing.F) *journal {
+func openJournal(f *testing.F, secrets *mask.Set) *journal {
 	j := &journal{close: func() {}}
 	switch folder := os.Getenv(journalsVariable); {
 	case seedrun.IsWorker() && folder != "":
@@ -48,7 +50,7 @@ func openJournal(f *testing.F) *journal {
 			err = debug.SetCrashOutput(file, debug.CrashOptions{})
 		}
 		if err != nil {
-			f.Fatal(err)
+			testlog.Of(f).Fatal(err)
 		}
 		j.out, j.close = file, func() {
 			_ = debug.SetCrashOutput(nil, debug.CrashOptions{})
@@ -59,7 +61,7 @@ func openJournal(f *testing.F) *journal {
 	case seedrun.Fuzzing(f):
 		folder = f.TempDir()
 		f.Setenv(journalsVariable, folder)
-		j.close = func() { printJournals(f, folder) }
+		j.close = func() { printJournals(f, folder, secrets) }
 	case strings.Contains(flag.Lookup("test.run").Value.String(), "/"):
 		j.out = os.Stderr // single inputs are run again, as Go suggests after a failure
 	}
@@ -79,7 +81,7 @@ func (j *journal) follow(ctx context.Context, generator conformance.Instance) co
 	return casecontext.WithTap(ctx, func(conn, text string) { _, _ = j.out.WriteString(conn + " > " + text + "\n") })
 }
 
-func printJournals(f *testing.F, folder string) {
+func printJournals(f *testing.F, folder string, secrets *mask.Set) {
 	files, _ := os.ReadDir(folder) // without them, Go's own report still stands
 	played := 0
 	for _, file := range files {
@@ -87,11 +89,11 @@ func printJournals(f *testing.F, folder string) {
 		if n, err := strconv.Atoi(string(data)); err == nil {
 			played += n
 		} else if text := lastInput(data); text != "" && f.Failed() {
-			f.Log("A fuzzing process has died. " + text)
+			testlog.Of(f).Log("A fuzzing process has died. " + secrets.Text(text))
 		}
 	}
 	if played > 0 && !f.Failed() {
-		fmt.Printf("fuzz: %d of the execs were sessions; the others named no selected generator\n", played)
+		testlog.Printf("fuzz: %d of the execs were sessions; the others named no selected generator\n", played)
 	}
 }
 

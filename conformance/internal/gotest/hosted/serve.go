@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/internal/gotest/descriptors"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 	"github.com/assay/assay/conformance/internal/process/gauge"
 )
 
@@ -42,7 +43,7 @@ func serve(t testing.TB, socket, address, setup string) {
 	defer stop()
 	first, err := net.Dial("unix", socket)
 	if err != nil {
-		t.Fatal(err)
+		testlog.Of(t).Fatal(err)
 	}
 	defer first.Close()
 	defer context.AfterFunc(ctx, func() { _ = first.Close() })()

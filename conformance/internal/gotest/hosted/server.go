@@ -8,7 +8,6 @@ import (
 	"net"
 	"path/filepath"
 	"sync"
-	"testing"
 	"time"
 
 	"github.com/assay/assay/conformance"
@@ -32,6 +31,7 @@ type Server struct {
 	// Greeting is that of the first start. The server keeps that address for whoever dials through package network.
 	Greeting
 
+	starter  *second.Starter
 	service  *service.Service
 	listener *net.UnixListener
 	undoMove func()
@@ -41,17 +41,19 @@ type Server struct {
 	answers *json.Decoder
 }
 
-// start returns when a second process serves. launch starts one that is to greet at that socket, which lies in folder. within bounds each
-// start.
-func start(ctx context.Context, folder string, within time.Duration, launch func(socket, variable string) (*child.Process, error)) (*Server, error) {
-	socket := filepath.Join(folder, "socket")
+// start returns when a second process serves. argument is that of the [Target].
+func start(ctx context.Context, starter *second.Starter, argument string) (*Server, error) {
+	socket, within := filepath.Join(starter.Folder(), "socket"), second.StartTime()
 	l, err := net.ListenUnix("unix", &net.UnixAddr{Name: socket})
 	if err != nil {
 		return nil, err
 	}
-	s := &Server{listener: l, undoMove: func() {}}
+	s := &Server{starter: starter, listener: l, undoMove: func() {}}
 	s.service = service.New(service.Command{
-		Start: func(variable string) (*child.Process, error) { return launch(socket, variable) },
+		Start: func(variable string) (*child.Process, error) {
+			orders := Orders{Folder: starter.Folder(), Socket: socket, Argument: argument}
+			return starter.Start(orders, child.Config{Env: []string{variable}, LargePipe: true})
+		},
 		Ready: func(ctx context.Context, proc *child.Process) error {
 			ctx, cancel := context.WithTimeout(ctx, within)
 			defer cancel()
@@ -146,9 +148,9 @@ func (s *Server) output() string {
 }
 
 // Close ends the server, and fails the test if that has failed in the last process.
-func (s *Server) Close(tb testing.TB) {
+func (s *Server) Close() {
 	if failure := s.stop(); failure != "" {
-		second.Fail(tb, "The test has failed in the target's process:\n"+failure)
+		s.starter.Fail(failure)
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -14,8 +15,8 @@ import (
 	"github.com/assay/assay/conformance/internal/gotest/second"
 	"github.com/assay/assay/conformance/internal/gotest/testcache"
 	"github.com/assay/assay/conformance/internal/gotest/testinfo"
-	"github.com/assay/assay/conformance/internal/process/child"
 	"github.com/assay/assay/conformance/internal/process/service"
+	"github.com/assay/assay/conformance/internal/text/mask"
 )
 
 // AnyAddress stands in a target's URL for the address that [Target.Start] is going to return.
@@ -48,6 +49,11 @@ func UncacheIfElsewhere(target conformance.Target) {
 	}
 }
 
+// SecretsOf returns the secrets that the target of a test may print.
+func SecretsOf(suite *conformance.Suite, cfg conformance.Config) *mask.Set {
+	return mask.NewSet(slices.Concat(cfg.Profile.AllSecrets(), suite.Secrets, mask.Find(cfg.Target.Spec)))
+}
+
 // Advised adds the remedy to a reason that would not hold if the helper made the server itself.
 func (t Target) Advised(reason string) string {
 	if t.Instead == "" {
@@ -70,10 +76,7 @@ func (r Refusal) Error() string { return string(r) }
 
 // Host starts the server in a second process and points cfg at it. An error is a [Refusal].
 func (t Target) Host(ctx context.Context, starter *second.Starter, cfg *conformance.Config) (*Server, error) {
-	server, err := start(ctx, starter.Folder(), second.StartTime(), func(socket, variable string) (*child.Process, error) {
-		orders := Orders{Folder: starter.Folder(), Socket: socket, Argument: t.Argument}
-		return starter.Start(orders, child.Config{Env: []string{variable}, LargePipe: true})
-	})
+	server, err := start(ctx, starter, t.Argument)
 	if failed, ok := errors.AsType[*service.StartError](err); ok {
 		return nil, Refusal(t.Advised(fmt.Sprintf("in a second process, %v, as it does with a fixed port or file", failed)))
 	} else if err != nil {

@@ -12,6 +12,7 @@ import (
 	"github.com/assay/assay/conformance/baseline"
 	"github.com/assay/assay/conformance/internal/gotest/defects"
 	"github.com/assay/assay/conformance/internal/gotest/second"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 )
 
 // Load returns the baseline of a call: given, or else that in its [defects.File]. If there is none it returns nil, or an empty one while [defects.Writing].
@@ -28,7 +29,7 @@ func Load(tb testing.TB, call second.Call, given *baseline.Baseline) *baseline.B
 	case missing:
 		return nil
 	case err != nil:
-		tb.Fatal(err)
+		testlog.Of(tb).Fatal(err)
 	}
 	return b
 }

@@ -1,12 +1,12 @@
 package parsefuzz
 
 import (
-	"fmt"
-	"os"
 	"runtime/metrics"
 	"strings"
 	"sync"
 	"testing"
+
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 )
 
 // A Meter finds the inputs for which a reader allocates out of all proportion.
@@ -50,7 +50,7 @@ func Lax(f *testing.F, name string) func(*Difference) {
 	var printed sync.Map
 	return func(d *Difference) {
 		if _, again := printed.LoadOrStore(d.Law+d.Problem, true); !again {
-			fmt.Fprintf(os.Stdout, "%s: lax: %s\n", strings.TrimSpace(f.Name()+" "+name), d)
+			testlog.Printf("%s: lax: %s\n", strings.TrimSpace(f.Name()+" "+name), d)
 		}
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/assay/assay/conformance/internal/gotest/defects"
 	"github.com/assay/assay/conformance/internal/gotest/second"
 	"github.com/assay/assay/conformance/internal/gotest/seedrun"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 )
 
 // A Check judges one input. compared is how many frames or events the reader was required to return.
@@ -103,7 +104,7 @@ func (x *fuzzer) play(t *testing.T, in Input) {
 	met := x.sort(t, found)
 	// The test has failed of that defect already. A failure for each seed would bury the reports.
 	if pointer := x.list.Pointer(met); pointer != "" && !t.Failed() {
-		t.Skip(pointer)
+		testlog.Of(t).Skip(pointer)
 	}
 }
 

@@ -1,11 +1,11 @@
 package parsefuzz
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/assay/assay/conformance/internal/gotest/seedrun"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 	"github.com/assay/assay/corpus/fuzzseeds"
 )
 
@@ -29,7 +29,7 @@ func CorpusSeeds(f *testing.F, protocol string) (seeds []seedrun.Seed) {
 	f.Helper()
 	corpus, err := fuzzseeds.All(protocol)
 	if err != nil {
-		f.Fatal(err)
+		testlog.Of(f).Fatal(err)
 	}
 	for i, input := range corpus {
 		seeds = append(seeds, seedrun.Seed{Values: []any{input}, Mutate: i == 0 || fuzzseeds.IsSpelling(protocol, input)})
@@ -83,7 +83,7 @@ func SizesAround(limit, most int) []int {
 // NoteUntried prints that a stated limit gets no seeds, if it is above most.
 func NoteUntried(f *testing.F, name string, limit, most int) {
 	if limit > most && !seedrun.IsPlayer() {
-		fmt.Printf("%s: not tested: what happens at the limit %s of %d; seeds are built for limits up to %d\n", f.Name(), name, limit, most)
+		testlog.Printf("%s: not tested: what happens at the limit %s of %d; seeds are built for limits up to %d\n", f.Name(), name, limit, most)
 	}
 }
 

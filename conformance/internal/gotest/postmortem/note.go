@@ -11,6 +11,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/assay/assay/conformance/internal/text/mask"
 	"github.com/assay/assay/conformance/internal/text/oneline"
 )
 
@@ -69,7 +70,7 @@ func (n *Note) Found(headline, shownBy string) {
 // save replaces the file whole, since the process may end at any time. A note that cannot be written is no reason to stop the test.
 func (n *Note) save() {
 	draft := filepath.Join(n.folder, "draft")
-	if os.WriteFile(draft, []byte(n.text()), 0o600) == nil {
+	if os.WriteFile(draft, mask.Bytes([]byte(n.text())), 0o600) == nil {
 		_ = os.Rename(draft, filepath.Join(n.folder, noteFile))
 	}
 }

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 )
 
 // KeepsArtifacts reports whether go test has got -artifacts. Otherwise it deletes them unread.
@@ -20,7 +22,7 @@ func (c Call) Artifacts() string {
 		folder = filepath.Join(folder, fmt.Sprint(c.number))
 	}
 	if err := os.MkdirAll(folder, 0o755); err != nil {
-		c.tb.Fatal(err)
+		testlog.Of(c.tb).Fatal(err)
 	}
 	return folder
 }

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance/internal/gotest/testinfo"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 )
 
 // ordersVariable holds the [envelope] of a second process.
@@ -96,7 +97,7 @@ func (c Call) Role() Role {
 // Orders decodes what the first process has passed to [Starter.Start].
 func (c Call) Orders(orders any) {
 	if err := json.Unmarshal(received.Orders, orders); err != nil {
-		c.tb.Fatal(err)
+		testlog.Of(c.tb).Fatal(err)
 	}
 }
 

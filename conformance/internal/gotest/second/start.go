@@ -11,10 +11,12 @@ import (
 	"slices"
 	"strings"
 	"sync/atomic"
-	"testing"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/files/outdir"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 	"github.com/assay/assay/conformance/internal/process/child"
+	"github.com/assay/assay/conformance/internal/text/mask"
 )
 
 // The folder and the environment with which the test binary has begun. A test may change both, and will do so again in a second process.
@@ -35,23 +37,25 @@ func PackageFolder() string { return startFolder }
 type Starter struct {
 	call    Call
 	folder  string
-	log     string // the file that gets the output of the processes
+	secrets *mask.Set
+	log     string // the file that gets the output of the processes, as it is
 	started atomic.Int64
 }
 
-// NewStarter returns a Starter. Its processes must have ended by the end of the test.
-func (c Call) NewStarter() *Starter {
+// NewStarter returns a Starter that hides the secrets in what its processes print. They must have ended by the end of the test.
+func (c Call) NewStarter(secrets *mask.Set) *Starter {
 	// The path of a Unix socket that a target makes in there has to stay short, which that of TempDir is not.
 	folder, err := os.MkdirTemp("", "assay")
 	if err != nil {
-		c.tb.Fatal(err)
+		testlog.Of(c.tb).Fatal(err)
 	}
-	s := &Starter{call: c, folder: folder, log: os.DevNull}
-	if artifacts := c.Artifacts(); artifacts != "" {
-		s.log = filepath.Join(artifacts, "target.log")
+	s := &Starter{call: c, folder: folder, secrets: secrets, log: os.DevNull}
+	if KeepsArtifacts() {
+		s.log = filepath.Join(folder, outputLog)
 	}
 	c.tb.Cleanup(func() {
 		s.reportRaces()
+		s.keepOutput()
 		s.repeatInputs()
 		_ = os.RemoveAll(folder) // the system cleans up what is left
 	})
@@ -129,13 +133,32 @@ func (s *Starter) logs(name string) (texts []string) {
 	return texts
 }
 
+// outputLog is the name of the artifact with the output of the processes.
+const outputLog = "target.log"
+
+// keepOutput masks the output only now, when all the tokens are known that the target has issued.
+func (s *Starter) keepOutput() {
+	output, _ := os.ReadFile(s.log) // there is no file if no process was started
+	if len(output) == 0 {
+		return
+	}
+	if err := outdir.WriteFile(filepath.Join(s.call.Artifacts(), outputLog), []byte(s.secrets.Text(string(output)))); err != nil {
+		testlog.Fail(s.call.tb, "The target's output is not kept: "+err.Error())
+	}
+}
+
+// Fail fails the test, since it has failed in a process that has printed this.
+func (s *Starter) Fail(output string) {
+	testlog.Fail(s.call.tb, "The test has failed in the target's process:\n"+s.secrets.Text(output))
+}
+
 // raceRule stands above and below each report of the race detector.
 const raceRule = "==================\n"
 
 func (s *Starter) reportRaces() {
 	for _, log := range s.logs(raceLog) {
 		if first, _, _ := strings.Cut(strings.TrimPrefix(log, raceRule), raceRule); first != "" {
-			Fail(s.call.tb, "The race detector has found this in the target's process:\n"+first)
+			testlog.Fail(s.call.tb, "The race detector has found this in the target's process:\n"+s.secrets.Text(first))
 			return
 		}
 	}
@@ -162,10 +185,4 @@ func (s *Starter) repeatInputs() {
 			}
 		}
 	}
-}
-
-// Fail fails a test with a text. The log would name a line of Assay as the place of the failure.
-func Fail(tb testing.TB, text string) {
-	fmt.Fprintln(tb.Output(), strings.TrimRight(text, "\n"))
-	tb.Fail()
 }

@@ -15,6 +15,7 @@ import (
 
 	"github.com/assay/assay/conformance/internal/gotest/second"
 	"github.com/assay/assay/conformance/internal/gotest/testinfo"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 )
 
 // playerVariable is set in the player, to the file that it creates once every seed has passed. An exit code of 0 would not show that,
@@ -26,7 +27,7 @@ func confirmPlayed(f *testing.F) {
 		return
 	}
 	if err := os.WriteFile(os.Getenv(playerVariable), nil, 0o600); err != nil {
-		f.Error(err)
+		testlog.Of(f).Error(err)
 	}
 }
 
@@ -36,9 +37,9 @@ func startPlayer(f *testing.F) (wait func()) {
 	folder := f.TempDir()
 	// A user who asks for one worker may have a target that two processes cannot share.
 	if given("test.parallel") && flagValue("test.parallel") == "1" {
-		fmt.Println("fuzz: playing all seeds first, since -parallel is 1")
+		testlog.Printf("fuzz: playing all seeds first, since -parallel is 1\n")
 		if failure := play(f.Context(), f.Name(), folder); failure != "" {
-			f.Fatal(failure)
+			testlog.Of(f).Fatal(failure)
 		}
 		return func() {}
 	}
@@ -48,7 +49,7 @@ func startPlayer(f *testing.F) (wait func()) {
 		return playAfterFuzzing(f, folder)
 	}
 
-	fmt.Println("fuzz: mutating a few seeds, while another process plays all of them")
+	testlog.Printf("fuzz: mutating a few seeds, while another process plays all of them\n")
 	var failure string
 	playing, stopPlaying := context.WithCancel(context.Background())
 	played, fuzzed := make(chan struct{}), make(chan struct{})
@@ -70,11 +71,11 @@ func startPlayer(f *testing.F) (wait func()) {
 		select {
 		case <-played:
 		default:
-			fmt.Println("fuzz: waiting for the rest of the seeds")
+			testlog.Printf("fuzz: waiting for the rest of the seeds\n")
 			<-played
 		}
 		if failure != "" {
-			second.Fail(f, failure)
+			testlog.Fail(f, failure)
 		}
 	})
 	f.Cleanup(wait)
@@ -82,14 +83,14 @@ func startPlayer(f *testing.F) (wait func()) {
 }
 
 func playAfterFuzzing(f *testing.F, folder string) (wait func()) {
-	fmt.Println("fuzz: mutating a few seeds; all of them are played afterwards, since the package has a TestMain")
+	testlog.Printf("fuzz: mutating a few seeds; all of them are played afterwards, since the package has a TestMain\n")
 	wait = sync.OnceFunc(func() {
 		if f.Failed() || f.Skipped() {
 			return
 		}
-		fmt.Println("fuzz: playing all seeds")
+		testlog.Printf("fuzz: playing all seeds\n")
 		if failure := play(context.Background(), f.Name(), folder); failure != "" {
-			second.Fail(f, failure)
+			testlog.Fail(f, failure)
 		}
 	})
 	f.Cleanup(wait)
@@ -112,7 +113,7 @@ func stopFuzzing(fuzzed <-chan struct{}) {
 			err = self.Signal(os.Interrupt)
 		}
 		if err != nil { // as on Windows
-			fmt.Println("fuzz: a seed has failed; press Ctrl-C, or wait for the end of -fuzztime, to see how")
+			testlog.Printf("fuzz: a seed has failed; press Ctrl-C, or wait for the end of -fuzztime, to see how\n")
 			return
 		}
 	}
@@ -135,8 +136,8 @@ func play(ctx context.Context, test, folder string) (failure string) {
 
 	switch {
 	case exit == nil && unconfirmed == nil:
-		fmt.Print(clip(strings.Replace(string(printed), endOfAPass, "", 1)))
-		fmt.Println("fuzz: all seeds pass")
+		testlog.Printf("%s", clip(strings.Replace(string(printed), endOfAPass, "", 1)))
+		testlog.Printf("fuzz: all seeds pass\n")
 		return ""
 	case exit == nil:
 		return "The seeds were not played: in a second process, the test was skipped or did not call its fuzz helper."

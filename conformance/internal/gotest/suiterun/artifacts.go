@@ -7,7 +7,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/files/outdir"
-	"github.com/assay/assay/conformance/internal/gotest/second"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 	"github.com/assay/assay/conformance/internal/report/html"
 	"github.com/assay/assay/conformance/internal/report/view"
 )
@@ -32,7 +32,7 @@ func (r *run) writeArtifacts(m *view.Matrix, res *conformance.Result) {
 		err = errors.Join(err, outdir.Write(folder, f.Name, f.Data))
 	}
 	if err != nil {
-		second.Fail(r.t, "The report is not written: "+err.Error())
+		testlog.Fail(r.t, "The report is not written: "+err.Error())
 		return
 	}
 	r.print("The whole report: " + filepath.Join(folder, "result.html"))

@@ -8,7 +8,6 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/process/crash"
 	"github.com/assay/assay/conformance/internal/runner/liveness"
-	"github.com/assay/assay/conformance/internal/text/mask"
 	"github.com/assay/assay/conformance/result"
 )
 
@@ -19,17 +18,13 @@ const crashReason = "a library must not end the process that uses it"
 // keptRequests is how many of the last requests before a crash are its evidence.
 const keptRequests = 12
 
-func (r *run) masked(text string) string {
-	return mask.New(slices.Concat(r.cfg.Profile.AllSecrets(), r.suite.Secrets, mask.InEnvironment()), "").Text(text)
-}
-
 // crashIn returns the result of a case that crashes the process by itself. requests are the lines that its adapter has been sent.
 func (r *run) crashIn(in conformance.Instance, report *crash.Report, requests string) conformance.CaseResult {
 	res := crashResult(report, cmp.Or(r.suite.Crash, in.Case.Laws[0]))
 	res.ID, res.Title, res.Version, res.Attempts = in.ID(), in.Case.Title, in.Version, 2
 	lines := slices.Collect(strings.Lines(requests))
 	for _, line := range lines[max(0, len(lines)-keptRequests):] {
-		text := r.masked(conformance.Escape([]byte(strings.TrimSuffix(line, "\n"))))
+		text := r.secrets.Text(conformance.Escape([]byte(strings.TrimSuffix(line, "\n"))))
 		res.Transcript = append(res.Transcript, conformance.Record{Conn: "adapter", Dir: ">", Text: text})
 		res.Findings[0].Evidence = text
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/gotest/second"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 	"github.com/assay/assay/conformance/internal/process/child"
 )
 
@@ -36,7 +37,7 @@ type journal struct {
 func (r *run) openJournal(o orders) *journal {
 	file, err := os.OpenFile(o.Journal, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600)
 	if err != nil {
-		r.t.Fatal(err)
+		testlog.Of(r.t).Fatal(err)
 	}
 	j := &journal{file: file}
 	j.write(event{Reached: true})
@@ -66,11 +67,12 @@ type account struct {
 }
 
 // delegate has a second process play a run, and waits for its end.
-func (r *run) delegate(o orders, env ...string) (account, error) {
+func (r *run) delegate(o orders, cfg child.Config) (account, error) {
 	o.Folder = r.starter.Folder()
 	o.Journal = filepath.Join(o.Folder, "journal-"+rand.Text())
 	defer os.Remove(o.Journal)
-	proc, err := r.starter.Start(o, child.Config{Env: env, LargePipe: true})
+	cfg.LargePipe = true
+	proc, err := r.starter.Start(o, cfg)
 	if err != nil {
 		return account{}, fmt.Errorf("the test binary cannot be started again: %w", err)
 	}

@@ -13,7 +13,8 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapter"
-	"github.com/assay/assay/conformance/internal/gotest/second"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
+	"github.com/assay/assay/conformance/internal/process/child"
 	"github.com/assay/assay/conformance/internal/process/crash"
 	"github.com/assay/assay/conformance/internal/process/shell"
 )
@@ -35,7 +36,7 @@ func (l Library) judge(r *run) (outcome, error) {
 		case !a.Reached && settled == nil && r.ctx.Err() == nil:
 			return l.judgeHere(r, "in a second process, the test does not get to the helper; it may need a fixed port or file")
 		case a.Outcome != nil && a.proc.ExitCode() > 0:
-			second.Fail(r.t, "The test has failed in the target's process:\n"+shell.LastLines(a.proc))
+			r.starter.Fail(shell.LastLines(a.proc))
 			return *a.Outcome, nil
 		case a.Outcome != nil:
 			return *a.Outcome, nil
@@ -68,7 +69,7 @@ func (Library) resume(r *run, settled []conformance.CaseResult) (account, error)
 	if err != nil {
 		return account{}, err
 	}
-	return r.delegate(o)
+	return r.delegate(o, child.Config{})
 }
 
 // trace returns the results that are not settled yet of a run that has crashed: those that it had, and those of the suspects.
@@ -102,7 +103,7 @@ func (l Library) trace(r *run, crashed account, settled []conformance.CaseResult
 func (Library) playAlone(r *run, in conformance.Instance) (conformance.CaseResult, error) {
 	o := orders{Selection: conformance.Selection{Only: []string{in.ID()}}, Requests: filepath.Join(r.starter.Folder(), "requests")}
 	defer os.Remove(o.Requests)
-	a, err := r.delegate(o)
+	a, err := r.delegate(o, child.Config{})
 	switch {
 	case err != nil:
 		return conformance.CaseResult{}, err
@@ -129,7 +130,7 @@ func (Library) obey(r *run, o orders) {
 			err = json.Unmarshal(data, &cfg.Settled)
 		}
 		if err != nil {
-			r.t.Fatal(err)
+			testlog.Of(r.t).Fatal(err)
 		}
 	}
 	if o.Requests != "" && cfg.Adapter != nil {
@@ -161,7 +162,7 @@ func (r *run) crashOf(a account) (*crash.Report, error) {
 		return nil, fmt.Errorf("the target's process was ended from outside (%s), so there is no verdict", exit.Status)
 	}
 	for i, line := range report.Output {
-		report.Output[i] = r.masked(line)
+		report.Output[i] = r.secrets.Text(line)
 	}
 	return report, nil
 }

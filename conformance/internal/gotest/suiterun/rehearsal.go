@@ -13,6 +13,7 @@ import (
 	"github.com/assay/assay/conformance/internal/gotest/bubble"
 	"github.com/assay/assay/conformance/internal/gotest/hosted"
 	"github.com/assay/assay/conformance/internal/gotest/testinfo"
+	"github.com/assay/assay/conformance/internal/process/child"
 	"github.com/assay/assay/conformance/internal/process/crash"
 	"github.com/assay/assay/conformance/internal/selftest/virtual"
 	"github.com/assay/assay/conformance/internal/text/oneline"
@@ -40,7 +41,7 @@ func (s Server) whyNoRehearsal(r *run) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	defer trial.Close(r.t)
+	defer trial.Close()
 	if trial.DialsOut {
 		return "the server has a connection to another process", nil
 	}
@@ -90,12 +91,13 @@ func mayWait(in conformance.Instance, known *conformance.Baseline) bool {
 // rehearsePart returns the result of a whole run, or why there is none. The beginning of a run is of no use, since a case that has passed
 // may have caused what ended it.
 func (s Server) rehearsePart(r *run, selection conformance.Selection) (res *conformance.Result, whyNot string) {
-	var env []string
+	// The output is no evidence of anything, and may have tokens that only the rehearsal has learnt.
+	process := child.Config{LogPath: os.DevNull}
 	if s.Made {
 		// A data race may come from making the server twice, so it only ends the rehearsal. The run on real time reports its own.
-		env = []string{"GORACE=" + os.Getenv("GORACE")}
+		process.Env = []string{"GORACE=" + os.Getenv("GORACE")}
 	}
-	a, err := r.delegate(orders{Selection: selection}, env...)
+	a, err := r.delegate(orders{Selection: selection}, process)
 	switch {
 	case err != nil:
 		return nil, err.Error()

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -16,6 +15,7 @@ import (
 	"github.com/assay/assay/conformance/internal/gotest/goadvice"
 	"github.com/assay/assay/conformance/internal/gotest/known"
 	"github.com/assay/assay/conformance/internal/gotest/second"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 	"github.com/assay/assay/conformance/internal/report/plain"
 	"github.com/assay/assay/conformance/internal/report/terminal"
 	"github.com/assay/assay/conformance/internal/report/view"
@@ -32,13 +32,13 @@ type testLog struct {
 	told    map[string]string // the case that has given a reason, by that reason
 }
 
-// report prints each case in its subtest, and then the outcome. Everything goes to Output, since a log would name a line of Assay.
+// report prints each case in its subtest, and then the outcome.
 func (r *run) report(out outcome, waiting subtests) {
 	r.t.Helper()
 	res := r.inTermsOfGo(out.Result)
 	laws, err := spec.Load()
 	if err != nil {
-		r.t.Fatal(err)
+		testlog.Of(r.t).Fatal(err)
 	}
 	m := view.Options{Laws: laws, Dir: r.call.Artifacts()}.Page(res)
 	log := &testLog{matrix: m, target: m.Targets[0], defects: m.Defects(m.Targets[0]), told: map[string]string{}}
@@ -57,7 +57,7 @@ func (r *run) report(out outcome, waiting subtests) {
 	}
 	for _, remark := range r.remarks {
 		for line := range strings.Lines(remark) {
-			r.announce(oneline.Safe(r.masked(strings.TrimSuffix(line, "\n"))))
+			r.announce(oneline.Safe(r.secrets.Text(strings.TrimSuffix(line, "\n"))))
 		}
 	}
 	if r.cfg.Accept {
@@ -68,14 +68,14 @@ func (r *run) report(out outcome, waiting subtests) {
 	r.writeArtifacts(m, res)
 }
 
-func (r *run) print(text string) { fmt.Fprintln(r.t.Output(), strings.TrimRight(text, "\n")) }
+func (r *run) print(text string) { testlog.Print(r.t, text) }
 
 // announce prints a line that is worth reading although the test passes, when go test would drop its log.
 func (r *run) announce(line string) {
 	if r.t.Failed() || testing.Verbose() {
 		r.print(line)
 	} else {
-		fmt.Println(r.t.Name() + ": " + line)
+		testlog.Printf("%s: %s\n", r.t.Name(), line)
 	}
 }
 
@@ -103,7 +103,7 @@ func (r *run) inTermsOfGo(original *conformance.Result) *conformance.Result {
 
 // subtest reports one case. A defect is printed by the case that shows it best.
 func (l *testLog) subtest(t *testing.T, c view.Case) {
-	say := func(text string) { fmt.Fprintln(t.Output(), strings.TrimRight(text, "\n")) }
+	say := func(text string) { testlog.Print(t, text) }
 	difference := l.target.Difference(c.ID)
 	isNew := l.target.Baseline == nil || slices.Contains(l.target.Baseline.New, c.ID)
 	if !isNew && difference != "" {
@@ -157,19 +157,19 @@ func (l *testLog) reasonOf(c view.Case) string {
 func (r *run) judgeWholeRun(target *view.Target, res *conformance.Result) {
 	f := res.Footer
 	if f.Stopped != "" {
-		second.Fail(r.t, "The run ended early: "+target.Stopped+"\n"+terminal.Output(target.Output))
+		testlog.Fail(r.t, "The run ended early: "+target.Stopped+"\n"+terminal.Output(target.Output))
 	}
 	if f.Baseline != nil {
 		for _, id := range f.Baseline.Fixed {
 			if find(res.Cases, id) == nil {
-				second.Fail(r.t, "baseline: "+oneline.Safe(id)+" is no case of this suite: remove its entry")
+				testlog.Fail(r.t, "baseline: "+oneline.Safe(id)+" is no case of this suite: remove its entry")
 			}
 		}
 	}
 	// Whoever has selected only cases that do not apply sees them skipped.
 	skipped := len(res.Header.Selection) > 0 && f.Counts[conformance.Unsupported]+f.Counts[conformance.NotRun] == f.Total
 	if f.Exit == conformance.ExitInconclusive && !r.t.Failed() && !skipped {
-		second.Fail(r.t, "The run has tested too little to pass: "+view.Sum(target.Counts)+".")
+		testlog.Fail(r.t, "The run has tested too little to pass: "+view.Sum(target.Counts)+".")
 	}
 }
 
@@ -184,12 +184,12 @@ func (r *run) baselineAdvice(res *conformance.Result) string {
 func (r *run) writeBaseline(out outcome) {
 	file := known.Shown(r.cfg.Baseline)
 	if out.Unfit != "" {
-		second.Fail(r.t, file+" is not written: "+oneline.Safe(goadvice.Of(r.suite).Text(out.Unfit)))
+		testlog.Fail(r.t, file+" is not written: "+oneline.Safe(goadvice.Of(r.suite).Text(out.Unfit)))
 		return
 	}
 	written, err := known.Update(r.cfg.Baseline, func(b *conformance.Baseline) *conformance.Baseline { return b.Update(r.call.Name(), out.Cases) })
 	if err != nil {
-		second.Fail(r.t, err.Error())
+		testlog.Fail(r.t, err.Error())
 		return
 	}
 	r.announce("Wrote " + file + ": it excuses " + english.Plural(len(written.Entries), "case", "") + ".")

@@ -46,7 +46,7 @@ func (s Server) playHosted(r *run, settled []conformance.CaseResult) (outcome, e
 	if err != nil {
 		return outcome{}, err
 	}
-	defer server.Close(r.t)
+	defer server.Close()
 	cfg.Settled = settled
 	out, err := r.play(cfg)
 	r.addStacks(out, cfg.Output)
@@ -64,7 +64,7 @@ func (s Server) judgeHere(r *run, why string) (outcome, error) {
 // addStacks is for a run that has ended early. A server that still accepts connections may be stuck in a deadlock.
 func (r *run) addStacks(out outcome, stacks func() string) {
 	if out.Result != nil && out.Footer.Stopped != "" && out.Footer.Output == nil && r.ctx.Err() == nil {
-		out.Footer.Output = strings.Split(r.masked(stacks()), "\n")
+		out.Footer.Output = strings.Split(r.secrets.Text(stacks()), "\n")
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/gotest/goadvice"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 )
 
 // filtersSubtests reports whether -run or -skip may leave out some subtests.
@@ -34,7 +35,7 @@ func (s subtests) start(t *testing.T, suite *conformance.Suite, cfg conformance.
 	instances := conformance.Instances(suite.Cases)
 	selected, err := cfg.Selection.Select(instances)
 	if err != nil {
-		t.Fatal(goadvice.Of(suite).Text(err.Error()))
+		testlog.Of(t).Fatal(goadvice.Of(suite).Text(err.Error()))
 	}
 	var ids, generators []string
 	for i, in := range instances {

@@ -16,6 +16,8 @@ import (
 	"github.com/assay/assay/conformance/internal/gotest/hosted"
 	"github.com/assay/assay/conformance/internal/gotest/known"
 	"github.com/assay/assay/conformance/internal/gotest/second"
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
+	"github.com/assay/assay/conformance/internal/text/mask"
 )
 
 // A Target says where the software under test is: a [Server], a [Library], or [AsConfigured].
@@ -51,6 +53,7 @@ type run struct {
 	cfg   conformance.Config
 
 	starter *second.Starter // nil in a second process
+	secrets *mask.Set       // likewise
 	remarks []string        // on where and how the target has run
 }
 
@@ -78,7 +81,8 @@ func Run(t *testing.T, suite *conformance.Suite, cfg conformance.Config, target 
 			return
 		}
 	}
-	r.starter = r.call.NewStarter()
+	r.secrets = hosted.SecretsOf(suite, cfg)
+	r.ctx, r.starter = r.secrets.Collecting(r.ctx), r.call.NewStarter(r.secrets)
 	defer r.endBeforeTimeout()()
 	var out outcome
 	err := r.cfg.Validate(suite)
@@ -86,7 +90,7 @@ func Run(t *testing.T, suite *conformance.Suite, cfg conformance.Config, target 
 		out, err = target.judge(r)
 	}
 	if err != nil {
-		t.Fatal(goadvice.Of(suite).Text(err.Error()))
+		testlog.Of(t).Fatal(goadvice.Of(suite).Text(err.Error()))
 	}
 	r.report(out, waiting)
 }

@@ -12,10 +12,9 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/google/renameio/v2/maybe"
-
 	"github.com/assay/assay/conformance/internal/files/input"
 	"github.com/assay/assay/conformance/internal/files/oldid"
+	"github.com/assay/assay/conformance/internal/files/outdir"
 )
 
 const (
@@ -143,7 +142,7 @@ func (c *Corpus) Save() error {
 	defer c.mu.Unlock()
 	data, err := json.MarshalIndent(c, "", "  ")
 	if err = errors.Join(err, os.MkdirAll(filepath.Dir(c.File), 0o755)); err == nil {
-		err = maybe.WriteFile(c.File, append(data, '\n'), 0o644)
+		err = outdir.WriteFile(c.File, append(data, '\n'))
 	}
 	if err != nil {
 		return fmt.Errorf("corpus: %w", err)

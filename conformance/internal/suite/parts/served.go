@@ -6,13 +6,15 @@ import (
 	"net"
 	"sync"
 	"testing"
+
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 )
 
 // Serve plays what the [Supervisor] at a socket asks for, until that hangs up.
 func (l *Local) Serve(t *testing.T, socket string) {
 	conn, err := net.Dial("unix", socket)
 	if err != nil {
-		t.Fatal(err)
+		testlog.Of(t).Fatal(err)
 	}
 	defer conn.Close()
 	l.supervised = true

@@ -2,13 +2,13 @@ package parts
 
 import (
 	"errors"
-	"fmt"
 	"math"
 	"path/filepath"
 	"slices"
 	"testing"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/gotest/testlog"
 	"github.com/assay/assay/conformance/internal/process/child"
 )
 
@@ -232,11 +232,11 @@ func (s *Supervisor) ask(t *testing.T, r request, follow func(progress)) (*answe
 		// Once is enough: under -race, each further sequence may fail for the same race.
 		s.hasRelayed = true
 		s.Stop()
-		fmt.Fprintln(t.Output(), p.testOutput())
+		testlog.Print(t, p.testOutput())
 		t.Fail()
 	case a.Skipped && !a.Failed:
 		s.Stop()
-		t.Skip(p.testOutput())
+		testlog.Of(t).Skip(p.testOutput())
 	case a.Spent:
 		s.Stop()
 	}

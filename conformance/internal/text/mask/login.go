@@ -58,7 +58,7 @@ func BodyShape(body string) string {
 		switch isString, isKey := m[2] >= 0, m[4] >= 0; {
 		case !isString:
 			blank(out[m[0]:m[1]])
-		case !isKey || !Ordinary(body[m[2]:m[3]]):
+		case !isKey || !isName(body[m[2]:m[3]]):
 			blank(out[m[2]:m[3]])
 		}
 	}
@@ -77,9 +77,12 @@ func formShape(form string) string {
 	return strings.Join(fields, "&")
 }
 
+// isName reports whether the text in the place of a name is one. A server may also key an object by its tokens.
+func isName(text string) bool { return len(text) < minDistinct || Ordinary(text) }
+
 // cutField splits name=value. Anything else is a value without a name.
 func cutField(field string) (name, value string) {
-	if m := formField.FindStringSubmatch(field); m != nil && Ordinary(m[1]) {
+	if m := formField.FindStringSubmatch(field); m != nil && isName(m[1]) {
 		return m[1], field[len(m[1])+1:]
 	}
 	return "", field

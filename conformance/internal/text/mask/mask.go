@@ -37,7 +37,7 @@ type Masker struct {
 
 	forms      map[string]bool // true: masked only behind a label
 	pieces     map[string]bool
-	inPlace    []*regexp.Regexp // their group is masked
+	inPlace    []*regexp.Regexp // their groups are masked
 	vocabulary string
 	issued     *issued
 }
@@ -58,7 +58,11 @@ func (m *Masker) with(secrets, raw []string, vocabulary string) *Masker {
 			continue
 		}
 		common := strings.Contains(more.vocabulary, secret)
-		for _, form := range encodings(secret) {
+		forms := encodings(secret)
+		if !common {
+			remember(secret, forms)
+		}
+		for _, form := range forms {
 			more.forms[form] = len(form) < minDistinct
 			if form == secret {
 				more.forms[form] = common || !distinct(secret)
@@ -104,7 +108,7 @@ func (m *Masker) Text(text string) string {
 	m.hideEnds(out, text)
 	m.issued.hide(out, text)
 	for _, pattern := range m.inPlace {
-		copyStars(out, hidden(text, groups(pattern, text)))
+		copyStars(out, hidden(text, everyGroup(pattern, text)))
 	}
 	for _, size := range []int{shortPiece, longPiece} {
 		for i := 0; i+size <= len(text) && len(m.pieces) > 0; i++ {
@@ -180,6 +184,16 @@ func (m *Masker) hideEnds(out []byte, text string) {
 func groups(pattern *regexp.Regexp, text string) (spans [][2]int) {
 	for _, m := range pattern.FindAllStringSubmatchIndex(text, -1) {
 		spans = append(spans, [2]int{m[2], m[3]})
+	}
+	return spans
+}
+
+// everyGroup is [groups] for a pattern whose groups all take part in a match.
+func everyGroup(pattern *regexp.Regexp, text string) (spans [][2]int) {
+	for _, m := range pattern.FindAllStringSubmatchIndex(text, -1) {
+		for span := range slices.Chunk(m[2:], 2) {
+			spans = append(spans, [2]int(span))
+		}
 	}
 	return spans
 }

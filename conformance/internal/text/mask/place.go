@@ -10,7 +10,7 @@ import (
 	"github.com/assay/assay/conformance/internal/text/commonwords"
 )
 
-// A part of an address, a command or a request is shown only if it is [Ordinary] or an existing file, and does not stand under the name
+// A part of an address or a request is shown only if it is [Ordinary] or an existing file, and does not stand under the name
 // of a credential. This file finds the other parts, and find.go the values of such names.
 
 // minHidden is the length of the shortest part that is hidden. Assay refuses so many asterisks in a command that was copied from a report.
@@ -112,15 +112,18 @@ func secretsAt(text string, spans [][2]int) (secrets []string) {
 	return secrets
 }
 
-// InCommand is [Find] for a command line.
-func InCommand(command string) []string {
-	return append(Find(command), secretsAt(command, inArguments(command))...)
-}
-
-// Command masks what [InCommand] finds.
-func Command(command string) string { return hidden(Found(command), inArguments(command)) }
-
 // InRequest is [Find] for the path, which may also be a URL, and the body of a request.
 func InRequest(path, body string) []string {
-	return slices.Concat(Find(path), secretsAt(path, inAddress(path, 0)), InCommand(body))
+	return slices.Concat(Find(path), secretsAt(path, inAddress(path, 0)), Find(body), secretsAt(body, inBody(body)))
+}
+
+// inBody is [inArguments] without the names of JSON members.
+func inBody(body string) [][2]int {
+	withoutNames := []byte(body)
+	for _, m := range jsonToken.FindAllStringSubmatchIndex(body, -1) {
+		if isName := m[4] >= 0; isName {
+			copy(withoutNames[m[2]:m[3]], strings.Repeat(" ", m[3]-m[2]))
+		}
+	}
+	return inArguments(string(withoutNames))
 }

@@ -18,8 +18,8 @@ func TestATokenIsHiddenInAnyPlaceAndInTheTargetsOutput(t *testing.T) {
 	for _, token := range tokens {
 		for _, place := range []string{
 			"http://127.0.0.1:8000/hooks/%s", "ws://broker/%s/ws", "http://h/events?t=%s&n=1", "http://h/events?%s", "http://h/#%s", "http://h/a?b#c=%s",
-			"node server.mjs -k %s", "app --tenant=%s run", "TENANT=%s app", "app '%s'", "app %s; true", `sh -c "app -k \"%s\""`, `app '{"t":"%s"}'`,
-			"app --hook http://h/%s", "app /run/%s/sock", "app a=1&t=%s",
+			"node -k %s", "app --tenant=%s -v", "TENANT=%s app", "app '%s'", "app %s; true", `sh -c "sh -k \"%s\""`, `app '{"t":"%s"}'`,
+			"app --hook http://h/%s", "app /run/%s/sock", "app a=1 t=%s",
 		} {
 			text := fmt.Sprintf(place, token)
 			m := New(InCommand(text), "")
@@ -57,7 +57,7 @@ func TestAShortPartIsHiddenOnlyInItsPlace(t *testing.T) {
 	}
 }
 
-func TestOrdinaryAddressesAndCommandsAreShown(t *testing.T) {
+func TestOrdinaryAddressesAndTheFilesOfCommandsAreShown(t *testing.T) {
 	t.Chdir(t.TempDir())
 	if err := os.CopyFS(".", fstest.MapFS{"zq7broker.py": {}, "x9k2/qzsrv.js": {}, "tls7x.key": {}}); err != nil {
 		t.Fatal(err)
@@ -67,17 +67,45 @@ func TestOrdinaryAddressesAndCommandsAreShown(t *testing.T) {
 		"http://h/connection/uni_sse", "http://h/db/_changes?feed=eventsource&since=now", "http://h/rooms/42/liveUpdates?from=2026-01-31",
 		"http://h/__webpack_hmr", "http://h/_next/webpack-hmr", "http://h/gradio_api/queue/data", "http://h/api/trpc/onUpdate", "http://h/esbuild",
 		"http://h/api/realtime", "http://h/graphql/stream", "http://h/v1/shape?live=true", "http://h/warehouses/7/shipments/notifications",
-		"node server.mjs --port 8000", "java -Xmx512m -jar broker.jar", "python -m uvicorn app:app", "python3.12 -u -m http.server 8000",
-		"java -Dserver.port=8080 -XX:+UseG1GC -XX:MaxRAMPercentage=75 -cp 'lib/*' com.example.StompBroker", "go run ./cmd/broker -addr :61613",
-		"docker run --rm -p 127.0.0.1:61613:61613 apache/activemq-artemis:2.33.0-alpine", "dotnet run --urls http://localhost:5000",
-		`sh -c 'cd web && PORT=$PORT npm run start:dev >/dev/null 2>&1'`, "redis-server --port 6379 --appendonly yes --maxmemory 100mb",
-		"cargo run --release -- --max-frame 1048576 --timeout 300000 --idle 30s", "gunicorn -w 4 -k gevent -b 0.0.0.0:8000 myapp.wsgi:application",
-		"python -m zq7broker", "uvicorn zq7broker:app", "node x9k2/qzsrv.js --key tls7x.key --log ./x9k2/out.log", "./mvnw spring-boot:run",
-		`{"model":"gpt-4o-mini","stream":true,"messages":[{"role":"user","content":"Say {text}"}]}`,
+		"python -m zq7broker", "uvicorn zq7broker:app", "node x9k2/qzsrv.js --key tls7x.key --log ./x9k2/out.log",
+		"dotnet --urls http://localhost:5000", `sh -c 'cd x9k2 && PORT=$PORT sh zq7broker.py {port} >/dev/null 2>&1'`,
 	} {
 		if got, secrets := Command(text), InCommand(text); got != text || secrets != nil {
 			t.Errorf("%s has the secrets %q", got, secrets)
 		}
+	}
+}
+
+func TestACommandShowsNoValueAndEvidenceKeepsItsWords(t *testing.T) {
+	const evidence = "the server of version 1.2 has a summer queue with 8000 messages"
+	for command, want := range map[string]string{
+		"redis-cli -a summer24 publish news {text}": "redis-cli -a ******** ******* **** {text}",
+		"app -w summer --port 8000 --version=1.2":   "app -w ****** --port **** --version=***",
+		"MODE=server app -pSummer 'queue'":          "MODE=****** app ******** '*****'",
+	} {
+		m := New(InCommand(command), "")
+		quoted := func(text string) string { return "assay --start '" + strings.ReplaceAll(text, "'", `'\''`) + "'" }
+		if Command(command) != want || m.Text(quoted(command)) != quoted(want) || m.Text(evidence) != evidence {
+			t.Errorf("%s\n%s\n%s", Command(command), m.Text(quoted(command)), m.Text(evidence))
+		}
+	}
+	if got := New(InCommand("app -a summer24"), "").Text("wrong: summer24"); got != "wrong: ********" {
+		t.Error(got)
+	}
+}
+
+func TestTheNamesInARequestAreShown(t *testing.T) {
+	const path, body = "/orders?sku=a&qty=1", `{"sku":"{text}","qty":1,"xq_ref9k":{"zzq":true},"model":"gpt-4o-mini"}`
+	if secrets := InRequest(path, body); secrets != nil {
+		t.Errorf("%q", secrets)
+	}
+}
+
+func TestTheLastWriterTakesNoWordOfAFormat(t *testing.T) {
+	const text = `{"verdict":"inconclusive","pass":1,"ms":48291375,"text":"%s"}`
+	New([]string{"inconclusive", "1", "48291375", "Kq7x2Lm9Zw"}, "")
+	if got := string(Bytes(fmt.Appendf(nil, text, "Kq7x2Lm9Zw"))); got != fmt.Sprintf(text, "**********") {
+		t.Error(got)
 	}
 }
 
