@@ -175,7 +175,7 @@ func TestNoSecretOfACommandReachesAnyOutput(t *testing.T) {
 	} {
 		dir := t.TempDir()
 		command(t, slices.Insert(args, 1, "-o", dir, "--format", everyFormat)...)
-		if text := readAll(t, dir); strings.Contains(text, "CANARY") || !strings.Contains(text, "api_key") {
+		if text := readAll(t, dir); strings.Contains(text, "CANARY") || !strings.Contains(text, "******") {
 			t.Errorf("%s wrote a secret, or not its command: %s", args[0], regexp.MustCompile(`.{0,40}CANARY`).FindString(text))
 		}
 	}

@@ -192,7 +192,7 @@ func TestStartInOtherCommands(t *testing.T) {
 		says   string
 	}{
 		"fuzz":   {"fuzz stomp A --for 1ms --only **/handshakes", 0, "No defects"},
-		"init":   {"init stomp A", 0, "--start 'assay serve"},
+		"init":   {"init stomp A", 0, `--start "${ASSAY_START:?}"`},
 		"diff":   {"diff stomp ref A --only **/connect/connected@1.2", 0, "written"},
 		"stress": {"stress stomp A --for 1s --restarts 1 --expect at-least-once", 1, "restarts: 1"},
 	} {

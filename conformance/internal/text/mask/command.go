@@ -2,6 +2,7 @@ package mask
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/assay/assay/conformance/internal/text/commonwords"
@@ -38,6 +39,12 @@ func valuesOf(command string) (all [][2]int) {
 		}
 		if len(word) >= minHidden && !reference.MatchString(word) && !strings.Contains(word, "://") && !isPath(word) {
 			all = append(all, [2]int{at, at + len(word)})
+		}
+	}
+	// A quoted path may have spaces.
+	for _, word := range (view{text: command}).words() {
+		if span := word.span(); commonwords.File(word.text) || span[0] <= 1 && isPath(word.text) {
+			all = slices.DeleteFunc(all, func(value [2]int) bool { return span[0] <= value[0] && value[1] <= span[1] })
 		}
 	}
 	return all

@@ -59,7 +59,7 @@ func TestAShortPartIsHiddenOnlyInItsPlace(t *testing.T) {
 
 func TestOrdinaryAddressesAndTheFilesOfCommandsAreShown(t *testing.T) {
 	t.Chdir(t.TempDir())
-	if err := os.CopyFS(".", fstest.MapFS{"zq7broker.py": {}, "x9k2/qzsrv.js": {}, "tls7x.key": {}}); err != nil {
+	if err := os.CopyFS(".", fstest.MapFS{"zq7broker.py": {}, "x9k2/qzsrv.js": {}, "tls7x.key": {}, "my files/the server.js": {}}); err != nil {
 		t.Fatal(err)
 	}
 	for _, text := range []string{
@@ -67,7 +67,7 @@ func TestOrdinaryAddressesAndTheFilesOfCommandsAreShown(t *testing.T) {
 		"http://h/connection/uni_sse", "http://h/db/_changes?feed=eventsource&since=now", "http://h/rooms/42/liveUpdates?from=2026-01-31",
 		"http://h/__webpack_hmr", "http://h/_next/webpack-hmr", "http://h/gradio_api/queue/data", "http://h/api/trpc/onUpdate", "http://h/esbuild",
 		"http://h/api/realtime", "http://h/graphql/stream", "http://h/v1/shape?live=true", "http://h/warehouses/7/shipments/notifications",
-		"python -m zq7broker", "uvicorn zq7broker:app", "node x9k2/qzsrv.js --key tls7x.key --log ./x9k2/out.log",
+		"node 'my files/the server.js'", "python -m zq7broker", "uvicorn zq7broker:app", "node x9k2/qzsrv.js --key tls7x.key --log ./x9k2/out.log",
 		"dotnet --urls http://localhost:5000", `sh -c 'cd x9k2 && PORT=$PORT sh zq7broker.py {port} >/dev/null 2>&1'`,
 	} {
 		if got, secrets := Command(text), InCommand(text); got != text || secrets != nil {
