@@ -32,8 +32,9 @@ func (labCommand) Help() string {
   assay lab test mqttjs-mosquitto
   assay lab platform
 
-Exit status of lab test: 0 all is as the baselines say; 1 a law is broken that they do not list; 2 inconclusive; 3 a baseline is stale or
-expired; 64 usage. Of lab up: 0 it was interrupted; 1 every broker ended by itself.`
+Exit status of lab test: 0 all is as the baselines say; 1 a law is broken that they do not list; 2 inconclusive, as when a baseline is of
+another version; 3 a baseline is stale or expired; 64 usage.
+Of lab up: 0 it was interrupted; 1 every broker ended by itself.`
 }
 
 // Validate refuses the lab where it cannot run.
@@ -83,7 +84,7 @@ type labTest struct {
 	Names []string `arg:"" optional:"" help:"Brokers, as NAME or NAME:TRANSPORT, and client libraries; default: all that are installed, every endpoint."`
 	commonFlags
 	Baselines string `help:"Folder of NAME.yaml and NAME-TRANSPORT.yaml baselines (default: conformance/lab/baselines; those built in where that is not)." placeholder:"DIR"`
-	Strict    bool   `help:"Software that is not installed, or is not the version of its baseline, is an error."`
+	Strict    bool   `help:"Stop at software that is not installed, or is not the version of its baseline."`
 }
 
 // Run executes the command.

@@ -60,7 +60,7 @@ func TestLabFindsItsBaselines(t *testing.T) {
 	}
 }
 
-func TestBaselineOfAnotherVersionIsNotCompared(t *testing.T) {
+func TestARunOnAnotherVersionIsInconclusive(t *testing.T) {
 	var printed strings.Builder
 	c := Test{Baselines: t.TempDir(), Stdout: &printed, Stderr: &printed}
 	c.Run = func(_, _ string, _ *conformance.Suite, cfg conformance.Config) (*conformance.Result, error) {
@@ -87,9 +87,9 @@ func TestBaselineOfAnotherVersionIsNotCompared(t *testing.T) {
 		t.Errorf("the same version: exit %d", got)
 	}
 	const why = "broker 4.0 is installed, but the baseline is of 3.10"
-	for strict, want := range map[bool]int{false: conformance.ExitHeld, true: conformance.ExitInconclusive} {
+	for _, strict := range []bool{false, true} {
 		c.Strict = strict
-		if got := status("4.0"); got != want || !strings.Contains(printed.String(), why) {
+		if got := status("4.0"); got != conformance.ExitInconclusive || !strings.Contains(printed.String(), why) {
 			t.Errorf("strict %v: exit %d, %q", strict, got, printed.String())
 		}
 	}

@@ -169,7 +169,7 @@ func (c *Test) judge(of, name, version, endpoint string, cfg conformance.Config)
 		if c.Strict {
 			return nil, differs
 		}
-		fmt.Fprintf(c.Stderr, "assay: the comparison is skipped: %v\n", differs)
+		fmt.Fprintf(c.Stderr, "assay: inconclusive, since nothing is compared: %v\n", differs)
 		cfg.Baseline = nil
 	}
 	laws, err := spec.Load()
@@ -202,15 +202,12 @@ func (c *Test) judge(of, name, version, endpoint string, cfg conformance.Config)
 	return res, c.writeBaseline(baselineName, version, res)
 }
 
-// exitStatus is that of a result. One without a comparison is not red for what it found, only for ending early or seeing nothing.
+// exitStatus is that of a result. The lab asks whether all is as the baseline says, which a run without a comparison leaves open.
 func exitStatus(res *conformance.Result) int {
-	switch {
-	case res.Footer.Baseline != nil:
-		return res.Footer.Exit
-	case res.Footer.Stopped != "", res.Footer.Silent != "" && res.Footer.Exit == conformance.ExitInconclusive:
+	if res.Footer.Baseline == nil {
 		return conformance.ExitInconclusive
 	}
-	return conformance.ExitHeld
+	return res.Footer.Exit
 }
 
 // oneLine sums a result up.
