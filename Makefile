@@ -9,7 +9,7 @@ GOFUMPT := $(TOOLS)/gofumpt
 GREMLINS := $(TOOLS)/gremlins
 SOURCE_VET := $(TOOLS)/vet
 # Oldest first.
-RELEASES := 411b4f3 37c3795 e00f15e a146f21e 326287ca 99358b4a 523dc800 5fdad18d c62bafb2
+RELEASES := 411b4f3 37c3795 e00f15e a146f21e 326287ca 99358b4a 523dc800 5fdad18d c62bafb2 6701c7f1
 RELEASE := $(lastword $(RELEASES))
 VERSION ?= $(shell git describe --tags --always --dirty)
 PLATFORMS ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64

@@ -54,6 +54,7 @@ func TestIDs(t *testing.T) {
 	requireIDs(t, unzip(t, seventh+"ids.txt.gz"), now)
 	requireIDs(t, unzip(t, eighth+"ids.txt.gz"), now)
 	requireIDs(t, unzip(t, ninth+"ids.txt.gz"), now)
+	requireIDs(t, unzip(t, tenth+"ids.txt.gz"), now)
 }
 
 // A corpus or a replay finds its generator only among those of a campaign, so it is not enough that the id exists.
@@ -70,4 +71,5 @@ func TestGeneratorIDs(t *testing.T) {
 	requireIDs(t, read(t, seventh+"generators.txt"), now)
 	requireIDs(t, read(t, eighth+"generators.txt"), now)
 	requireIDs(t, read(t, ninth+"generators.txt"), now)
+	requireIDs(t, read(t, tenth+"generators.txt"), now)
 }
