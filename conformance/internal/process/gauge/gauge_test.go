@@ -18,7 +18,7 @@ import (
 
 func TestNamesTellCountersFromGauges(t *testing.T) {
 	for want, names := range map[Meaning][]string{
-		Held:    {"listeners", "listenerCount", "clients.length", "sse.active_connections", "nodejs_active_handles_total", "memstats.HeapAlloc", "mem.rss"},
+		Held:    {"listeners", "listenerCount", "clients.length", "sse.active_connections", "nodejs_active_handles_total", "memstats.HeapAlloc", "mem.rss", "log.clients"},
 		Growing: {"connections_total", "totalClients", "clients_served", "memstats.TotalAlloc", "cache.size", "max_clients", "lastEventID", "uptime"},
 		Unknown: {"connections", "streams", "n"},
 	} {
@@ -29,8 +29,11 @@ func TestNamesTellCountersFromGauges(t *testing.T) {
 		}
 	}
 	for name, want := range map[string]Meaning{
-		"connections": Held, "total_connection_count": Growing, `connections{state="accepted"}`: Unknown,
+		"connections": Held, "total_connection_count": Unknown, `connections{state="accepted"}`: Unknown,
 		`subscribers{topic="created"}`: Held, `subscribers{event="order.created"}`: Held, `subscribers{created_by="x"}`: Held,
+		"log_stream_subscribers": Held, "cache_listeners": Held, "history_feed_connections": Held, "replay_queued_events": Held,
+		"session_cache_entries": Unknown, "subscribers_cache_size": Unknown, "cached_clients": Unknown, "last_client_id": Unknown,
+		"process_virtual_memory_bytes": Growing,
 	} {
 		if got := byName(name, true).Meaning; got != want {
 			t.Errorf("%s, declared as a gauge: meaning %d, want %d", name, got, want)

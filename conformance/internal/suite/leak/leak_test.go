@@ -186,6 +186,7 @@ func TestLeaksAreFoundUnderTheirCycle(t *testing.T) {
 		"with a stated release": {trial{gauge: held, value: ofCycle(""), release: time.Second}, conformance.Fail, "closes"},
 		"of one client in ten":  {trial{gauge: held, value: func(s *server) float64 { return s.all() / 10 }}, conformance.Lax, "closes"},
 		"in a number that has fallen when other clients left": {trial{value: ofCycle("lags")}, conformance.Lax, "lags"},
+		"in one that falls only for a later kind of client":   {trial{value: ofCycle("closes"), alone: true}, conformance.Lax, "closes"},
 		"beside what a sweep takes": {
 			trial{gauge: held, value: func(s *server) float64 { return s.unswept("closes", 20*time.Second) + s.count("lags", time.Time{}) }},
 			conformance.Lax, "lags",

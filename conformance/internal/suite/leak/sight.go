@@ -56,20 +56,46 @@ func (r *run) calibrate() {
 		delete(first.during, gauge.Goroutines)
 		delete(first.during, gauge.LiveHeap)
 	}
+	r.noteFalls(first, half)
 	var falling []string
 	for name, g := range first.during {
-		if g.Meaning == gauge.Unknown && first.roseAndFell(name, half) {
-			r.seenToFall[name], g.Meaning = true, gauge.Held
-		}
 		if g.Meaning == gauge.Held && !g.Bytes && first.roseAndFell(name, half) {
 			falling = append(falling, name)
 		}
 	}
 	r.sight = sightOf(first, r.visitQuietly(c, falling, half))
 	for _, c := range r.cycles[1:] {
-		r.warmUp(c, func() {})
+		r.warmUpFurther(c)
 	}
 	r.settle()
+}
+
+// noteFalls has those numbers of unknown meaning judged that have risen with the clients of a visit and fallen again, as no counter does.
+func (r *run) noteFalls(v visit, by float64) (found bool) {
+	for name, g := range v.during {
+		if g.Meaning == gauge.Unknown && v.roseAndFell(name, by) {
+			r.seenToFall[name], g.Meaning, found = true, gauge.Held, true
+			v.during[name] = g
+		}
+	}
+	return found
+}
+
+// warmUpFurther looks again at the numbers that may be counters, since the first cycle may be just the one that leaks.
+func (r *run) warmUpFurther(c *cycle) {
+	v := visit{before: r.latest}
+	mayCount := func(name string) bool {
+		g := v.before[name]
+		return g.Meaning == gauge.Unknown && g.Value > r.sight.initial[name].Value
+	}
+	if !slices.ContainsFunc(v.before.Names(), mayCount) {
+		r.warmUp(c, func() {})
+		return
+	}
+	if r.warmUp(c, r.readInto(&v.during)) {
+		v.after = r.settle()
+		r.sight.followed = r.noteFalls(v, max(1, float64(c.AtOnce)/2)) || r.sight.followed
+	}
 }
 
 // readInto returns a function for the time in which clients are present. The next reading reports an error.
