@@ -46,7 +46,7 @@ var programs = map[string]deliverytest.Library{
 
 	"shop": shop{}, "shop without an outbox": shop{noOutbox: true}, "shop that posts first": shop{postsFirst: true},
 	"shop without a scan": shop{noScan: true}, "shop that checks first": shop{checksFirst: true},
-	"dies of many faults": &fragile{},
+	"dies of many faults": &fragile{}, "repeats late": repeating(1500 * time.Millisecond),
 
 	"journal": &journal{}, "journal that empties": &journal{emptiesAtStart: true}, "journal with two recoveries": &journal{recoveries: 2},
 	"journal with a page": &journal{page: 100}, "journal with segments": &journal{segment: 64}, "journal that takes EOF": &journal{eofIsAck: true},

@@ -159,8 +159,8 @@ func TestSoundLibraryPassesEveryKindOfFault(t *testing.T) {
 		passes   int
 	}
 	each(t, map[string]row{
-		"toy":       {deliverytest.SuiteFor(toy{}), suitetest.InGo(), 0, 11},
-		"reference": {deliverytest.Suite(), suitetest.Target(t, "ref"), testtier.Pick(8, 0), 12},
+		"toy":       {deliverytest.SuiteFor(toy{}), suitetest.InGo(), 0, 12},
+		"reference": {deliverytest.Suite(), suitetest.Target(t, "ref"), testtier.Pick(8, 0), 13},
 	}, func(t *testing.T, want row) {
 		cfg := config(want.target, sound)
 		cfg.Selection, cfg.Sessions = conformance.Selection{}, want.sessions

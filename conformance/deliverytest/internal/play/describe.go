@@ -65,6 +65,9 @@ func (s Schedule) String() string {
 	if last := len(s.Steps) - 1; last >= 0 && (s.Steps[last].Fault != nil || s.Steps[last].Crash != nil) {
 		parts = append(parts, "send more")
 	}
+	if s.WatchMS > 0 {
+		parts = append(parts, fmt.Sprint("wait up to ", time.Duration(s.WatchMS)*time.Millisecond))
+	}
 	return strings.Join(parts, "; ")
 }
 

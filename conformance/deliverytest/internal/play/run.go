@@ -40,9 +40,11 @@ type Options struct {
 	Ended func(*Outcome)
 	// Linger is how long to watch for duplicates once all is quiet.
 	Linger time.Duration
+	// Watches, if not nil, reports whether to go on watching for duplicates, so long after that.
+	Watches func(waited time.Duration) bool
 	// Going, if not nil, reports whether a run that had to wait for the driver should still be played.
 	Going func() bool
-	// Slow says that the run is about a long fault, beside which a short stall of this process does not matter.
+	// Slow says that the run is about a long fault or watch, beside which a short stall of this process does not matter.
 	Slow bool
 	// Unjudged says that a stall of the run accuses nobody, and so needs no control.
 	Unjudged bool
@@ -110,7 +112,7 @@ type run struct {
 func (s *Setup) newRun(g *generation, schedule Schedule, o Options, a attempt) *run {
 	o.Linger = time.Duration(a.scale * float64(o.Linger))
 	if o.Slow {
-		a.tolerated = max(a.tolerated, schedule.longestFault()/idleShare)
+		a.tolerated = max(a.tolerated, schedule.longestWait()/idleShare)
 	}
 	serial, messages := s.serial.Add(1), schedule.MessageCount()
 	r := &run{
@@ -196,6 +198,8 @@ func (r *run) playSteps(ctx context.Context, steps []Step) {
 			return
 		}
 	}
+	r.outcome.Lingered = time.Since(r.view().progress)
+	r.watch(ctx)
 }
 
 // text returns that of the n-th message, without its padding.

@@ -40,6 +40,8 @@ type Schedule struct {
 	Age int `json:"age,omitempty"`
 	// Bystander says that the schedule has no fault, and sends those messages slowly while other runs have theirs.
 	Bystander bool `json:"bystander,omitempty"`
+	// WatchMS is how long the run stays open behind its last step, for a duplicate that a timer brings.
+	WatchMS int `json:"watch_ms,omitempty"`
 }
 
 // A Step sends a burst. Its fault counts bytes from the start of that burst.
@@ -132,6 +134,9 @@ func (s Schedule) Validate(links []string) error {
 	if s.Age < 0 || s.Age > MaxAge || s.Bystander && (s.Faults() > 0 || s.Workers > 0) {
 		return fmt.Errorf("a schedule has an age of up to %d messages, and a bystander has no fault", MaxAge)
 	}
+	if !validTime(s.WatchMS) {
+		return fmt.Errorf("a schedule watches for duplicates for up to %v", maxOutageMS*time.Millisecond)
+	}
 	faults := 0
 	for i, step := range s.Steps {
 		if (step.Fault != nil || step.Crash != nil && step.Link != "") && !slices.Contains(links, step.Link) {
@@ -223,8 +228,9 @@ func (s Schedule) messages() (all Messages) {
 	return all
 }
 
-// longestFault returns for how long s keeps a link unusable at most.
-func (s Schedule) longestFault() (d time.Duration) {
+// longestWait returns for how long s keeps a link unusable, or watches for duplicates, at most.
+func (s Schedule) longestWait() time.Duration {
+	d := time.Duration(s.WatchMS) * time.Millisecond
 	for _, step := range s.Steps {
 		if f := step.Fault; f != nil {
 			d = max(d, time.Duration(f.OutageMS+f.HoldMS)*time.Millisecond)

@@ -87,6 +87,8 @@ type Outcome struct {
 	Lead time.Duration
 	// Silence is how long a silent connection was kept.
 	Silence time.Duration
+	// Lingered is how long the run stayed open behind its last message, and Watched how much longer for a duplicate that a timer brings.
+	Lingered, Watched time.Duration
 	// Output is the end of the log of a driver that has crashed.
 	Output string
 	// Printed is the last error of a driver that stays Unready, as the end of a sentence.

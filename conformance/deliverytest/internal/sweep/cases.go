@@ -169,7 +169,7 @@ func Cases() []conformance.Case {
 		defer w.once.Do(func() { close(w.healthy) })
 		w.judge(bursts)
 	})}
-	cases = append(cases, timerCases()...)
+	cases = slices.Concat(cases, lateCases(), timerCases())
 	for _, link := range []string{play.Sender, play.Receiver} {
 		for _, f := range faults {
 			c := newCase(fmt.Sprintf("delivery/%s-link/%s", link, f.id), fmt.Sprintf("the %s's link %s", link, f.title), kind{}, f.on(link))
@@ -201,12 +201,16 @@ type kind struct {
 	last      bool // it repeats the first exchange, which is also what a control would play
 	silent    bool
 	slow      bool   // its faults outlast the library's own timers
+	late      bool   // it watches for longer than those
 	held      string // the side that is held at its points, and not killed
 	database  bool   // it breaks a link to the database
 	// competing says that there are workers, and how what is done to one of them, if it is the crash's process.
 	competing bool
 	how       string
 }
+
+// mostlyWaits reports whether the runs of such a case are few and long.
+func (k kind) mostlyWaits() bool { return k.slow || k.late }
 
 // law returns the law that forbids an anomaly; empty if such a case cannot show it.
 func (k kind) law(a deliverymodel.Anomaly) string {

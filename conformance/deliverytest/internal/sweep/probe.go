@@ -74,7 +74,7 @@ func Probe(library driver.Library) func(context.Context, *conformance.T) conform
 		s.findUnusedLinks(t)
 		s.Works()
 		expected := conformance.Note{Key: "expected", Value: strings.Join(s.Expect, ", ")}
-		caps := conformance.Capabilities{State: s, Absent: s.absent(), Pointless: s.missingLinks(), Behaviour: []conformance.Note{expected}}
+		caps := conformance.Capabilities{State: s, Absent: s.absent(), Pointless: s.pointless(), Behaviour: []conformance.Note{expected}}
 		if !t.Target().Reference() { // which has its stores only in the cases that need them
 			caps.Caveat = s.caveat()
 		}
@@ -134,9 +134,12 @@ func (s *state) probe(ctx context.Context, t *conformance.T, schedule play.Sched
 	return o
 }
 
-// missingLinks returns why a side has no link to break, by the option that its cases need.
-func (s *state) missingLinks() map[string]string {
+// pointless returns why some cases have nothing to test, as when a side has no link to break, by the option that they need.
+func (s *state) pointless() map[string]string {
 	missing := map[string]string{}
+	if !s.Expect.Forbid(deliverymodel.Duplicated) {
+		missing[noDuplicates] = "the expected guarantees allow duplicates"
+	}
 	for _, link := range []string{play.Sender, play.Receiver} {
 		if !s.Dials(link) {
 			missing[link+"-link"] = "the " + link + " listens, so there is only the other side's link"

@@ -52,6 +52,9 @@ func (w *sweep) program(a deliverymodel.Anomaly, o *play.Outcome) *repro.Repro {
 			p.add(repro.DeliveryMove{Do: repro.AwaitDelivery, Millis: w.timing.Reply.Milliseconds()})
 		}
 	}
+	if a == deliverymodel.Duplicated {
+		p.send(nil, int64(s.WatchMS))
+	}
 	d.Moves = p.moves
 	if w.crash == play.Broker && s.Crash() != nil {
 		d.Start = w.Target.Command

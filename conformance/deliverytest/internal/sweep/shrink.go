@@ -78,7 +78,8 @@ func (w *sweep) shrink(a deliverymodel.Anomaly, least *play.Outcome) *play.Outco
 	return least
 }
 
-// compareSize orders schedules by their crashes, whether they need a backlog or an age, their other faults, their messages and then their offsets.
+// compareSize orders schedules by their crashes, whether they need a backlog, an age or a watch, their other faults, their messages and
+// then their offsets.
 func compareSize(a, b play.Schedule) int {
 	size := func(s play.Schedule) []int {
 		var faults, offsets int
@@ -101,7 +102,7 @@ func compareSize(a, b play.Schedule) int {
 				}
 			}
 		}
-		return []int{len(s.Crashes()), backlogAtCrash(s), min(1, s.Age), faults, s.MessageCount(), offsets, -s.WorkMS} // a longer handler is met more surely
+		return []int{len(s.Crashes()), backlogAtCrash(s), min(1, s.Age), min(1, s.WatchMS), faults, s.MessageCount(), offsets, -s.WorkMS} // a longer handler is met more surely
 	}
 	return slices.Compare(size(a), size(b))
 }
@@ -262,7 +263,7 @@ func (w *sweep) provesCut(a deliverymodel.Anomaly, cut *play.Outcome) bool {
 
 // asCuts returns s with a fault of one link in place of each crash.
 func (w *sweep) asCuts(s play.Schedule, link string) play.Schedule {
-	cut := play.Schedule{Age: s.Age}
+	cut := play.Schedule{Age: s.Age, WatchMS: s.WatchMS}
 	var previous *play.Fault
 	for _, step := range s.Clone().Steps {
 		c := step.Crash

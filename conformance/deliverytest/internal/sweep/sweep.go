@@ -58,7 +58,7 @@ func (w *sweep) known(s play.Schedule, a deliverymodel.Anomaly) bool {
 // options returns the options for one run.
 func (w *sweep) options(s play.Schedule) play.Options {
 	r := &waiter{sweep: w, schedule: s, full: map[play.Stall]bool{}}
-	o := play.Options{Timing: w.timing, Linger: 2 * w.timing.Quiet, Waits: r.waits, Ended: r.ended, Slow: w.slow}
+	o := play.Options{Timing: w.timing, Linger: 2 * w.timing.Quiet, Waits: r.waits, Ended: r.ended, Slow: w.mostlyWaits()}
 	o.JudgesRestart, o.Unjudged = w.generated, w.last
 	if limit := w.ageWithin; limit > 0 {
 		// A kill that comes before the first boundaries would have to be repeated, which takes longer than getting there.
@@ -73,6 +73,9 @@ func (w *sweep) options(s play.Schedule) play.Options {
 	w.started++
 	if w.started%16 == 1 && !w.last || w.crash != "" || w.competing || w.held != "" || w.slow {
 		o.Linger = w.timing.Reply
+	}
+	if inRounds([]play.Schedule{s}) {
+		o.Watches = w.watchesForTimer
 	}
 	return o
 }
@@ -116,7 +119,7 @@ func (w *sweep) playAll(schedules []play.Schedule, going func() bool) []*play.Ou
 		if i == 0 {
 			going = nil
 		}
-		release, ok := w.Reserve(w.ctx, w.slow)
+		release, ok := w.Reserve(w.ctx, w.mostlyWaits())
 		if !ok {
 			break
 		}
@@ -142,7 +145,7 @@ func (w *sweep) playAll(schedules []play.Schedule, going func() bool) []*play.Ou
 // playOnce plays a schedule that is not judged, and so need not wait a stall out.
 func (w *sweep) playOnce(s play.Schedule, options play.Options) *play.Outcome {
 	var o *play.Outcome
-	if release, ok := w.Reserve(w.ctx, w.slow); ok {
+	if release, ok := w.Reserve(w.ctx, w.mostlyWaits()); ok {
 		defer release()
 		options.Timing, options.Waits = w.timing, func(_ play.Stall, waited time.Duration) bool { return waited < w.Patience/3 }
 		o = w.Play(w.ctx, s, options)

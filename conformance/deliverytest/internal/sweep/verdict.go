@@ -145,6 +145,7 @@ func (w *sweep) report(outcomes []*play.Outcome) {
 	}
 	w.reportAllowed(played)
 	w.reportUnproven(played)
+	w.reportWatch(played)
 	if replay != nil {
 		w.attachReplay(replay)
 	}
@@ -276,7 +277,7 @@ func (w *sweep) fail(a deliverymodel.Anomaly, bad, played tally) []play.Schedule
 	case !w.generated && !w.smallestSoFar(a, least):
 		shown = false
 	case !w.going():
-	case w.crash != "" || w.competing || w.held != "" || w.slow:
+	case w.crash != "" || w.competing || w.held != "" || w.mostlyWaits():
 		least, again = w.repeatCrash(a, bad)
 	case w.generated:
 		least, again = w.repeat(a, w.reduce(a, least))
@@ -315,6 +316,8 @@ func (w *sweep) fail(a deliverymodel.Anomaly, bad, played tally) []play.Schedule
 		evidence.Attach(s.Headline, &repro.Repro{None: "it needs other streams, and a script plays one"})
 	case least.Schedule.Workers > 0 && (least.Schedule.Faults() > 1 || least.Schedule.Crash() != nil && least.Schedule.Crash().Worker > 1):
 		evidence.Attach(s.Headline, &repro.Repro{None: "a script has one fault, of the first worker"})
+	case least.Schedule.Workers > 0 && least.Schedule.WatchMS > 0:
+		evidence.Attach(s.Headline, &repro.Repro{None: "a script with workers does not wait for a late duplicate"})
 	case w.Library == nil:
 		evidence.Attach(s.Headline, w.program(a, least))
 	default:

@@ -24,6 +24,7 @@ type stalls struct {
 	allWait   bool
 	leastWait time.Duration  // of a run that gives up early, where a lease may have to run out
 	slowest   time.Duration  // recovery
+	lastWait  time.Time      // when a run last waited in a stall
 	recovered *play.Schedule // one that did
 }
 
@@ -89,6 +90,9 @@ func (r *waiter) waits(stall play.Stall, waited time.Duration) bool {
 	defer r.mu.Unlock()
 	short := min(max(r.timing.Reply, 3*r.slowest, r.leastWait), r.longWait(stall))
 	r.full[stall] = false
+	if stall != play.NoStall {
+		r.lastWait = time.Now()
+	}
 	switch {
 	case stall == play.NoStall:
 		return waited < min(short, r.Patience)

@@ -3,6 +3,7 @@ package sweep
 import (
 	"context"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/assay/assay/conformance"
@@ -55,4 +56,22 @@ func TestRunsThatGaveUpBeforeALeaseAreNotCountedAsCertainLosses(t *testing.T) {
 			t.Errorf("after a recovery in %v: %q, want %q", recovery, got, want)
 		}
 	}
+}
+
+func TestARunWatchesForDuplicatesWhileAnotherWaitsForAMessage(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w := &sweep{state: &state{Setup: play.Setup{Patience: 30 * time.Second}}, timing: conformance.Timing{Reply: 2 * time.Second}}
+		w.explained = []deliverymodel.Anomaly{deliverymodel.Lost} // so that the other run needs no case to ask
+		if w.watchesForTimer(0) {
+			t.Error("it watches although no run waits")
+		}
+		other := &waiter{sweep: w, full: map[play.Stall]bool{}}
+		other.waits(play.Missing, time.Second)
+		if !w.watchesForTimer(time.Minute) {
+			t.Error("it leaves while another run waits")
+		}
+		if time.Sleep(w.timing.Reply); w.watchesForTimer(0) {
+			t.Error("it stays behind the end of that wait")
+		}
+	})
 }
