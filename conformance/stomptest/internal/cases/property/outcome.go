@@ -103,7 +103,7 @@ func (x *search) play(steps []step, hasty bool) outcome {
 // playWith is like play. It fills in the options that are about the target.
 func (x *search) playWith(steps []step, hasty bool, options guide.Options) outcome {
 	o := outcome{steps: steps, reused: options.Reuses}
-	options.Abilities, options.Redelivers = x.Abilities, x.redelivers
+	options.Abilities, options.Redelivers, options.TiesQueues = x.Abilities, x.redelivers, x.mayTieQueues(steps)
 	var p *guide.Guide
 	done := x.awaitTurn(steps)
 	o.res = x.trial(steps, check.Run(func(s *check.T) {

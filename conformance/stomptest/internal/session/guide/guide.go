@@ -28,6 +28,7 @@ type Step = session.Step
 type Options struct {
 	session.Abilities
 	Redelivers bool // see [Redelivers]
+	TiesQueues bool // see [TiesQueues]
 	// Reuses says that it may have the destinations that earlier sessions have left empty.
 	Reuses bool
 	// Lenient says that nothing is judged, and that no receipt of a frame in a transaction is waited for.
@@ -100,7 +101,9 @@ func Begin(s *check.T, steps []Step, o Options) *Guide {
 	// A destination keeps the declaration that a setting has given it.
 	g.places = newPlaces(s, steps, o.Reuses && settings == nil)
 	g.visitors.promiseBeats = slices.ContainsFunc(steps, session.LeavesBy(scenario.BySilence))
-	g.Judge = oracle.New(oracle.Config{Version: o.Version, Conns: o.Peers, Topics: g.places.topics, Redelivers: o.Redelivers, Lenient: o.Lenient})
+	g.Judge = oracle.New(oracle.Config{
+		Version: o.Version, Conns: o.Peers, Topics: g.places.topics, Redelivers: o.Redelivers, TiesQueues: o.TiesQueues, Lenient: o.Lenient,
+	})
 	g.compose = composer{s: s, judge: g.Judge, version: o.Version, ids: newIDs()}
 	g.player = scripted.Guide(s, o.Version, g.places.byName, listener{g})
 	g.connectAll()

@@ -50,6 +50,8 @@ type Config struct {
 	Topics  []string
 	// Redelivers says that the target is known to deliver again what a consumer has left unsettled.
 	Redelivers bool
+	// TiesQueues says that a SEND with persistent:false may make a queue that ends with the sender's connection, as on RabbitMQ.
+	TiesQueues bool
 	// Lenient has the judge only keep the book, and allow everything.
 	Lenient bool
 }
@@ -75,12 +77,13 @@ type Judge struct {
 	mayLose map[string]bool
 
 	redelivers     bool // see [Config]
+	tiesQueues     bool // see [Config]
 	demandsReturns bool // see [Judge.DemandReturns]
 }
 
 // New returns the judge of a session in which nothing has been sent.
 func New(c Config) *Judge {
-	j := &Judge{book: newBook(c.Version, c.Topics, c.Conns), mayLose: map[string]bool{}}
+	j := &Judge{book: newBook(c.Version, c.Topics, c.Conns), mayLose: map[string]bool{}, tiesQueues: c.TiesQueues}
 	j.messages = messages{keys: map[string]string{}, byBody: map[string]*message{}}
 	if j.redelivers = c.Redelivers; c.Lenient {
 		return j
@@ -156,14 +159,19 @@ func (j *Judge) Closed(conn int) {
 	j.ended(conn)
 }
 
-// ended takes in the end of a connection. For a SEND with persistent:false, RabbitMQ makes a queue that ends with its sender.
+// ended takes in the end of a connection. A queue that is tied to it takes along the messages so far, and later ones go to a new queue.
 func (j *Judge) ended(conn int) {
 	s := j.session(conn)
 	j.abandon(s)
+	if !j.tiesQueues {
+		return
+	}
+	tied := map[string]bool{}
 	for _, p := range j.posts {
-		if p.session == s && p.transient && !j.IsTopic(p.dest) {
-			j.MayLose(p.dest)
-		}
+		tied[p.dest] = tied[p.dest] || p.session == s && p.transient
+	}
+	for _, p := range j.posts {
+		p.orphaned = p.orphaned || tied[p.dest]
 	}
 }
 
@@ -244,8 +252,10 @@ func (j *Judge) BeginAfresh() { j.fresh = true }
 // MayLose tells that no message of a destination can be demanded any more.
 func (j *Judge) MayLose(dest string) { j.mayLose[dest] = true }
 
-// MayHaveLost reports whether the judge was told so.
-func (j *Judge) MayHaveLost(dest string) bool { return j.mayLose[dest] }
+// MayHaveLost reports whether the judge was told so, or the destination may have ended with a connection.
+func (j *Judge) MayHaveLost(dest string) bool {
+	return j.mayLose[dest] || j.anyPost(func(_ string, p *post) bool { return p.dest == dest && p.orphaned })
+}
 
 // Unmet returns what the target still owes in every state that is possible, nil if it may owe nothing.
 func (j *Judge) Unmet() *Departure { return j.UnmetExcept(func(string) bool { return false }) }
@@ -275,7 +285,7 @@ func (j *Judge) unmetInModel(excused func(dest string) bool) []Departure {
 	for i, s := range states {
 		for _, o := range j.machine.Unmet(s, -1) {
 			p := j.posts[o.Body]
-			if p != nil && (j.mayLose[p.dest] || excused(p.dest)) {
+			if p != nil && (p.orphaned || j.mayLose[p.dest] || excused(p.dest)) {
 				continue
 			}
 			if p != nil && !j.IsTopic(p.dest) {

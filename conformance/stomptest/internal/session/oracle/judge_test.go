@@ -344,21 +344,35 @@ func TestAnErrorMayNameAStagedFrameUntilItsCommitIsConfirmed(t *testing.T) {
 	}
 }
 
-func TestATransientQueueMayEndWithItsSender(t *testing.T) {
+func TestOnlyAQueueThatIsTiedToItsSenderEndsWithIt(t *testing.T) {
+	post := func(body string, headers ...string) func(*talk) {
+		return func(k *talk) {
+			k.send(1, codec.NewFrame("SEND", append([]string{"destination", queueA, "receipt", body}, headers...)...).Carrying(body))
+			k.get(1, receipt(body))
+		}
+	}
+	transient, plain := post("transient", "persistent", "false"), post("plain")
+	leave := func(k *talk) { k.Dropped(1) }
+	later := func(k *talk) {
+		k.send(0, codec.NewFrame("SEND", "destination", queueA, "receipt", "later").Carrying("later"))
+		k.get(0, receipt("later"))
+	}
 	for name, tc := range map[string]struct {
-		persistent string
-		leaves     bool
-		owed       bool
+		ties  bool
+		steps []func(*talk)
+		owed  bool
 	}{
-		"its sender leaves":    {"false", true, false},
-		"its sender stays":     {"false", false, true},
-		"a persistent message": {"true", true, true},
+		"its sender leaves":              {true, []func(*talk){transient, plain, leave}, false},
+		"on a broker that ties no queue": {false, []func(*talk){transient, leave}, true},
+		"its sender stays":               {true, []func(*talk){transient}, true},
+		"a persistent message":           {true, []func(*talk){post("m", "persistent", "true"), leave}, true},
+		"a queue that was there before":  {true, []func(*talk){plain, transient, leave}, true},
+		"a message behind its end":       {true, []func(*talk){transient, leave, later}, true},
 	} {
 		k := newTalk(t, "1.2")
-		k.send(1, codec.NewFrame("SEND", "destination", queueA, "persistent", tc.persistent, "receipt", "r").Carrying("m"))
-		k.get(1, receipt("r"))
-		if tc.leaves {
-			k.Dropped(1)
+		k.tiesQueues = tc.ties
+		for _, step := range tc.steps {
+			step(k)
 		}
 		k.subscribe(0, "s", queueA, "auto")
 		if owed := k.Unmet(); (owed != nil) != tc.owed {

@@ -60,7 +60,7 @@ func (j *Judge) DemandReturns() (conns []int) {
 func (j *Judge) unreturned(excused func(dest string) bool) *Departure {
 	for _, n := range j.nacks {
 		h, own := j.leftBehind(n), n[0].sub
-		if h == nil || !j.demandsReturns || j.Doubted() || j.mayLose[own.dest] || !j.TakesAll(own.dest) || excused(own.dest) {
+		if h == nil || !j.demandsReturns || j.Doubted() || j.MayHaveLost(own.dest) || !j.TakesAll(own.dest) || excused(own.dest) {
 			continue
 		}
 		// The consumer is known to have room only for as many as the NACK has covered.
