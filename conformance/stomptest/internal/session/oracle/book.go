@@ -75,10 +75,6 @@ type post struct {
 	session *connection
 	tx      string
 	fate    postFate
-	// transient says that it has persistent:false, and may have made its queue.
-	transient bool
-	// orphaned says that its queue may have ended with the connection that made it.
-	orphaned bool
 }
 
 type handState int
@@ -189,14 +185,8 @@ func (s *connection) subscribe(f *codec.Frame) *subscription {
 
 func (b *book) post(s *connection, f *codec.Frame) *post {
 	p := &post{number: len(b.posts), dest: f.Get("destination"), session: s}
-	p.transient = f.Get("persistent") == "false" && !b.IsTopic(p.dest) && !b.hasUsed(s, p.dest)
 	b.posts[string(f.Body)] = p
 	return p
-}
-
-// hasUsed reports whether a connection has made sure that a destination exists. A SEND in a transaction may take effect only later.
-func (b *book) hasUsed(s *connection, dest string) bool {
-	return s.to(dest) != nil || b.anyPost(func(_ string, p *post) bool { return p.session == s && p.dest == dest && p.fate == postPlain })
 }
 
 // wrote takes in a valid frame that the client sent. hand is the delivery that an ACK or NACK names.
@@ -315,6 +305,9 @@ func (b *book) abandon(s *connection) {
 		}
 	}
 }
+
+// dropped takes in the end of a connection.
+func (b *book) dropped(conn int) { b.abandon(b.session(conn)) }
 
 // read takes in a frame that the machine allowed.
 func (b *book) read(conn int, f *codec.Frame) {

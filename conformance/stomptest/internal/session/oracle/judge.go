@@ -75,6 +75,7 @@ type Judge struct {
 	fresh bool
 	// mayLose are the destinations of which no message is demanded, for a reason that the model does not know.
 	mayLose map[string]bool
+	ties    []*tie
 
 	redelivers     bool // see [Config]
 	tiesQueues     bool // see [Config]
@@ -110,6 +111,7 @@ func (j *Judge) follow(conn int, f *codec.Frame, hand *Delivery) {
 	s := j.session(conn)
 	j.nacked = nil
 	s.asked(f)
+	j.noteTies(s, f)
 	readings := j.readingsOf(s, f, hand)
 	if readings == nil {
 		j.own(stompmodel.Sent(conn, clientFrame(f, hand)))
@@ -150,29 +152,13 @@ func clientFrame(f *codec.Frame, hand *Delivery) stompmodel.ClientFrame {
 // Dropped tells that the client closes conn.
 func (j *Judge) Dropped(conn int) {
 	j.own(stompmodel.Dropped(conn))
-	j.ended(conn)
+	j.dropped(conn)
 }
 
 // Closed tells that the target closed conn.
 func (j *Judge) Closed(conn int) {
 	j.own(stompmodel.Closed(conn))
-	j.ended(conn)
-}
-
-// ended takes in the end of a connection. A queue that is tied to it takes along the messages so far, and later ones go to a new queue.
-func (j *Judge) ended(conn int) {
-	s := j.session(conn)
-	j.abandon(s)
-	if !j.tiesQueues {
-		return
-	}
-	tied := map[string]bool{}
-	for _, p := range j.posts {
-		tied[p.dest] = tied[p.dest] || p.session == s && p.transient
-	}
-	for _, p := range j.posts {
-		p.orphaned = p.orphaned || tied[p.dest]
-	}
+	j.dropped(conn)
 }
 
 // own takes a step that the machine allows whatever the target did.
@@ -252,9 +238,9 @@ func (j *Judge) BeginAfresh() { j.fresh = true }
 // MayLose tells that no message of a destination can be demanded any more.
 func (j *Judge) MayLose(dest string) { j.mayLose[dest] = true }
 
-// MayHaveLost reports whether the judge was told so, or the destination may have ended with a connection.
+// MayHaveLost reports whether the judge was told so, or the destination may have ended with the connection that it was tied to.
 func (j *Judge) MayHaveLost(dest string) bool {
-	return j.mayLose[dest] || j.anyPost(func(_ string, p *post) bool { return p.dest == dest && p.orphaned })
+	return j.mayLose[dest] || j.anyPost(func(_ string, p *post) bool { return p.dest == dest && j.isOrphaned(p) })
 }
 
 // Unmet returns what the target still owes in every state that is possible, nil if it may owe nothing.
@@ -285,7 +271,7 @@ func (j *Judge) unmetInModel(excused func(dest string) bool) []Departure {
 	for i, s := range states {
 		for _, o := range j.machine.Unmet(s, -1) {
 			p := j.posts[o.Body]
-			if p != nil && (p.orphaned || j.mayLose[p.dest] || excused(p.dest)) {
+			if p != nil && (j.isOrphaned(p) || j.mayLose[p.dest] || excused(p.dest)) {
 				continue
 			}
 			if p != nil && !j.IsTopic(p.dest) {

@@ -352,7 +352,15 @@ func TestOnlyAQueueThatIsTiedToItsSenderEndsWithIt(t *testing.T) {
 		}
 	}
 	transient, plain := post("transient", "persistent", "false"), post("plain")
+	unconfirmed := func(k *talk) {
+		k.send(1, codec.NewFrame("SEND", "destination", queueA, "persistent", "false").Carrying("unconfirmed"))
+	}
 	leave := func(k *talk) { k.Dropped(1) }
+	unsubscribe := func(k *talk) {
+		k.subscribe(1, "own", queueA, "client")
+		k.send(1, codec.NewFrame("UNSUBSCRIBE", "id", "own", "receipt", "u"))
+		k.get(1, receipt("u"))
+	}
 	later := func(k *talk) {
 		k.send(0, codec.NewFrame("SEND", "destination", queueA, "receipt", "later").Carrying("later"))
 		k.get(0, receipt("later"))
@@ -362,12 +370,14 @@ func TestOnlyAQueueThatIsTiedToItsSenderEndsWithIt(t *testing.T) {
 		steps []func(*talk)
 		owed  bool
 	}{
-		"its sender leaves":              {true, []func(*talk){transient, plain, leave}, false},
-		"on a broker that ties no queue": {false, []func(*talk){transient, leave}, true},
-		"its sender stays":               {true, []func(*talk){transient}, true},
-		"a persistent message":           {true, []func(*talk){post("m", "persistent", "true"), leave}, true},
-		"a queue that was there before":  {true, []func(*talk){plain, transient, leave}, true},
-		"a message behind its end":       {true, []func(*talk){transient, leave, later}, true},
+		"its sender leaves":               {true, []func(*talk){transient, plain, leave}, false},
+		"on a broker that ties no queue":  {false, []func(*talk){transient, leave}, true},
+		"its sender unsubscribes":         {true, []func(*talk){transient, unsubscribe, plain}, false},
+		"another connection races it":     {true, []func(*talk){unconfirmed, leave, later}, false},
+		"its sender stays":                {true, []func(*talk){transient}, true},
+		"a persistent message":            {true, []func(*talk){post("m", "persistent", "true"), leave}, true},
+		"a queue that was there before":   {true, []func(*talk){plain, transient, leave}, true},
+		"a message of another connection": {true, []func(*talk){transient, leave, later}, true},
 	} {
 		k := newTalk(t, "1.2")
 		k.tiesQueues = tc.ties
