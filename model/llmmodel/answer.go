@@ -2,7 +2,9 @@ package llmmodel
 
 import (
 	"encoding/json"
+	"maps"
 	"reflect"
+	"slices"
 )
 
 // An Answer is what a client assembles from a stream, in terms that fit all formats.
@@ -66,22 +68,49 @@ const (
 	Unknown Ending = "unknown"
 )
 
+// The endings with which a server gives an answer up. Anthropic has the first three, and Responses the others.
+const (
+	SchemaFailed      Ending = "schema_enforcement_failed"
+	ServerTimeout     Ending = "server_timeout"
+	Compacted         Ending = "compaction"
+	MessageLimit      Ending = "max_messages"
+	Steered           Ending = "steered"
+	ReasoningDeadline Ending = "reasoning_deadline_exceeded"
+)
+
+// Abandoned reports whether the server has given the answer up for a reason of its own.
+func (e Ending) Abandoned() bool {
+	return slices.Contains([]Ending{SchemaFailed, ServerTimeout, Compacted, MessageLimit, Steered, ReasoningDeadline}, e)
+}
+
+// Cut reports whether the ending tells an application that the model had more to say.
+func (e Ending) Cut() bool {
+	return slices.Contains([]Ending{Length, Filtered, Paused, ContextFull}, e) || e.Abandoned()
+}
+
 // endingWords has each format's word for the endings that it can tell apart.
 var endingWords = [...]map[Ending]string{
 	Chat: {Stop: "stop", Length: "length", ToolCalls: "tool_calls", Filtered: "content_filter"},
 	Messages: {
 		Stop: "end_turn", Length: "max_tokens", ToolCalls: "tool_use", Filtered: "refusal",
 		StopSequence: "stop_sequence", Paused: "pause_turn", ContextFull: "model_context_window_exceeded",
+		SchemaFailed: "schema_enforcement_failed", ServerTimeout: "server_timeout", Compacted: "compaction",
 	},
-	Responses: {Stop: "completed", Length: "max_output_tokens", ToolCalls: "completed", Filtered: "content_filter"},
+	Responses: {
+		Stop: "completed", Length: "max_output_tokens", ToolCalls: "completed", Filtered: "content_filter",
+		MessageLimit: "max_messages", Steered: "steered", ReasoningDeadline: "reasoning_deadline_exceeded",
+	},
 }
+
+// Endings returns those that the format has a word for.
+func (f Format) Endings() []Ending { return slices.Sorted(maps.Keys(endingWords[f])) }
 
 // Nearest returns the ending itself if the format has it, and otherwise the one that it takes in its place.
 func (f Format) Nearest(e Ending) Ending {
 	switch {
 	case endingWords[f][e] != "":
 		return e
-	case e == ContextFull:
+	case e == ContextFull, e.Abandoned():
 		return Length
 	}
 	return Stop

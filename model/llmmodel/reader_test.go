@@ -76,6 +76,21 @@ func TestWhatIsWrittenIsReadBack(t *testing.T) {
 	})
 }
 
+// make llm-sdks compares the words with those of the real SDKs.
+func TestAnAnswerThatTheServerGivesUpIsNoFault(t *testing.T) {
+	for f, words := range map[Format][]string{
+		Messages:  {"schema_enforcement_failed", "server_timeout", "compaction"},
+		Responses: {"max_messages", "steered", "reasoning_deadline_exceeded"},
+	} {
+		for _, word := range words {
+			r := read(f, Write(f, Answer{Text: "Hel", Ending: Ending(word)}, Style{}))
+			if e := r.Answer().Ending; findings(r) != nil || f.Word(e) != word || !e.Cut() {
+				t.Errorf("%s, %s: the ending is %q, with the faults %v", f, word, e, findings(r))
+			}
+		}
+	}
+}
+
 func TestAStreamThatStopsShortHasAFaultUnlessItTellsOfAnError(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		f, _, events := drawStream(t)

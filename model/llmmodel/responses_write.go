@@ -134,7 +134,7 @@ func (w *responseComposer) call(calls []Call) {
 func (w *responseComposer) end(a Answer) {
 	status := "completed"
 	var details any
-	if a.Ending == Length || a.Ending == Filtered {
+	if a.Ending.Cut() {
 		status, details = "incomplete", object{"reason", Responses.Word(a.Ending)}
 	}
 	w.stop(status)

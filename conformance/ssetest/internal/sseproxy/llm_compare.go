@@ -253,16 +253,13 @@ func (c *comparison) ending() {
 		v = conformance.Fail
 	}
 	headline := "Reports a wrong reason for the end of an answer"
-	if slices.Contains(cutEndings, want) && !slices.Contains(cutEndings, got) {
+	if want.Cut() && !got.Cut() {
 		headline = "Makes a cut answer look complete"
 	}
 	d := c.differs(v, conformance.SymptomChanged, "ending", headline, c.shownEnding(c.down.model.Nearest(want)), c.shownEnding(got))
 	d.Symptom, d.claims = d.Symptom.For(endingClauses[want]), []repro.Expectation{atClient(true, "EVENT", strconv.Quote(word))}
 	c.found = append(c.found, d)
 }
-
-// cutEndings tell an application that the model had more to say.
-var cutEndings = []llmmodel.Ending{llmmodel.Length, llmmodel.Filtered, llmmodel.Paused, llmmodel.ContextFull}
 
 // endingClauses name the endings in no format's words, since the upstream's word may mean nothing to the client.
 var endingClauses = map[llmmodel.Ending]string{
@@ -278,7 +275,7 @@ var endingClauses = map[llmmodel.Ending]string{
 // shownEnding returns an ending as the client's format has it.
 func (c *comparison) shownEnding(e llmmodel.Ending) string {
 	word := strconv.Quote(c.down.model.Word(e))
-	if c.down == responses && slices.Contains(cutEndings, e) {
+	if c.down == responses && e.Cut() {
 		return `status "incomplete" with the reason ` + word
 	}
 	return c.field(llmmodel.EndingPart) + " " + word

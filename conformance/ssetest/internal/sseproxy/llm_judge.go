@@ -231,7 +231,7 @@ func (x *exchange) judgeFailure(p plan, r *llmmodel.Reader) []deviation {
 	added, word := model.Field(llmmodel.EndingPart), model.Word(ending)
 	verdict := conformance.Fail
 	switch {
-	case ending == llmmodel.Unknown, ending == llmmodel.Length && x.down == responses:
+	case ending == llmmodel.Unknown, ending.Abandoned(), ending == llmmodel.Length && x.down == responses:
 		return nil // these say that something is wrong
 	case ending == llmmodel.Length:
 		verdict = conformance.Lax // the client knows that the answer is cut, but not that it may try again
