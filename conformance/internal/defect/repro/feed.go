@@ -168,5 +168,5 @@ func (f *Feed) python(h Heading, names []Name) (string, error) {
 		data.Uses[string(s.Do)] = true
 		data.line("%s(%s)", s.Do, s.fill(action.arguments, textLiteral))
 	}
-	return render(feedTemplate, maxFeedLines+hiddenLines, false, data)
+	return render(feedTemplate, maxFeedLines+hiddenLines+tlsLines, false, data)
 }

@@ -29,12 +29,19 @@ var (
 //go:embed script.py.tmpl
 var scriptText string
 
+//go:embed tls.py.tmpl
+var tlsText string
+
+// tlsLines are those with which a script checks a certificate by the rule of package transport. They do not count against its length.
+const tlsLines = 15
+
 var scriptTemplate = parse(scriptText)
 
 func parse(text string) *template.Template {
 	t := template.Must(template.New("script").Funcs(template.FuncMap{"join": strings.Join}).Parse(text))
 	template.Must(t.New("mask").Parse(maskText))
 	template.Must(t.New("issued").Parse(issuedText))
+	template.Must(t.New("tls").Parse(tlsText))
 	return t
 }
 
@@ -117,6 +124,9 @@ func (r *Repro) python(h Heading, short bool) (string, error) {
 	maxLines := MaxLines + issuedLines
 	if s.LogsIn {
 		maxLines += loginMaskLines
+	}
+	if s.TLS {
+		maxLines += tlsLines
 	}
 	if s.Hidden != nil {
 		maxLines += hiddenLines

@@ -24,6 +24,21 @@ def member(data: str, path: str) -> str:
         return str(value)
     return ""
 
+def secure(sock: socket.socket, host: "str | None") -> ssl.SSLSocket:  # SSL_CERT_FILE has a private authority, or the server's own certificate
+    context, address = ssl.create_default_context(), sock.getpeername()[:2]
+    context.verify_flags = ssl.VerifyFlags(0x80000)  # PARTIAL_CHAIN: whatever is in that file is trusted
+    try:
+        return context.wrap_socket(sock, server_hostname=host)
+    except ssl.SSLCertVerificationError:  # a certificate that names no host needs no name if it is itself in that file
+        context.check_hostname = False
+        again = context.wrap_socket(socket.create_connection(address, 5), server_hostname=host)
+        names = [name for name in (again.getpeercert() or {}).get("subjectAltName", ()) if name[0] in ("DNS", "IP Address")]
+        with open(os.environ.get("SSL_CERT_FILE", os.devnull), encoding="latin-1") as file:
+            trusted = re.findall("(?s)-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----", file.read())
+        if names or again.getpeercert(True) not in map(ssl.PEM_cert_to_DER_cert, trusted):
+            raise
+        return again
+
 class User:
     def __init__(self, stream: bytes, resume: bytes, publish: bytes) -> None:
         self.stream, self.resume, self.publish = stream, resume, publish
@@ -38,8 +53,8 @@ class User:
         head, _, body = re.sub(rb"\{\w+\}", lambda m: names.get(m[0], m[0]), rest).partition(b"\r\n\r\n")
         head = re.sub(rb"Content-Length: \d+", b"Content-Length: %d" % len(body), head)
         sock = socket.create_connection((url.hostname, url.port or (443 if url.scheme == "https" else 80)), 30)
-        if url.scheme == "https":  # SSL_CERT_FILE names a private authority
-            sock = ssl.create_default_context().wrap_socket(sock, server_hostname=url.hostname)
+        if url.scheme == "https":
+            sock = secure(sock, url.hostname)
         sock.sendall(line + b"\r\n" + head + b"\r\n\r\n" + body)
         return sock
     def call(self, request: bytes, **values: str) -> tuple[http.client.HTTPMessage, bytes]:

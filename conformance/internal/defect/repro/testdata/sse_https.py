@@ -45,12 +45,26 @@ def chunk(text: bytes) -> bytes:
     return b"%x\r\n%s\r\n" % (len(text), text)
 def fill(text: bytes) -> bytes:
     return re.sub(rb"\{\w+\}", lambda name: NAMES.get(name[0], name[0]), text)
+def secure(sock: socket.socket, host: "str | None") -> ssl.SSLSocket:  # SSL_CERT_FILE has a private authority, or the server's own certificate
+    context, address = ssl.create_default_context(), sock.getpeername()[:2]
+    context.verify_flags = ssl.VerifyFlags(0x80000)  # PARTIAL_CHAIN: whatever is in that file is trusted
+    try:
+        return context.wrap_socket(sock, server_hostname=host)
+    except ssl.SSLCertVerificationError:  # a certificate that names no host needs no name if it is itself in that file
+        context.check_hostname = False
+        again = context.wrap_socket(socket.create_connection(address, 5), server_hostname=host)
+        names = [name for name in (again.getpeercert() or {}).get("subjectAltName", ()) if name[0] in ("DNS", "IP Address")]
+        with open(os.environ.get("SSL_CERT_FILE", os.devnull), encoding="latin-1") as file:
+            trusted = re.findall("(?s)-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----", file.read())
+        if names or again.getpeercert(True) not in map(ssl.PEM_cert_to_DER_cert, trusted):
+            raise
+        return again
 class Conn:
     def __init__(self, name: str, sock: "socket.socket | None" = None) -> None:
         self.name, self.got, self.closed = name, b"", False
         self.sock = sock or socket.create_connection((URL.hostname, URL.port or (443 if URL.scheme in ("wss", "https") else 80)), 5)
-        if URL.scheme in ("tls", "wss", "https") and not sock:  # SSL_CERT_FILE names a private authority
-            self.sock = ssl.create_default_context().wrap_socket(self.sock, server_hostname=URL.hostname)
+        if URL.scheme in ("tls", "wss", "https") and not sock:
+            self.sock = secure(self.sock, URL.hostname)
     def send(self, data: bytes, *answer: bytes, pause: float = 0.1) -> object:
         print(self.name, ">", data[:8000])
         SENT.extend(data)

@@ -39,12 +39,26 @@ for name, header, variable in [(b"{login}", b"login", "STOMP_LOGIN")]:  # logins
     NAMES[name] = b"%s:%s\n" % (header, os.environ[variable].encode()) if variable in os.environ else b""
 def fill(text: bytes) -> bytes:
     return re.sub(rb"\{\w+\}", lambda name: NAMES.get(name[0], name[0]), text)
+def secure(sock: socket.socket, host: "str | None") -> ssl.SSLSocket:  # SSL_CERT_FILE has a private authority, or the server's own certificate
+    context, address = ssl.create_default_context(), sock.getpeername()[:2]
+    context.verify_flags = ssl.VerifyFlags(0x80000)  # PARTIAL_CHAIN: whatever is in that file is trusted
+    try:
+        return context.wrap_socket(sock, server_hostname=host)
+    except ssl.SSLCertVerificationError:  # a certificate that names no host needs no name if it is itself in that file
+        context.check_hostname = False
+        again = context.wrap_socket(socket.create_connection(address, 5), server_hostname=host)
+        names = [name for name in (again.getpeercert() or {}).get("subjectAltName", ()) if name[0] in ("DNS", "IP Address")]
+        with open(os.environ.get("SSL_CERT_FILE", os.devnull), encoding="latin-1") as file:
+            trusted = re.findall("(?s)-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----", file.read())
+        if names or again.getpeercert(True) not in map(ssl.PEM_cert_to_DER_cert, trusted):
+            raise
+        return again
 class Conn:
     def __init__(self, name: str) -> None:
         self.name, self.got, self.closed, self.raw = name, b"", False, b""
         self.sock = socket.create_connection((URL.hostname, URL.port or (443 if URL.scheme in ("wss", "https") else 80)), 5)
-        if URL.scheme in ("tls", "wss", "https"):  # SSL_CERT_FILE names a private authority
-            self.sock = ssl.create_default_context().wrap_socket(self.sock, server_hostname=URL.hostname)
+        if URL.scheme in ("tls", "wss", "https"):
+            self.sock = secure(self.sock, URL.hostname)
         head = f"GET {URL.path or '/'}{URL.query and '?'}{URL.query} HTTP/1.1\nHost: {URL.netloc}\nUpgrade: websocket\nConnection: Upgrade\n".encode()
         self.sock.sendall((head + fill(b"Sec-WebSocket-Version: 13\n") + b"\n").replace(b"\n", b"\r\n"))
         if b" 101 " not in (answer := self.sock.recv(4096)):
