@@ -15,7 +15,7 @@ import (
 
 func (x *player) expect(p *conn, st *scenario.Step) {
 	onlyClose := len(st.Outcomes) == 1 && st.Outcomes[0].Event == scenario.Closes
-	if onlyClose && st.Quantity == scenario.Next && st.Rule.Level == scenario.Binding && !x.ofUser {
+	if onlyClose && st.Quantity == scenario.Next && st.Rule.Level == scenario.Binding && !x.ofUser && !x.isGiven() {
 		p.End(st.Rule.Law, st.Rule.Reason)
 		return
 	}
@@ -174,7 +174,9 @@ func (x *player) record(outcome string) {
 	if x.ofUser {
 		outcome = fmt.Sprintf("line %d: %s", x.step().Line, outcome)
 	}
-	x.Chose(x.law(), x.reason(), outcome)
+	if x.law() != "" {
+		x.Chose(x.law(), x.reason(), outcome)
+	}
 }
 
 func (x *player) inspect(c *capture, st *scenario.Step) {

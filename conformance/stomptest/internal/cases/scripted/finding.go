@@ -19,7 +19,16 @@ import (
 
 func (x *player) place() string { return fmt.Sprintf("%s:%d", x.scenario.File, x.step().Line) }
 
-func (x *player) law() string { return cmp.Or(x.step().Rule.Law, UserLaw.ID) }
+// law is empty for a step of Assay's own that cites none, as in an experiment.
+func (x *player) law() string {
+	if x.ofUser {
+		return cmp.Or(x.step().Rule.Law, UserLaw.ID)
+	}
+	return x.step().Rule.Law
+}
+
+// isGiven reports whether the present step is only a prerequisite. One without a law can accuse nobody.
+func (x *player) isGiven() bool { return x.step().Rule.Level == scenario.Given || x.law() == "" }
 
 func (x *player) reason() string {
 	return x.prerequisite(cmp.Or(x.step().Rule.Reason, x.step().Source))
@@ -72,7 +81,7 @@ func (x *player) report(p *conn, b conformance.Break) {
 		x.asUsers(&b)
 	}
 	switch {
-	case level == scenario.Given:
+	case x.isGiven():
 		b.Law, b.Reason = "", x.prerequisite("on the connection "+p.Name)
 		x.Missed(b, conformance.Open)
 	case level == scenario.Info && (x.ofUser || !x.Target().Reference()):
@@ -147,7 +156,7 @@ func (x *player) missed(p *conn, st *scenario.Step, r wire.Reply) {
 	switch {
 	case !x.ofUser && (r.TooBig() || told.TooBig()):
 		x.Unsupported("%s", b.Seen)
-	case st.Rule.Level == scenario.Given:
+	case x.isGiven():
 	// A reset may swallow a frame, and does not change one that has come.
 	case (r.Ended == conformance.Reset || r.Ended == conformance.Broken) && (p.Awaited == nil || !confirm.IsOfContent(p.WhyNot(p.Awaited))):
 		x.Missed(conformance.Break{Law: x.law(), Reason: x.reason(), Expected: x.expected()}, r.Ended)

@@ -26,18 +26,28 @@ func (h *heard) Ended(conn string, _ conformance.Ending) { *h = append(*h, conn+
 
 const refusalDelay = 100 * time.Millisecond
 
-// onRefusingServer has play send CONNECT on the last of two connections, to a server that answers it late, with ERROR and a close.
-func onRefusingServer(t *testing.T, play func(*Guided, *heard)) (h heard) {
+// againstRefusingServer plays a case on a server that answers the first frame late, with ERROR and a close.
+func againstRefusingServer(t *testing.T, play func(*check.T)) conformance.CaseResult {
 	t.Helper()
 	address := virtual.Serve(t, func(c network.Conn) {
 		if _, err := bufio.NewReader(c).ReadString(0); err == nil {
 			time.Sleep(refusalDelay)
-			_, _ = c.Write([]byte("ERROR\n\n\x00")) // a failure shows in what the listener has heard
+			_, _ = c.Write([]byte("ERROR\n\n\x00")) // a failure shows in what the case has seen
 		}
 	})
 	const id = "stomp/test/guided"
 	run := check.Run(func(s *check.T) {
 		s.Known.Versions = traits.Only12
+		play(s)
+	})
+	suite := &conformance.Suite{Name: "stomp", Schemes: []string{"tcp"}, Cases: []conformance.Case{{ID: id, Laws: []string{judge.RefusalLaw}, Run: run}}}
+	return suitetest.One(t, suite, conformance.Config{Target: suitetest.Target(t, "tcp://"+address)}, id)
+}
+
+// onRefusingServer has play send CONNECT to that server, on the last of two connections.
+func onRefusingServer(t *testing.T, play func(*Guided, *heard)) (h heard) {
+	t.Helper()
+	againstRefusingServer(t, func(s *check.T) {
 		g := Guide(s, "1.2", nil, &h)
 		defer g.Close()
 		for _, name := range []string{"idle", "a"} {
@@ -49,8 +59,6 @@ func onRefusingServer(t *testing.T, play func(*Guided, *heard)) (h heard) {
 		g.Do(scenario.Step{Of: "a", Frame: scenario.Frame{Command: "CONNECT"}, Unordered: true})
 		play(g, &h)
 	})
-	suite := &conformance.Suite{Name: "stomp", Schemes: []string{"tcp"}, Cases: []conformance.Case{{ID: id, Laws: []string{judge.RefusalLaw}, Run: run}}}
-	suitetest.One(t, suite, conformance.Config{Target: suitetest.Target(t, "tcp://"+address)}, id)
 	return h
 }
 
@@ -68,6 +76,22 @@ func TestAnErrorBehindTheDeadlineIsHeardBeforeTheClose(t *testing.T) {
 			t.Errorf("heard %q, want %q", got, refusal)
 		}
 	})
+}
+
+// The suite has no law for the steps of users, so a finding under that law would be a fault of Assay.
+func TestAnExperimentThatFailsAccusesNobody(t *testing.T) {
+	for _, expectation := range []string{"CONNECTED", "accepted", "no ERROR", "ERROR message:other"} {
+		virtual.Run(t, expectation, func(t *testing.T) {
+			parsed, err := scenario.Parse("", []byte("a > CONNECT\na < "+expectation), scenario.Vocabulary{})
+			if err != nil {
+				t.Fatal(err)
+			}
+			got := againstRefusingServer(t, func(s *check.T) { Perform(s, parsed[0].Steps) })
+			if got.Verdict != conformance.Blocked {
+				t.Errorf("%s: %s %+v", got.Verdict, got.Reason, got.Findings)
+			}
+		})
+	}
 }
 
 func TestAnIdleConnectionDoesNotDelayTheOthers(t *testing.T) {
