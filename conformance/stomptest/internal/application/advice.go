@@ -21,6 +21,8 @@ type edit struct {
 	lines map[int]scenario.Frame
 	// added has the steps that it puts before some lines.
 	added map[int]scenario.Step
+	// respelling has made the edit; nil if it is of another kind.
+	respelling *respelling
 }
 
 func (e *edit) applied(sc *scenario.Scenario) *scenario.Scenario {
@@ -166,12 +168,17 @@ func (e *examiner) advise(sc *scenario.Scenario, d *scripted.Difference) (*edit,
 	}
 	for some := range slices.Chunk(distinct, atOnce) {
 		for i, held := range hold(some) {
-			if edited := some[i].applied(sc); held && e.keepsFeatures(sc, edited) && e.otherSharing(sc, edited) == nil {
+			if edited := some[i].applied(sc); held && e.keepsFeatures(sc, edited) && e.otherSharing(sc, edited) == nil && e.keepsValues(sc, some[i]) {
 				return some[i], triage.If(slices.Contains(hold(slices.Repeat(some[i:i+1], steadyPlays(d)-1)), false))
 			}
 		}
 	}
 	return nil, triage.Undecided
+}
+
+// keepsValues reports whether the recorded values mean the same after an edit, in what the recorded traffic may not have shown.
+func (e *examiner) keepsValues(sc *scenario.Scenario, one *edit) bool {
+	return e.servesLateConsumers(sc, one) && e.keepsClientsApart(sc, one)
 }
 
 // ownWork says what is left to the application where no edit removes a difference; empty if Assay cannot tell.

@@ -8,6 +8,39 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/cases/scripted"
 )
 
+func TestARespellingLeavesTheValuesThatItCannotSay(t *testing.T) {
+	known, err := Load(nil, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	const send, subscribe = "a > SEND destination:/queue/a ", "a > SUBSCRIBE destination:/queue/a id:1 "
+	for lines, want := range map[string][]string{
+		send + "expires:4102444800000":        nil,
+		send + "x-max-length:500":             nil,
+		send + "expiration:0":                 {"expires:{now+0s} in SEND, in place of expiration"},
+		subscribe + "prefetch-count:0":        nil,
+		subscribe + "activemq.prefetchSize:0": nil,
+		subscribe + "consumer-window-size:-1": nil,
+		subscribe + "prefetch-count:50":       {"activemq.prefetchSize:50 in SUBSCRIBE, in place of prefetch-count"},
+		subscribe + "consumer-window-size:0\n" + subscribe + "consumer-window-size:4096": {
+			"activemq.prefetchSize:1 in SUBSCRIBE, in place of consumer-window-size, but not for consumer-window-size:4096",
+			"prefetch-count:1 in SUBSCRIBE, in place of consumer-window-size, but not for consumer-window-size:4096",
+		},
+	} {
+		sc, err := experiment(lines + "\na < MESSAGE")
+		if err != nil {
+			t.Fatal(err)
+		}
+		var got []string
+		for _, e := range (&examiner{table: known.table}).respellings(sc) {
+			got = append(got, e.words)
+		}
+		if got = slices.Compact(got); !slices.Equal(got, want) {
+			t.Errorf("%s: got %q, want %q", lines, got, want)
+		}
+	}
+}
+
 func TestARespellingDeclaresAQueueAlikeInEveryFrame(t *testing.T) {
 	const text = `recorded
 a > SEND destination:/queue/a priority:1 "low"

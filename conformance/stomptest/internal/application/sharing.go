@@ -26,14 +26,47 @@ const (
 // A route is a destination with the headers that choose its kind.
 type route struct{ subscribe, send scenario.Step }
 
-func routing(st scenario.Step) string {
-	var words []string
-	for _, h := range st.Frame.Headers {
-		if slices.Contains([]string{"destination", "subscription-type", "destination-type"}, h.Name.String()) {
-			words = append(words, h.String())
+// routing returns a frame with only the headers that choose its destination.
+func routing(f scenario.Frame) scenario.Frame {
+	return scenario.Frame{Command: f.Command, Headers: slices.DeleteFunc(slices.Clone(f.Headers), func(h scenario.Header) bool {
+		return !slices.Contains([]string{"destination", "subscription-type", "destination-type"}, h.Name.String())
+	})}
+}
+
+// A subscriber is a client with one subscription. Its connect has no command if it connects plainly.
+type subscriber struct{ connect, subscribe scenario.Frame }
+
+// opening returns the steps in which two clients subscribe, and a third sends one message.
+func opening(a, b subscriber, send scenario.Frame) *scenario.Scenario {
+	sc := &scenario.Scenario{}
+	add := func(of string, f scenario.Frame) {
+		if f.Command != "" {
+			sc.Steps = append(sc.Steps, scenario.Step{Line: len(sc.Steps) + 1, Do: scenario.Send, Of: of, Frame: f})
 		}
 	}
-	return strings.Join(words, " ")
+	send.Body = scenario.Literal("one")
+	add("a", a.connect)
+	add("a", a.subscribe)
+	add("b", b.connect)
+	add("b", b.subscribe)
+	add("c", send)
+	return sc
+}
+
+// twice returns the opening in which two plain clients take the route.
+func (r route) twice() *scenario.Scenario {
+	s := subscriber{subscribe: routing(r.subscribe.Frame)}
+	s.subscribe.Set("id", scenario.Literal("1"))
+	return opening(s, s, routing(r.send.Frame))
+}
+
+// experiment returns the recording that has these lines.
+func experiment(lines string) (*scenario.Scenario, error) {
+	parsed, err := scenario.Parse("", []byte("recorded\n"+lines), scripted.Library{}.Vocabulary())
+	if err != nil {
+		return nil, err
+	}
+	return parsed[0], nil
 }
 
 // lonelyRoutes returns the recording's own destinations that never have two subscribers at a time, one of each form.
@@ -82,12 +115,15 @@ func crowdedNames(sc *scenario.Scenario) map[string]bool {
 	return crowded
 }
 
-// sharingOn needs one of two plays to hold, so that a slow broker is taken for neither kind.
-func (e *examiner) sharingOn(t *conformance.T, r route) sharing {
-	opening := fmt.Sprintf("recorded\na > SUBSCRIBE id:1 %[1]s\nb > SUBSCRIBE id:1 %[1]s\nc > SEND %s \"one\"\n", routing(r.subscribe), routing(r.send))
+// sharingOn plays an [opening]. It needs one of two plays to hold, so that a slow broker is taken for neither kind.
+func (e *examiner) sharingOn(t *conformance.T, opening *scenario.Scenario) sharing {
+	var lines strings.Builder
+	for _, st := range opening.Steps {
+		fmt.Fprintln(&lines, st)
+	}
 	holds := func(expectations string) bool {
-		parsed, err := scenario.Parse("", []byte(opening+expectations), scripted.Library{}.Vocabulary())
-		return err == nil && scripted.Replay(t, parsed[0], e.hasty()).Held()
+		sc, err := experiment(lines.String() + expectations)
+		return err == nil && scripted.Replay(t, sc, e.hasty()).Held()
 	}
 	switch {
 	case holds("a < MESSAGE \"one\"\nb < MESSAGE \"one\"\n"):
@@ -115,8 +151,8 @@ func (e *examiner) otherSharing(sc, edited *scenario.Scenario) (found []result.D
 		}
 		var was sharing
 		var control sync.WaitGroup
-		control.Go(func() { was = e.sharingOn(e.control, r) })
-		is := e.sharingOn(e.T.T, route{subscribe, send})
+		control.Go(func() { was = e.sharingOn(e.control, r.twice()) })
+		is := e.sharingOn(e.T.T, route{subscribe, send}.twice())
 		if control.Wait(); was == "" || is == "" || was == is {
 			continue
 		}

@@ -155,12 +155,17 @@ func (e *examiner) hasShown(entry *features.Entry) bool {
 	})
 }
 
-// tryFeature returns nil if one of the spellings works, as in portable code, or if the broker does the same without any.
+// tryFeature returns nil if one of the spellings works, as in portable code, or if the broker does the same without any. It also does if
+// the edit for another difference has brought in a spelling that works.
 func (e *examiner) tryFeature(sc, held *scenario.Scenario, used spellings) *result.Difference {
 	var relied spellings
 	var control sync.WaitGroup
 	control.Go(func() { relied = e.reliedOn(used) })
-	worksHere := slices.ContainsFunc(used.on(e.T.T), works)
+	here := used
+	if held != nil {
+		here = slices.Concat(used, e.spellingsIn(held)[used[0].Scenario])
+	}
+	worksHere := slices.ContainsFunc(here.on(e.T.T), works)
 	if control.Wait(); worksHere || relied == nil {
 		return nil
 	}
@@ -182,21 +187,36 @@ func (e *examiner) tryFeature(sc, held *scenario.Scenario, used spellings) *resu
 	default:
 		d.Headline = fmt.Sprintf("Gives %s in %s another effect", headers, at.Frame.Command)
 	}
-	if instead := e.respellingThatWorks(held, entry); instead != nil {
+	working := e.othersThatWork(entry)
+	if instead := e.firstRespelling(held, entry, working); instead != nil {
 		d.Instead, d.Advice = instead.words, ""
+	} else if working != nil {
+		d.Advice = fmt.Sprintf("The feature works there as %s, but Assay has found no edit that keeps the meaning of these frames.", working[0].Spelling.Label)
 	}
 	return d
 }
 
-// respellingThatWorks returns nil unless another spelling of the feature works here, and the recording holds with it.
-func (e *examiner) respellingThatWorks(held *scenario.Scenario, from *features.Entry) *edit {
+// othersThatWork returns the other spellings of a feature that work here.
+func (e *examiner) othersThatWork(from *features.Entry) (working spellings) {
 	others := spellings(slices.DeleteFunc(slices.Clone(e.table), func(to *features.Entry) bool { return to.Scenario != from.Scenario || to == from }))
 	for i, cell := range others.on(e.T.T) {
-		if held == nil || !works(cell) || spellsDestination(*others[i].Spelling) {
+		if works(cell) {
+			working = append(working, others[i])
+		}
+	}
+	return working
+}
+
+// firstRespelling returns nil unless the recording holds with one of the other spellings, and keeps its meaning.
+func (e *examiner) firstRespelling(held *scenario.Scenario, from *features.Entry, others spellings) *edit {
+	for _, to := range others {
+		if held == nil || spellsDestination(*to.Spelling) {
 			continue
 		}
-		if one := respelling(held, *from.Spelling, *others[i].Spelling); one != nil && scripted.Replay(e.T.T, one.applied(held), e.patient()).Held() {
-			return one
+		for _, one := range e.respelled(held, from, to) {
+			if scripted.Replay(e.T.T, one.applied(held), e.patient()).Held() && e.keepsValues(held, one) {
+				return one
+			}
 		}
 	}
 	return nil

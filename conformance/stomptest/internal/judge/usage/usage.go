@@ -37,6 +37,12 @@ var inert = map[string]string{
 	"expires": "0", "AMQ_SCHEDULED_DELAY": "0", "prefetch-count": "0", "consumer-window-size": "-1", "selector": "", "priority": "4",
 }
 
+// IsInert reports whether a header asks for nothing with that value, as expires does with 0.
+func IsInert(header, value string) bool {
+	off, known := inert[header]
+	return known && value == off
+}
+
 // keywords are the values that are kept, since they choose a feature and are no data.
 var keywords = map[string][]string{
 	"ack": {"client", "client-individual"}, "activemq.prefetchSize": {"1"}, "prefetch-count": {"1"}, "consumer-window-size": {"0"},
@@ -55,7 +61,7 @@ func each(f *codec.Frame, yield func(use)) {
 		yield(use{command, "body", "binary"})
 	}
 	for _, h := range f.Headers {
-		if off, known := inert[h.Name]; known && h.Value == off {
+		if IsInert(h.Name, h.Value) {
 			continue
 		}
 		u := use{command: command, header: h.Name}
