@@ -34,6 +34,9 @@ func withBugs(setup string) func(*testing.T, []byte) []Event {
 		if has("cr") {
 			body = loneCR.ReplaceAll(body, []byte("x$1"))
 		}
+		if has("mark") && bytes.HasPrefix(body, []byte("\ufeff")) {
+			body = append([]byte("\n"), body...)
+		}
 		events := whole(t, body)
 		for i := range events {
 			if has("trim") || has("late") && seedrun.IsWorker() {
@@ -69,6 +72,13 @@ func TestEachDefectIsPrintedOnce(t *testing.T) {
 	}
 	first := regexp.MustCompile(`(?s)(FAIL  [^\n]*).*?go test -run '(.*?)'`).FindStringSubmatch(out.Text)
 	p.Run("cr trim panic skips", "-test.run="+first[2]).Fails(first[1])
+}
+
+// Both bugs make an event stay away, as one about blank lines would.
+func TestADefectBreaksTheLawAboutWhatItNeeds(t *testing.T) {
+	testtier.Slow(t)
+	p := rerun.NewPackage(t)
+	p.Run("cr mark", "-test.run=^FuzzBugs(InADiff)?$").Fails(knowsNoCR).Has(2, "(SSE-WHATWG-002)").Has(2, "(SSE-WHATWG-003)").Has(0, "SSE-WHATWG-009")
 }
 
 func TestABaselineExcusesOnlyItsDefects(t *testing.T) {

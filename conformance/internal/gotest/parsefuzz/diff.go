@@ -95,6 +95,9 @@ func (d Diff[T]) failure(found *disagreement[T]) *failure {
 		f.subject = defects.InWords(names) + " misread"
 	}
 	f.headline = f.subject + " a plain stream (" + f.law + ")"
+	f.under = func(law string) *failure {
+		return d.failure(&disagreement[T]{found.input, found.read, [2]*Difference{found.wrong[0].under(law), found.wrong[1].under(law)}})
+	}
 	return f
 }
 

@@ -53,7 +53,18 @@ func (d *Difference) failure() *failure {
 	}
 	f.Identity = defects.Identity{Key: misreads + ":" + d.Law, Kind: misreads}
 	f.headline, f.text = "Misreads a plain stream ("+d.Law+")", d.withoutInput()
+	f.under = func(law string) *failure { return d.under(law).failure() }
 	return f
+}
+
+// under returns the difference as a breach of another law. One that is about a stated limit or option keeps its own. It returns nil for nil.
+func (d *Difference) under(law string) *Difference {
+	if d == nil || d.ID != "" {
+		return d
+	}
+	other := *d
+	other.Law = law
+	return &other
 }
 
 // misreads is the kind of all differences that have no ID. One bug shows now as a missing item and now as a wrong field.

@@ -20,6 +20,8 @@ type failure struct {
 	law      string
 	text     string
 	ownInput bool // text has an input that is as small as its limit allows
+	// under returns the same failure as a breach of another law; nil if its law does not depend on its triggers.
+	under func(law string) *failure
 }
 
 func (f *failure) breaks() string {
@@ -84,14 +86,17 @@ func (x *fuzzer) diagnose(t *testing.T, found *finding, deadline time.Time) defe
 		needs = x.search(nil, deadline).Needs(found)
 		lines = append(lines, "input:    "+excerpt(string(found.Input.Bytes), 0, 160))
 	}
-	f := found.Detail
+	f, firstBreaks := found.Detail, first.Detail.breaks()
+	if law := x.protocol.lawAbout(found.Input, needs); law != "" && f.under != nil {
+		f, firstBreaks = f.under(law), ""
+	}
 	lines = append(lines, f.text)
 	if len(found.Input.Pieces) > 0 {
 		lines = append(lines, found.Input.Pieces.describe(found.Input.Bytes))
 	}
 	// Go names a seed by its number, and any other input by its file.
 	if !strings.Contains(t.Name(), "/seed#") && found != first {
-		lines = append(lines, fmt.Sprintf("Shrunk from %s%s.", excerpt(string(first.Input.Bytes), 0, 120), first.Detail.breaks()))
+		lines = append(lines, fmt.Sprintf("Shrunk from %s%s.", excerpt(string(first.Input.Bytes), 0, 120), firstBreaks))
 	}
 	r := defects.Report{Identity: f.Identity, Needs: needs, Headline: f.headline, Law: f.law, Details: strings.Join(lines, "\n")}
 	if f.Kind != "" && needs != nil {

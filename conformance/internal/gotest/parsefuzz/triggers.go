@@ -14,6 +14,20 @@ import (
 type Protocol struct {
 	Name     string // of its corpus
 	Triggers func(input []byte) []Trigger
+	// Laws has the law about each trigger that has one, by the trigger's name.
+	Laws map[string]string
+}
+
+// lawAbout returns the law about the first trigger that a simplified input needs and that has one; empty if none has. The cause of a
+// misreading says more than its symptom: a parser that keeps a byte order mark merely seems to miss a blank line. A large input may
+// need a trigger only for the bytes that it adds.
+func (p Protocol) lawAbout(in Input, needs []string) string {
+	for _, name := range needs {
+		if law := p.Laws[name]; law != "" && len(in.Bytes) <= SmallItem {
+			return law
+		}
+	}
+	return ""
 }
 
 // A Trigger is something about the bytes of an input that a defect may need.

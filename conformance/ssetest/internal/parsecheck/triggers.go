@@ -9,7 +9,19 @@ import (
 )
 
 // Protocol is SSE.
-var Protocol = parsefuzz.Protocol{Name: "sse", Triggers: triggers}
+var Protocol = parsefuzz.Protocol{Name: "sse", Triggers: triggers, Laws: lawsOfSyntax}
+
+// lawsOfSyntax are about how a line is written. A misreading of any other trigger shows its law by the field that it spoils.
+var lawsOfSyntax = map[string]string{
+	"a byte order mark":        "SSE-WHATWG-002",
+	"CRLF line endings":        "SSE-WHATWG-003",
+	"a lone CR as line ending": "SSE-WHATWG-003",
+	"a comment":                "SSE-WHATWG-005",
+	"no space behind a colon":  "SSE-WHATWG-006",
+	"a colon in a value":       "SSE-WHATWG-006",
+	"a field without a colon":  "SSE-WHATWG-007",
+	"an unknown field":         "SSE-WHATWG-008",
+}
 
 func triggers(input []byte) []parsefuzz.Trigger {
 	body := paragraphs(input)

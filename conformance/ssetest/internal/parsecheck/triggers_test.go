@@ -7,6 +7,14 @@ import (
 	"github.com/assay/assay/conformance/internal/gotest/parsefuzz"
 )
 
+func TestEachLawOfSyntaxNamesATrigger(t *testing.T) {
+	for name := range lawsOfSyntax {
+		if !slices.ContainsFunc(edits, func(e parsefuzz.Edit[[]paragraph]) bool { return e.Name == name }) {
+			t.Errorf("no trigger is named %q", name)
+		}
+	}
+}
+
 // An input that keeps the trigger of a known defect would be explained by it again, and hide what lies behind.
 func TestTriggersCanBeTakenOut(t *testing.T) {
 	seeds, err := corpusSeeds()
