@@ -66,6 +66,56 @@ func TestAlertsSurviveAnUpgrade(t *testing.T) {
 	}
 }
 
+// An upload closes each alert of its category that it lacks.
+func TestRunsThatTestDifferentThingsHaveDifferentCategories(t *testing.T) {
+	run := func(selection ...string) *conformance.Result {
+		res := oneCase(conformance.Pass, conformance.Footer{})
+		res.Header = conformance.Header{Suite: "stomp", Software: "Broker/3", Target: "ws://h:1", Selection: selection}
+		return res
+	}
+	category := func(results ...*conformance.Result) string {
+		return regexp.MustCompile(`"(assay/.*)"`).FindStringSubmatch(write(t, "sarif", results...))[1]
+	}
+	fuzz, fuzzShard, watch, stress, endpoint := run(), run("--shard 1/2"), run(), run(), run()
+	fuzz.Footer.Search, fuzzShard.Footer.Search, watch.Header.Watched = &conformance.Search{}, &conformance.Search{}, true
+	stress.Cases[0].ID, endpoint.Header.Target = "stomp/server/stress/every-message", "ws://h:1/other"
+	seen := map[string]bool{}
+	for _, results := range [][]*conformance.Result{
+		{run()},
+		{fuzz},
+		{fuzzShard},
+		{watch},
+		{stress},
+		{endpoint},
+		{run(), fuzz},
+		{run("--shard 1/2")},
+		{run("--shard 2/2")},
+		{run("--shard 1/3")},
+		{run("--shard 1/3"), run("--shard 2/3")},
+		{run("--only ack/*")},
+		{run("--skip ack/*")},
+		{run("--version 1.1")},
+		{run("--version 1.2")},
+	} {
+		c := category(results...)
+		if seen[c] {
+			t.Errorf("%s is the category of two different runs", c)
+		}
+		seen[c] = true
+	}
+	for want, got := range map[string]string{
+		"assay/stomp/Broker/ws/":                     category(run("--shard 2/2"), run("--shard 1/2")),
+		"assay/stomp/Broker/ws/fuzz-shard-1-of-2/":   category(fuzzShard),
+		category(run(), fuzz):                        category(fuzz, run(), run("--shard 1/2")),
+		category(run("--only a", "--only b")):        category(run("--only b", "--only a")),
+		"assay/stomp/Broker/ws/test-cases-85827afc/": category(run("--version 1.2")),
+	} {
+		if got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}
+
 // drawRun returns a result whose exit status follows from its cases, as that of a run does.
 func drawRun(r *rand.Rand) *conformance.Result {
 	drawCase := func(id string) conformance.CaseResult {

@@ -1,12 +1,9 @@
 package sarif
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"fmt"
-	"path"
 	"slices"
-	"strings"
 
 	"github.com/owenrumney/go-sarif/v3/pkg/report/v210/sarif"
 
@@ -20,21 +17,6 @@ const alertKey = "primaryLocationLineHash"
 
 func alertID(key string, occurrence int) string {
 	return fmt.Sprintf("%.8x:%d", sha256.Sum256([]byte(key)), occurrence)
-}
-
-// sarifCategory names the series of uploads that a run belongs to. It holds neither version nor port: alerts of a category that gets
-// no more uploads stay open for ever.
-func sarifCategory(m *view.Matrix, t *view.Target) string {
-	base := func(t *view.Target) string {
-		scheme, _, _ := strings.Cut(t.Header.Target, ":")
-		product := t.Header.Software[:strings.IndexAny(t.Header.Software+"/", "/ 0123456789")]
-		return path.Join("assay", t.Header.Suite, cmp.Or(t.Header.Profile, product), scheme)
-	}
-	twins := slices.DeleteFunc(slices.Clone(m.Targets), func(o *view.Target) bool { return base(o) != base(t) })
-	if i := slices.Index(twins, t); i > 0 {
-		return fmt.Sprintf("%s-%d/", base(t), i+1)
-	}
-	return base(t) + "/"
 }
 
 // sarifOutcome adds an error to a red run that has none: code-scanning views do not look at the exit code.

@@ -22,17 +22,7 @@ func missingParts(runs []Run) []string {
 	whole, have := map[string]bool{}, map[set][]int{}
 	var order []set
 	for _, r := range runs {
-		var rest []string
-		index, of := 0, 0
-		for _, s := range r.Selection {
-			if part, ok := strings.CutPrefix(s, "--shard "); ok {
-				if i, n, err := conformance.ParseShard(part); err == nil {
-					index, of = i, n
-					continue
-				}
-			}
-			rest = append(rest, s)
-		}
+		rest, index, of := splitShard(r.Selection)
 		key := set{strings.Join(rest, " "), of}
 		if of == 0 {
 			whole[key.rest] = true
