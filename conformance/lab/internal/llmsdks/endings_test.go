@@ -58,7 +58,7 @@ func endingWith(f llmmodel.Format, word string) mutant {
 	return mutant{format: f, events: events}
 }
 
-func deviates(m mutant) bool {
+func hasFault(m mutant) bool {
 	return slices.ContainsFunc(read(m).Faults(), func(f llmmodel.Fault) bool { return f.Level != llmmodel.Remark })
 }
 
@@ -69,11 +69,11 @@ func TestModelHasTheReasonsForEndingThatTheSDKsHave(t *testing.T) {
 	for _, f := range llmmodel.Formats() {
 		declared := slices.Compact(slices.Sorted(slices.Values(slices.Concat(inPython[f], inJavaScript[f]))))
 		for _, word := range declared {
-			if deviates(endingWith(f, word)) {
+			if hasFault(endingWith(f, word)) {
 				t.Errorf("%s: the model lacks the reason %s", f, word)
 			}
 		}
-		if !deviates(endingWith(f, "no_such_reason")) {
+		if !hasFault(endingWith(f, "no_such_reason")) {
 			t.Errorf("%s: the model takes a reason that no SDK has", f)
 		}
 		for _, e := range f.Endings() {
