@@ -25,12 +25,11 @@ func (e *examiner) keepsClientsApart(sc *scenario.Scenario, one *edit) bool {
 	return !slices.Contains(apart, false)
 }
 
-// wereApart asks the original broker, or else this one about subscriptions that lack the spelling.
+// wereApart is false if the two share a message on the original broker too, or do so here even without any spelling. The edit is then
+// not the cause.
 func (e *examiner) wereApart(pair *scenario.Scenario, spelling scenario.Spelling) bool {
-	if e.control != nil {
-		if was := e.sharingOn(e.control, pair); was != "" {
-			return was == copies
-		}
+	if e.control != nil && e.sharingOn(e.control, pair) == shares {
+		return false
 	}
 	plain := pair.Edited(func(st *scenario.Step) {
 		for _, h := range headersOf(spelling, st.Frame.Command) {
