@@ -32,7 +32,7 @@ def secure(sock: socket.socket, host: "str | None") -> ssl.SSLSocket:  # SSL_CER
         names = [name for name in (again.getpeercert() or {}).get("subjectAltName", ()) if name[0] in ("DNS", "IP Address")]
         with open(os.environ.get("SSL_CERT_FILE", os.devnull), encoding="latin-1") as file:
             trusted = re.findall("(?s)-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----", file.read())
-        if names or again.getpeercert(True) not in map(ssl.PEM_cert_to_DER_cert, trusted):
+        if names or again.getpeercert(True) not in [ssl.PEM_cert_to_DER_cert(pem) for pem in trusted]:
             raise
         return again
 
