@@ -15,16 +15,23 @@ type Protocol struct {
 	Name     string // of its corpus
 	Triggers func(input []byte) []Trigger
 	// Laws has the law about each trigger that has one, by the trigger's name.
-	Laws map[string]string
+	Laws map[string]TriggerLaw
+}
+
+// A TriggerLaw is broken by a reader that misreads an input only with a certain trigger.
+type TriggerLaw struct {
+	ID string
+	// InPieces says that the trigger makes a reader look ahead, so that the law also covers a read that ends there.
+	InPieces bool
 }
 
 // lawAbout returns the law about the first trigger that a simplified input needs and that has one; empty if none has. The cause of a
-// misreading says more than its symptom: a parser that keeps a byte order mark merely seems to miss a blank line. A large input may
-// need a trigger only for the bytes that it adds.
+// misreading says more than its symptom: a parser that keeps a byte order mark merely seems to miss a blank line. An input that is large
+// or comes in pieces may need a trigger only because that moves the other bytes.
 func (p Protocol) lawAbout(in Input, needs []string) string {
 	for _, name := range needs {
-		if law := p.Laws[name]; law != "" && len(in.Bytes) <= SmallItem {
-			return law
+		if law, has := p.Laws[name]; has && len(in.Bytes) <= SmallItem && (len(in.Pieces) == 0 || law.InPieces) {
+			return law.ID
 		}
 	}
 	return ""

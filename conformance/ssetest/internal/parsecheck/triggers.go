@@ -12,15 +12,15 @@ import (
 var Protocol = parsefuzz.Protocol{Name: "sse", Triggers: triggers, Laws: lawsOfSyntax}
 
 // lawsOfSyntax are about how a line is written. A misreading of any other trigger shows its law by the field that it spoils.
-var lawsOfSyntax = map[string]string{
-	"a byte order mark":        "SSE-WHATWG-002",
-	"CRLF line endings":        "SSE-WHATWG-003",
-	"a lone CR as line ending": "SSE-WHATWG-003",
-	"a comment":                "SSE-WHATWG-005",
-	"no space behind a colon":  "SSE-WHATWG-006",
-	"a colon in a value":       "SSE-WHATWG-006",
-	"a field without a colon":  "SSE-WHATWG-007",
-	"an unknown field":         "SSE-WHATWG-008",
+var lawsOfSyntax = map[string]parsefuzz.TriggerLaw{
+	"a byte order mark":        {ID: "SSE-WHATWG-002", InPieces: true},
+	"CRLF line endings":        {ID: "SSE-WHATWG-003", InPieces: true},
+	"a lone CR as line ending": {ID: "SSE-WHATWG-003", InPieces: true},
+	"a comment":                {ID: "SSE-WHATWG-005"},
+	"no space behind a colon":  {ID: "SSE-WHATWG-006"},
+	"a colon in a value":       {ID: "SSE-WHATWG-006"},
+	"a field without a colon":  {ID: "SSE-WHATWG-007"},
+	"an unknown field":         {ID: "SSE-WHATWG-008"},
 }
 
 func triggers(input []byte) []parsefuzz.Trigger {
