@@ -481,3 +481,29 @@ func TestPeerThatDoesNotReadIsLeft(t *testing.T) {
 		_ = c.Close()
 	})
 }
+
+func TestFramesBeforeAnInvalidOneArrive(t *testing.T) {
+	const head = "MESSAGE\nsubscription:s\nmessage-id:z\ndestination:/q\n"
+	for bad, want := range map[string]client.Code{
+		"BOGUS\n\n\x00":                      client.Invalid,
+		head + "x:C\\temp\n\n\x00":           client.Invalid,
+		head + "content-length:1\n\nabc\x00": client.Invalid,
+		message("other", "z", ""):            client.Invalid,
+		receipt("unasked"):                   client.Invalid,
+		"ERROR\n\n\x00BOGUS\n":               client.BrokerError,
+	} {
+		virtual(t, client.Config{}, func(t *testing.T, c *client.Client, p *peer) {
+			s := open(t, c, p, "s", client.AckAuto)
+			sent := background(func() error { return c.SendReceipt(ctx, client.Message{Destination: "d"}) })
+			id, _ := p.hear(frame.SEND).Get("receipt")
+			p.say(message("s", "0", ""), receipt(id), message("s", "1", ""), bad)
+			if err := <-sent; err != nil {
+				t.Errorf("%q: the receipt before it: %v", bad, err)
+			}
+			consume(t, s, 0, 2)
+			if _, err := s.Next(ctx); code(err) != want {
+				t.Errorf("%q: %v, want %s", bad, err, want)
+			}
+		})
+	}
+}

@@ -62,16 +62,16 @@ func (c *Client) received(chunk []byte) (open bool) {
 			n = portion(chunk)
 		}
 		events, err := c.session.Receive(c.now(), chunk[:n])
-		if err != nil {
-			// STOMP-CLIENT-006, STOMP-WAIT-016
-			c.stop(invalid("receive", err), severed)
-			break
-		}
 		for _, e := range events {
 			c.dispatch(e)
 			if c.err != nil {
 				return false
 			}
+		}
+		if err != nil {
+			// STOMP-CLIENT-006, STOMP-WAIT-016
+			c.stop(invalid("receive", err), severed)
+			break
 		}
 		if c.session.State() == session.Closed {
 			// STOMP-DISCONNECT-005

@@ -16,6 +16,9 @@ type DecoderConfig struct {
 	// that the decoder reuses. Decoding then allocates nothing in the steady state. The caller must not modify the
 	// chunk while it uses the frames. Without Borrow, the caller owns the frames.
 	Borrow bool
+	// Salvage makes a Feed that fails return the events that it had completed, beside its error. What a caller gets
+	// before a malformed frame then does not depend on how the stream was split.
+	Salvage bool
 	// Switch, if set, is called at the end of every CONNECT, STOMP and CONNECTED frame, and returns the version for the
 	// bytes that follow (STOMP-NEGOTIATE-006). An invalid version is ignored. The frame has the same lifetime as one in
 	// an event. Switch must not call the decoder. If Switch is nil, only CONNECTED changes the version, to that of its
@@ -49,9 +52,10 @@ const (
 
 // Decoder turns chunks of a stream into events. It does no I/O, is not safe for concurrent use and must not be copied.
 type Decoder struct {
-	limits Limits
-	borrow bool
-	choose func(*Frame) Version
+	limits  Limits
+	borrow  bool
+	salvage bool
+	choose  func(*Frame) Version
 
 	phase   phase
 	version Version // rules of the line or frame in progress
@@ -93,6 +97,7 @@ func NewDecoder(cfg DecoderConfig) (*Decoder, error) {
 	d := &Decoder{
 		limits:  cfg.Limits,
 		borrow:  cfg.Borrow,
+		salvage: cfg.Salvage,
 		choose:  cfg.Switch,
 		version: cfg.Version,
 		next:    cfg.Version,
@@ -114,8 +119,8 @@ func NewDecoder(cfg DecoderConfig) (*Decoder, error) {
 // The slice is valid until the next Feed; the caller owns the frames in it unless Borrow is set. The decoder does not
 // read the chunk after Feed returns (STOMP-FRAME-025), though borrowed frames still refer to it.
 //
-// An error is a *Error and is final: the events completed earlier in the same call are lost (STOMP-FRAME-017), all
-// buffers are released, and every later call fails (STOMP-FRAME-018).
+// An error is a *Error and is final: the events completed earlier in the same call are lost unless Salvage is set
+// (STOMP-FRAME-017), all buffers are released, and every later call fails (STOMP-FRAME-018).
 func (d *Decoder) Feed(chunk []byte) ([]Event, error) {
 	if d.spent {
 		return nil, d.refusal("feed")
@@ -139,6 +144,11 @@ func (d *Decoder) Feed(chunk []byte) ([]Event, error) {
 			i = d.counted(chunk, i)
 		}
 		if i < 0 {
+			if d.salvage {
+				completed := d.events
+				d.release()
+				return completed, d.fault
+			}
 			d.release()
 			return nil, d.fault
 		}

@@ -51,6 +51,7 @@ type Config struct {
 	//   - Once a subscription has ended, a MESSAGE for one that is not open is skipped, and so is the ERROR that RabbitMQ
 	//     sends in its place (STOMP-SUBSCRIBE-014).
 	//   - Frames that follow the last one of the session in its chunk are skipped (STOMP-ERROR-007).
+	//   - [Session.Receive] returns the events that precede an invalid frame beside the error (STOMP-CLIENT-006).
 	Lenient bool
 }
 

@@ -40,9 +40,10 @@ type Event struct {
 // Receive takes octets that arrived at now, in chunks of any size, and returns what they completed, in order. The slice
 // is valid until the next Receive; the frames in it are the caller's, for good.
 //
-// An error is a [*Error] and has closed the session; no event of the chunk is returned (STOMP-CLIENT-006). The events
-// Connected and ServerError, and the Receipt of a DISCONNECT, go with a change of [Session.State]; after the last two
-// the session is closed, and another frame in the same chunk is an error (STOMP-ERROR-007, STOMP-DISCONNECT-005).
+// An error is a [*Error] and has closed the session; no event of the chunk is returned (STOMP-CLIENT-006), except by a
+// lenient session, which returns those before the error. The events Connected and ServerError, and the Receipt of a
+// DISCONNECT, go with a change of [Session.State]; after the last two the session is closed, and another frame in the
+// same chunk is an error (STOMP-ERROR-007, STOMP-DISCONNECT-005).
 //
 // An unsettled delivery keeps the string of one header of its MESSAGE and the decoder's block around it, about 20 KiB,
 // which it shares with its neighbours. In a lenient session it keeps a copy of the string.
@@ -56,7 +57,7 @@ func (s *Session) Receive(now int64, chunk []byte) ([]Event, error) {
 		return nil, s.give(err)
 	}
 	decoded, err := s.dec.Feed(chunk)
-	if err != nil {
+	if err != nil && !s.lenient {
 		// STOMP-CLIENT-006
 		return nil, s.give(caused(OpReceive, ReasonSyntax, err))
 	}
@@ -82,10 +83,16 @@ func (s *Session) Receive(now int64, chunk []byte) ([]Event, error) {
 			return nil, s.give(problem(OpReceive, over, "a %s frame after the last one of the session", d.Frame.Command))
 		}
 		kind, err := s.handle(d.Frame, &over)
+		if err != nil && s.lenient {
+			return events, s.give(err)
+		}
 		if err != nil {
 			return nil, s.give(err)
 		}
 		events = append(events, Event{Kind: kind, Frame: d.Frame})
+	}
+	if err != nil && over == 0 {
+		return events, s.give(caused(OpReceive, ReasonSyntax, err))
 	}
 	if over == 0 {
 		s.events = events

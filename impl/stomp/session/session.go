@@ -51,7 +51,7 @@ func New(cfg Config) (*Session, error) {
 	}
 	// STOMP-LIMIT-008: the capacities of the session do not touch the decoder's limits.
 	limits, bounds := cfg.frames()
-	dec, err := frame.NewDecoder(frame.DecoderConfig{Version: frame.V12, Limits: limits})
+	dec, err := frame.NewDecoder(frame.DecoderConfig{Version: frame.V12, Limits: limits, Salvage: cfg.Lenient})
 	if err != nil {
 		return nil, err
 	}
