@@ -217,14 +217,14 @@
 
 - name: client-wire-ack-of-1.1-does-not-name-the-subscription
   file: impl/stomp/client/delivery.go
-  find: ', frame.Header{Name: "subscription", Value: d.subscription.id}'
+  find: ', frame.Header{Name: "subscription", Value: s.id}'
   replace: ''
   breaks: [STOMP-ACK-002]
 
 - name: client-wire-ack-of-1.2-names-the-message-id
   file: impl/stomp/client/delivery.go
-  find: 'id, _ := d.frame.Get("ack")'
-  replace: 'id := d.ID()'
+  find: 'id, _ := message.Get("ack")'
+  replace: 'id, _ := message.Get("message-id")'
   breaks: [STOMP-ACK-003]
 
 - name: client-wire-acks-are-those-of-1.2

@@ -81,6 +81,7 @@ func (c *Client) ring() {
 		}
 		return
 	}
+	c.acknowledgeTaken()
 	c.reviewPause(now)
 	if look := c.alarm.look; !look.IsZero() && !now.Before(look) && !c.beat(now) {
 		return

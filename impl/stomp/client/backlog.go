@@ -32,9 +32,8 @@ func (c *Client) full() bool {
 	case c.waiters.n > 0 && len(c.waiters.receipts) > 0, b.senders > 0, c.broken != nil:
 		// A server may read nothing while it cannot write, and one that has gone may have said why.
 		return q.size >= c.limits.Backlog
-	case c.waiters.n > 0, b.credit > 0, c.rabbitMQ:
-		// These may last for ever, so they leave room for the others. RabbitMQ reads no heart-beats while its write is
-		// blocked, and then drops the client for their absence.
+	case c.waiters.n > 0, b.credit > 0, c.vendor.deafWhileBlocked():
+		// These may last for ever, so they leave room for the others.
 		return q.size >= c.limits.Backlog-c.limits.Backlog/4
 	}
 	return true
@@ -94,16 +93,14 @@ func (c *Client) breakDeadlock(stuck time.Duration) {
 	}
 }
 
-// atRisk returns the subscriptions whose messages a recent pause may have held up at the server, which counts them as
-// delivered.
+// atRisk returns the subscriptions whose messages the server counts as delivered, and may not have written yet: after a
+// recent pause, or at any time if it withholds them.
 func (c *Client) atRisk() (subs []*Subscription) {
 	c.mu.Lock()
 	defer c.unlock()
-	if c.backlog.review.IsZero() {
-		return nil
-	}
+	behind := !c.backlog.review.IsZero()
 	for _, s := range c.subs {
-		if s.ack == AckAuto {
+		if s.ack == AckAuto && (behind || s.kept && c.vendor.withholds()) {
 			subs = append(subs, s)
 		}
 	}

@@ -1,6 +1,7 @@
 package client
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"sync"
@@ -19,6 +20,7 @@ type Client struct {
 	transport transport
 	start     time.Time
 	version   frame.Version // agreed on
+	vendor    vendor        // anyVendor under MoonSTOMP
 	wake      chan struct{} // one slot: the writer has something to do
 	done      chan struct{} // closed when the client is
 	quit      chan struct{} // closed when its user is done with it
@@ -52,10 +54,11 @@ type Client struct {
 
 	queue    queue
 	backlog  backlog
-	rabbitMQ bool // the server is that, and the rules allow for it
 	dropped  bool // Close has dropped the unconsumed events
+	stranded int  // how many messages would be lost with them
 	waiters  waiters
 	subs     map[string]*Subscription // by id, those that may get messages
+	owing    []*Subscription          // those that may owe acknowledgements
 	leaving  map[string]string        // ids of subscriptions by the receipt of their UNSUBSCRIBE
 	serial   uint64                   // of the last id made
 	spares   []*Pending               // to be used again
@@ -143,16 +146,18 @@ func (c *Client) Err() error {
 	return c.err
 }
 
-// Close closes the connection: blocked calls fail, and unconsumed events are dropped. If anything was sent without a
-// receipt, Close first writes what is left and lets the server read it, for at most a second; the error reports bytes
-// that it could not write. Only [Client.Disconnect] tells that the server has processed them. Close returns after all of
-// the client's goroutines have ended.
+// Close closes the connection: blocked calls fail, and unconsumed events are dropped. The error matches [ErrLost] if those
+// include messages of [AckAuto] that the server could have kept. If anything was sent without a receipt, such as the
+// acknowledgements of [AckOnTake], Close first writes what is left and lets the server read it, for at most a second; the
+// error reports bytes that it could not write. Only [Client.Disconnect] tells that the server has processed them. Close
+// returns after all of the client's goroutines have ended.
 func (c *Client) Close() error {
 	if c.rules == MoonSTOMP {
 		c.shutDown(severed)
 		return nil
 	}
 	c.mu.Lock()
+	c.stopAllAcknowledging()
 	how := severed
 	if c.unconfirmed && !c.over() {
 		how = flushing
@@ -163,11 +168,15 @@ func (c *Client) Close() error {
 	c.mu.Lock()
 	defer c.unlock()
 	c.queue.clear(c.err)
-	c.dropped = true
+	var err error
 	if how == flushing && c.unwritten > 0 {
-		return &ConnectionError{Op: "close", Cause: fmt.Errorf("%w: the server did not take the last %d bytes", io.ErrShortWrite, c.unwritten)}
+		err = &ConnectionError{Op: "close", Cause: fmt.Errorf("%w: the server did not take the last %d bytes", io.ErrShortWrite, c.unwritten)}
 	}
-	return nil
+	if c.stranded > 0 && !c.dropped {
+		err = errors.Join(err, fmt.Errorf("stomp client: close: %w: %d of AckAuto had not been consumed", ErrLost, c.stranded))
+	}
+	c.dropped = true
+	return err
 }
 
 // shutDown closes the client for its user, and waits for its goroutines.
@@ -211,7 +220,7 @@ func (c *Client) stop(err error, how ending) {
 		close(c.quit)
 	}
 	for _, s := range c.subs {
-		if s.ack != AckAuto {
+		if s.ack.explicit() {
 			// They cannot be acknowledged any more, and the server delivers them again.
 			s.discard()
 		}
@@ -221,6 +230,7 @@ func (c *Client) stop(err error, how ending) {
 	c.waiters.reject(err)
 	clear(c.subs)
 	clear(c.leaving)
+	c.owing = nil
 	if how != flushing {
 		c.out, c.ends, c.rest, c.spare, c.inflight = nil, nil, nil, nil, 0
 	}

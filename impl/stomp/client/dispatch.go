@@ -12,7 +12,9 @@ func (c *Client) dispatch(e Event) {
 	c.answered = false
 	switch e.Kind {
 	case session.Connected:
-		c.rabbitMQ = c.rules == Standard && isRabbitMQ(e.Frame)
+		if c.rules == Standard {
+			c.vendor = vendorOf(e.Frame)
+		}
 		// STOMP-WAIT-009
 		if w := c.waiters.connect; w != nil {
 			c.waiters.connect = nil
@@ -25,11 +27,7 @@ func (c *Client) dispatch(e Event) {
 		}
 	case session.Message:
 		s := c.subscriptionOf(e.Frame)
-		if c.rules == Standard && s != nil && s.ack != AckAuto && c.session.State() != session.Active {
-			// It could not be acknowledged, and would keep the receipt of DISCONNECT from being read.
-			return
-		}
-		if s != nil && s.claims && !c.claim(s, e.Frame) {
+		if c.rules == Standard && s != nil && !s.arrive(e.Frame) {
 			return
 		}
 		before := ^uint64(0)
@@ -38,9 +36,13 @@ func (c *Client) dispatch(e Event) {
 		}
 		switch {
 		case c.offer(e, before):
+			if s != nil {
+				s.owe(arrival{e.Frame, s.arrived})
+			}
 		case before != ^uint64(0):
 			w := s.waiting.first
 			s.waiting.remove(w)
+			s.hand(arrival{e.Frame, s.arrived}, w)
 			c.waiters.finish(w, e, nil)
 		default:
 			c.enqueue(e, s)
@@ -59,6 +61,25 @@ func (c *Client) dispatch(e Event) {
 	if e.Kind == session.ServerError {
 		c.stop(brokerError(e.Frame), severed)
 	}
+}
+
+// arrive counts a message of s, and reports whether it is for the application. The caller holds the lock.
+func (s *Subscription) arrive(message *frame.Frame) bool {
+	c := s.client
+	s.arrived++
+	if s.ack == AckOnTake && s.arrived == 1 && c.nameOf(message) == "" {
+		// The server ignores the mode, as Spring's simple broker does.
+		s.ack = AckAuto
+	}
+	switch {
+	case s.ack == AckOnTake && s.leaving && s.kept:
+		s.giveUp(message)
+		return false
+	case s.ack.explicit() && c.session.State() != session.Active:
+		// It could not be acknowledged, and would keep the receipt of DISCONNECT from being read.
+		return false
+	}
+	return true
 }
 
 // offer hands e to the first ordinary waiter that accepts it, among those registered before the number given. It

@@ -493,7 +493,7 @@ func TestFramesBeforeAnInvalidOneArrive(t *testing.T) {
 		"ERROR\n\n\x00BOGUS\n":               client.BrokerError,
 	} {
 		virtual(t, client.Config{}, func(t *testing.T, c *client.Client, p *peer) {
-			s := open(t, c, p, "s", client.AckAuto)
+			s := openWith(t, c, p, "/queue/a", client.AckOnTake)
 			sent := background(func() error { return c.SendReceipt(ctx, client.Message{Destination: "d"}) })
 			id, _ := p.hear(frame.SEND).Get("receipt")
 			p.say(message("s", "0", ""), receipt(id), message("s", "1", ""), bad)

@@ -22,6 +22,10 @@ var ErrTimeout = errors.New("timeout")
 // fill Limits.Backlog. The connection stays open, and no event is lost.
 var ErrBacklog = errors.New("the backlog is full")
 
+// ErrLost matches the error of [Client.Close], [Client.Disconnect] or [Subscription.Unsubscribe] if messages of [AckAuto]
+// were neither consumed nor left to the server. The call has had its effect all the same.
+var ErrLost = errors.New("messages are lost")
+
 // Code is the stable code of an [*Error] (STOMP-ERROR-010).
 type Code string
 

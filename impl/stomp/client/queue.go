@@ -2,14 +2,17 @@ package client
 
 // node is an event that waits for somebody to take it. It is in the queue, and in the list of its subscription.
 type node struct {
-	event Event
-	size  int
-	sub   *Subscription // nil if the event is no message of a subscription of this level
-	prev  *node
-	next  *node
-	after *node // the next of the same subscription
-	ahead *node // the one before it
+	event    Event
+	size     int
+	sub      *Subscription // nil if the event is no message of a subscription of this level
+	position uint64        // in that subscription
+	prev     *node
+	next     *node
+	after    *node // the next of the same subscription
+	ahead    *node // the one before it
 }
+
+func (n *node) arrival() arrival { return arrival{n.event.Frame, n.position} }
 
 // queue holds the events that nobody took, in the order in which they came.
 type queue struct {
@@ -38,7 +41,7 @@ func (q *queue) add(e Event, size int, s *Subscription) {
 	if s == nil {
 		return
 	}
-	n.ahead = s.last
+	n.ahead, n.position = s.last, s.arrived
 	if s.last == nil {
 		s.first = n
 	} else {

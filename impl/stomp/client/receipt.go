@@ -219,16 +219,25 @@ func (c *Client) SendAsync(ctx context.Context, m Message) (*Pending, error) {
 
 // Disconnect sends DISCONNECT, waits for its receipt for up to Timing.Receipt or until ctx is done, and then closes the
 // client in any case (STOMP-DISCONNECT-001, STOMP-DISCONNECT-007). A nil error means that the server processed all
-// earlier frames. Unconsumed messages of [AckAuto] can still be read with [Subscription.Next]. A client that is behind
-// first ends those subscriptions, so that it gets the messages that are on their way.
+// earlier frames. Messages of [AckOnTake] that nobody has taken are left to the server, as by [Subscription.Unsubscribe].
+// Unconsumed messages of [AckAuto] can still be read with [Subscription.Next]. A client that is behind first ends those
+// subscriptions, so that it gets the messages that are on their way, or an error that matches [ErrLost].
 func (c *Client) Disconnect(ctx context.Context) error {
 	// Artemis closes at DISCONNECT without writing what it holds, which loses those messages and the receipt.
+	var lost error
 	for _, s := range c.atRisk() {
-		if errors.Is(s.Unsubscribe(ctx), ErrTimeout) {
+		err := s.Unsubscribe(ctx)
+		if errors.Is(err, ErrTimeout) {
 			break
+		}
+		if errors.Is(err, ErrLost) {
+			lost = errors.Join(lost, err)
 		}
 	}
 	err := c.confirm(ctx, "disconnect", overhead, func(d *draft) { d.frame.Command = frame.DISCONNECT })
 	c.shutDown(severed)
+	if lost != nil {
+		return errors.Join(err, lost)
+	}
 	return err
 }

@@ -2,42 +2,14 @@ package client
 
 import (
 	"context"
-	"errors"
 	"io"
 	"iter"
-	"slices"
 	"sync"
 
 	"github.com/assay/assay/impl/stomp/frame"
 )
 
-// AckMode says how the messages of a subscription are acknowledged.
-type AckMode uint8
-
-const (
-	// AckAuto treats a message as acknowledged once the server has sent it. The server does not send it again, whether
-	// or not it was consumed. On a queue of RabbitMQ, the client acknowledges each message as it arrives.
-	AckAuto AckMode = iota
-	// AckClient makes acknowledgements cumulative: one covers all earlier messages of the subscription.
-	AckClient
-	// AckIndividual acknowledges each message separately. STOMP 1.0 does not have it.
-	AckIndividual
-)
-
-// String returns the mode as it appears in the ack header.
-func (m AckMode) String() string {
-	switch m {
-	case AckAuto:
-		return "auto"
-	case AckClient:
-		return "client"
-	case AckIndividual:
-		return "client-individual"
-	}
-	return "unknown"
-}
-
-// SubscribeOptions configures a subscription. The zero value uses [AckAuto].
+// SubscribeOptions configures a subscription. The zero value uses [AckOnTake].
 type SubscribeOptions struct {
 	Ack AckMode
 	// ID is the id of the subscription. Empty: the client generates one.
@@ -54,18 +26,27 @@ type Subscription struct {
 	client      *Client
 	id          string
 	destination string
-	ack         AckMode
-	claims      bool // the client acknowledges each message as it arrives; see mustClaim
+	wire        AckMode // the mode that the server was asked for
+	spellsOut   bool    // AckClient over a wire mode of AckIndividual
+	kept        bool    // the server may keep unacknowledged messages after the end; see keepsMessages
 
 	// Guarded by client.mu.
-	first, last *node // messages that nobody took
+	ack         AckMode
+	arrived     uint64 // how many messages have come
+	first, last *node  // messages that nobody took
 	waiting     list
 	over        bool           // no more messages will come
 	err         error          // why
 	left        []*frame.Frame // messages that nobody had taken when it ended
 
-	pump  sync.Once
-	taken chan *Delivery
+	// For AckOnTake, and guarded by client.mu.
+	owed    []arrival      // taken, and not acknowledged yet
+	listed  bool           // in client.owing
+	leaving bool           // about to end, so that nothing more is acknowledged
+	givenUp []*frame.Frame // not taken, and to be refused with NACK
+
+	pump    sync.Once
+	channel channel
 }
 
 // Subscribe subscribes to a destination. If the wait for o.Confirm fails, Subscribe unsubscribes again; messages of
@@ -75,19 +56,22 @@ func (c *Client) Subscribe(ctx context.Context, destination string, o SubscribeO
 	if err := reserved(op, o.Headers, "id", "destination", "ack", "receipt"); err != nil {
 		return nil, err
 	}
-	if o.Ack > AckIndividual {
+	if o.Ack > AckAuto {
 		return nil, argument(op, "ack-mode", "no such mode")
 	}
-	s := &Subscription{client: c, id: o.ID, destination: destination, ack: o.Ack}
+	if o.Ack == AckOnTake && c.rules == MoonSTOMP {
+		o.Ack = AckAuto
+	}
+	s := &Subscription{
+		client: c, id: o.ID, destination: destination,
+		ack: o.Ack, wire: c.vendor.wireMode(o.Ack), kept: keepsMessages(destination, o.Headers),
+	}
+	s.spellsOut = o.Ack == AckClient && s.wire == AckIndividual
+	o.Ack, o.Headers = s.wire, c.vendor.withWindow(s, o.Headers)
 	n := overhead + bound(&frame.Frame{Headers: o.Headers}) + 2*len(o.ID) + 2*len(destination)
 	form := func(d *draft) {
 		if s.id == "" {
 			s.id = c.name("assay-s")
-		}
-		s.claims = c.mustClaim(s)
-		if s.claims {
-			o.Ack = AckIndividual
-			o.Headers = withWindow(o.Headers)
 		}
 		d.frame.Command = frame.SUBSCRIBE
 		d.add("id", s.id)
@@ -104,7 +88,7 @@ func (c *Client) Subscribe(ctx context.Context, destination string, o SubscribeO
 		if err := c.compose(op, "", form); err != nil {
 			return nil, err
 		}
-		c.subs[s.id] = s
+		c.subscribed(s)
 		c.push(false)
 		return s, nil
 	}
@@ -112,7 +96,7 @@ func (c *Client) Subscribe(ctx context.Context, destination string, o SubscribeO
 	if err := c.request(ctx, op, p, n, form); err != nil {
 		return nil, err
 	}
-	c.subs[s.id] = s
+	c.subscribed(s)
 	c.recall()
 	c.unlock()
 	err := p.Wait(ctx)
@@ -124,26 +108,12 @@ func (c *Client) Subscribe(ctx context.Context, destination string, o SubscribeO
 	return s, nil
 }
 
-// withdraw ends a subscription that nobody will read, without waiting. The caller holds the lock.
-func (c *Client) withdraw(s *Subscription) {
-	if c.rules == MoonSTOMP {
-		return
+// subscribed registers s, whose SUBSCRIBE has been composed. The caller holds the lock.
+func (c *Client) subscribed(s *Subscription) {
+	c.subs[s.id] = s
+	if s.ack == AckOnTake {
+		c.session.StopRecording(s.id)
 	}
-	if s.ack == AckAuto {
-		// Its messages stay in the queue, since the server does not deliver them again.
-		delete(c.subs, s.id)
-	}
-	id := c.name("assay-r")
-	if c.compose("unsubscribe", id, s.leave) == nil {
-		c.waiters.receipts[id] = new(waiter)
-		c.push(false)
-	}
-}
-
-// leave makes d the UNSUBSCRIBE of s.
-func (s *Subscription) leave(d *draft) {
-	d.frame.Command = frame.UNSUBSCRIBE
-	d.add("id", s.id)
 }
 
 // ID returns the id of the subscription.
@@ -155,14 +125,17 @@ func (s *Subscription) Destination() string { return s.destination }
 // Next returns the next message, and blocks until there is one. Once ctx is done it fails and takes no message, which
 // does not end the subscription. The error is [io.EOF] once the subscription has ended and all messages are consumed.
 // Any other error is the reason why the client closed, matches [ErrBacklog], or reports that too many calls are
-// waiting. Messages of [AckAuto] that had arrived when the connection ended come before that error.
+// waiting. Messages of [AckOnTake] and [AckAuto] that had arrived when the connection failed come before that error.
 func (s *Subscription) Next(ctx context.Context) (*Delivery, error) {
+	return s.next(ctx, &waiter{ready: make(chan struct{}, 1)})
+}
+
+func (s *Subscription) next(ctx context.Context, w *waiter) (*Delivery, error) {
 	const op = "next"
 	// A consumer that is behind never waits, and would not notice otherwise.
 	if s.client.rules == Standard && ctx.Err() != nil {
 		return nil, interrupted(op, context.Cause(ctx))
 	}
-	w := &waiter{ready: make(chan struct{}, 1)}
 	d, err := s.takeOrWait(op, w)
 	if d != nil || err != nil {
 		return d, err
@@ -178,8 +151,12 @@ func (s *Subscription) takeOrWait(op string, w *waiter) (*Delivery, error) {
 	c := s.client
 	c.mu.Lock()
 	defer c.unlock()
+	if w.borrows {
+		s.endLoan()
+	}
 	if n := s.first; n != nil {
 		c.queue.remove(n)
+		s.hand(n.arrival(), w)
 		return &Delivery{subscription: s, frame: n.event.Frame}, nil
 	}
 	if s.drained() {
@@ -188,6 +165,7 @@ func (s *Subscription) takeOrWait(op string, w *waiter) (*Delivery, error) {
 	if len(s.left) > 0 {
 		d := &Delivery{subscription: s, frame: s.left[0]}
 		s.left[0], s.left = nil, s.left[1:]
+		s.strand(-1)
 		return d, nil
 	}
 	if err := c.mayWait(op); err != nil {
@@ -196,6 +174,7 @@ func (s *Subscription) takeOrWait(op string, w *waiter) (*Delivery, error) {
 	c.waiters.register(w)
 	s.waiting.add(w)
 	c.recall()
+	c.acknowledgeTaken()
 	return nil, nil
 }
 
@@ -215,86 +194,6 @@ func (s *Subscription) Messages(ctx context.Context) iter.Seq2[*Delivery, error]
 	}
 }
 
-// C returns a channel of the messages. It is closed when the subscription or the connection has ended and all messages
-// are consumed, or by [Client.Close] or [Client.Disconnect]; [Subscription.Err] tells why. The first call starts a
-// goroutine that reads one message ahead, and ends with the channel.
-func (s *Subscription) C() <-chan *Delivery {
-	s.pump.Do(func() {
-		s.taken = make(chan *Delivery)
-		c := s.client
-		c.mu.Lock()
-		defer c.unlock()
-		if s.drained() || c.quitted() {
-			close(s.taken)
-			return
-		}
-		c.all.Add(1)
-		go s.pumping()
-	})
-	return s.taken
-}
-
-func (s *Subscription) pumping() {
-	c := s.client
-	defer c.all.Done()
-	defer close(s.taken)
-	end := c.done
-	if s.ack == AckAuto {
-		end = c.quit
-	}
-	for {
-		d, err := s.Next(context.Background())
-		if e, ok := err.(*Error); ok && e.Reason == "waiters" {
-			if !c.vacancy() {
-				return
-			}
-			continue
-		}
-		if errors.Is(err, ErrBacklog) {
-			continue
-		}
-		if err != nil {
-			return
-		}
-		select {
-		case s.taken <- d:
-		case <-end:
-			s.putBack(d)
-			return
-		}
-	}
-}
-
-// putBack keeps the message that was read ahead for Next, if the server will not deliver it again.
-func (s *Subscription) putBack(d *Delivery) {
-	c := s.client
-	c.mu.Lock()
-	defer c.unlock()
-	if c.rules == Standard && s.ack == AckAuto {
-		s.left = slices.Insert(s.left, 0, d.frame)
-	}
-}
-
-// vacancy waits until there may be room for a waiter, and returns false if the client was closed first.
-func (c *Client) vacancy() bool {
-	c.mu.Lock()
-	if c.err != nil {
-		c.unlock()
-		return false
-	}
-	if c.waiters.n < c.limits.Waiters {
-		c.unlock()
-		return true
-	}
-	if c.room == nil {
-		c.room = make(chan struct{})
-	}
-	room := c.room
-	c.unlock()
-	<-room
-	return true
-}
-
 // Err returns nil while messages may still arrive, [io.EOF] if the subscription has ended, and otherwise the reason why
 // the client closed.
 func (s *Subscription) Err() error {
@@ -303,23 +202,8 @@ func (s *Subscription) Err() error {
 	return s.err
 }
 
-// Unsubscribe ends the subscription and waits up to Timing.Receipt for the receipt. Messages that arrive before the
-// receipt are delivered, and unconsumed ones can still be read with [Subscription.Next] and the like until it reports
-// the end (STOMP-UNSUBSCRIBE-004). Unacknowledged messages go back to the server and can be acknowledged no more, so
-// acknowledge first what has been processed.
-func (s *Subscription) Unsubscribe(ctx context.Context) error {
-	const op = "unsubscribe"
-	c := s.client
-	c.mu.Lock()
-	over := s.over
-	c.unlock()
-	if over {
-		return &Error{Op: op, Code: Handle, Reason: "unsubscribed", Cause: s.Err()}
-	}
-	return c.confirm(ctx, op, overhead+2*len(s.id), s.leave)
-}
-
-// Discard drops the unconsumed messages without acknowledging them, and returns their number.
+// Discard drops the unconsumed messages, and returns their number. Under [AckOnTake] they count as taken; in the other
+// modes Discard acknowledges nothing.
 func (s *Subscription) Discard() int {
 	c := s.client
 	c.mu.Lock()
@@ -330,8 +214,11 @@ func (s *Subscription) Discard() int {
 func (s *Subscription) discard() int {
 	n := len(s.left)
 	s.left = nil
+	s.strand(-n)
 	for ; s.first != nil; n++ {
+		m := s.first.arrival()
 		s.client.queue.remove(s.first)
+		s.owe(m)
 	}
 	return n
 }
@@ -342,6 +229,15 @@ func (s *Subscription) handOver() {
 	for s.first != nil && s.client.rules == Standard {
 		s.left = append(s.left, s.first.event.Frame)
 		s.client.queue.remove(s.first)
+		s.strand(1)
+	}
+}
+
+// strand counts n more messages in s.left, if the server has forgotten them and would have kept them for another consumer.
+// The caller holds the lock.
+func (s *Subscription) strand(n int) {
+	if s.ack == AckAuto && s.kept {
+		s.client.stranded += n
 	}
 }
 

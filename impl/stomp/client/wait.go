@@ -47,6 +47,9 @@ func (c *Client) waitOrTake(op string, w *waiter) (e Event, found bool, err erro
 		}
 		if yes {
 			c.queue.remove(n)
+			if n.sub != nil {
+				n.sub.owe(n.arrival())
+			}
 			return n.event, true, nil
 		}
 	}
@@ -56,6 +59,7 @@ func (c *Client) waitOrTake(op string, w *waiter) (e Event, found bool, err erro
 	c.waiters.register(w)
 	c.waiters.ordinary.add(w)
 	c.recall()
+	c.acknowledgeTaken()
 	c.ringBy(w.until)
 	return Event{}, false, nil
 }

@@ -24,6 +24,7 @@ func (c *Client) transmit(op string, f *frame.Frame, harsh bool) error {
 	if c.over() {
 		return c.closed(op)
 	}
+	c.prepareFor(f)
 	before := len(c.out)
 	out, err := c.session.Send(c.out, c.now(), f)
 	if err != nil {
@@ -59,6 +60,17 @@ func (c *Client) transmit(op string, f *frame.Frame, harsh bool) error {
 		}
 	}
 	return nil
+}
+
+// prepareFor sends the acknowledgements that would come too late after f. The caller holds the lock.
+func (c *Client) prepareFor(f *frame.Frame) {
+	if f.Command == frame.DISCONNECT {
+		c.stopAllAcknowledging()
+	} else if f.Command == frame.UNSUBSCRIBE {
+		if s := c.subs[c.value(f, "id")]; s != nil {
+			s.stopAcknowledging()
+		}
+	}
 }
 
 // put makes out, which is c.out and more, what is to be written. Under the standard rules senders wait for room

@@ -50,6 +50,7 @@ type Config struct {
 	//     (STOMP-UNSUBSCRIBE-008).
 	//   - Once a subscription has ended, a MESSAGE for one that is not open is skipped, and so is the ERROR that RabbitMQ
 	//     sends in its place (STOMP-SUBSCRIBE-014).
+	//   - RabbitMQ may be asked for client-individual in 1.0 (STOMP-SUBSCRIBE-012).
 	//   - Frames that follow the last one of the session in its chunk are skipped (STOMP-ERROR-007).
 	//   - [Session.Receive] returns the events that precede an invalid frame beside the error (STOMP-CLIENT-006).
 	Lenient bool

@@ -104,6 +104,8 @@ func (s *Session) onConnected(f *frame.Frame) *Error {
 		must(err)
 		s.clock = clock
 	}
+	server, _ := f.Get("server")
+	s.rabbitMQ = s.lenient && strings.HasPrefix(server, "RabbitMQ/")
 	s.send, s.receive = send, receive
 	s.version, s.enc.Version = v, v
 	if v == frame.V10 {

@@ -76,6 +76,9 @@ func (s *Session) Receive(now int64, chunk []byte) ([]Event, error) {
 			continue
 		}
 		if s.straggler(d.Frame) {
+			if d.Frame.Command == frame.ERROR && s.state != Closed {
+				s.withheld++
+			}
 			continue
 		}
 		// STOMP-ERROR-007, STOMP-DISCONNECT-005

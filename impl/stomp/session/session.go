@@ -15,6 +15,7 @@ type Session struct {
 	tolerance int64
 	missed    int64 // how many heart-beats the peer may miss; they count towards the tolerance once their interval is known
 	lenient   bool
+	rabbitMQ  bool // the session is lenient, and the server is that
 
 	state   State
 	version frame.Version
@@ -41,7 +42,8 @@ type Session struct {
 	deliveries    map[deliveryKey]*delivery
 	spare         *delivery // settled ones, to be used again
 
-	events []Event
+	events   []Event
+	withheld int // messages in whose place the server has sent an ERROR
 }
 
 // New returns a session in state Fresh, or the error of [Config.Validate].
@@ -94,6 +96,10 @@ func (s *Session) Counts() Counts {
 		Deliveries:    len(s.deliveries),
 	}
 }
+
+// Withheld returns how many messages the server has said that it does not send, because their subscription has ended.
+// Only a lenient session goes on after that.
+func (s *Session) Withheld() int { return s.withheld }
 
 // Fail says that the transport failed, or that octets returned by Send or Tick were not all written: the session is
 // closed. It may be called in any state and more than once (STOMP-CLIENT-004, STOMP-CLIENT-005).

@@ -80,6 +80,9 @@ func (s *Session) mode(f *frame.Frame) (ackMode, *Error) {
 		return cumulative, nil
 	case v == "client-individual" && s.version > frame.V10:
 		return individual, nil
+	case v == "client-individual" && s.rabbitMQ:
+		// It has this mode in 1.0 too, and its cumulative ACK is not limited to one subscription.
+		return individual, nil
 	}
 	return auto, refuse(ReasonAckMode, "ack mode %.40q in STOMP %s", v, s.version)
 }
