@@ -26,8 +26,8 @@
 //
 // The subscribers of a topic share each message. A subscriber may fall behind by Limits.Outbound bytes, and all together by
 // Limits.Backlog. Beyond that the broker stops reading from those who send to its topics, so a subscriber that goes on reading loses
-// nothing. One that takes less than Limits.Credit in Config.StallTimeout has stalled: it gets an ERROR and is closed, and the senders
-// go on.
+// nothing. One that takes less than Limits.Credit in Config.StallTimeout has stalled: the senders go on, and it has Config.WriteTimeout
+// to read up to its ERROR.
 //
 // Package brokertest starts a broker in one line; package hub is the broker's logic without networking.
 package broker
@@ -157,8 +157,8 @@ func (b *Broker) Destination(name string) (Destination, bool) {
 }
 
 // Shutdown stops accepting connections, flushes and closes every session, and waits until they have ended: at most WriteTimeout for a
-// write and LingerTimeout for a peer to close its side. If ctx is done first, it closes the remaining connections and returns the error
-// of ctx.
+// write, and the time of Config.LingerTimeout for a peer to close its side. If ctx is done first, it closes the remaining connections
+// and returns the error of ctx.
 func (b *Broker) Shutdown(ctx context.Context) error {
 	b.stop(func() {
 		for s := range b.conns {

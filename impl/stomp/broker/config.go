@@ -50,12 +50,14 @@ type Config struct {
 	// ConnectTimeout is how long a peer has to send CONNECT, in whole milliseconds. Default 10 s.
 	ConnectTimeout time.Duration
 	// StallTimeout is how long a full connection has to read, or to acknowledge, the next Limits.Credit bytes while a
-	// sender waits for it, in whole milliseconds. Default 2 s.
+	// sender waits for it, in whole milliseconds. Default 20 s, since TCP can hide the progress of a slow reader for
+	// more than 10 s.
 	StallTimeout time.Duration
 	// WriteTimeout is how long one write may block before the connection is closed. Default 60 s.
 	WriteTimeout time.Duration
 	// LingerTimeout is how long the broker keeps reading after its last frame, so that the peer receives that frame
-	// rather than a reset. It also bounds writing an ERROR and the frames queued before it. Default 2 s.
+	// rather than a reset. It also bounds writing an ERROR and the frames queued before it. A subscriber that is ended as
+	// too slow has WriteTimeout for each instead. Default 2 s.
 	LingerTimeout time.Duration
 	// LingerBytes is the most that the broker reads while lingering. Default 64 MiB.
 	LingerBytes int

@@ -104,7 +104,7 @@ func TestStalledSubscribersAreEndedAndTheOthersGoOn(t *testing.T) {
 	const limit = 200_000
 	for _, mode := range []string{"auto", "client"} {
 		for _, transacted := range []bool{false, true} {
-			cfg := broker.Config{Limits: broker.Limits{Backlog: limit, Credit: 2000}}
+			cfg := broker.Config{StallTimeout: 2 * time.Second, Limits: broker.Limits{Backlog: limit, Credit: 2000}}
 			virtual(t, cfg, func(t *testing.T, b *broker.Broker, p *peer, _ <-chan error) {
 				p.open("1.2")
 				for range 20 {
@@ -134,7 +134,8 @@ func TestStalledSubscribersAreEndedAndTheOthersGoOn(t *testing.T) {
 }
 
 func TestATrickleIsAStall(t *testing.T) {
-	virtual(t, broker.Config{Limits: broker.Limits{Unacked: 5}}, func(t *testing.T, b *broker.Broker, p *peer, _ <-chan error) {
+	cfg := broker.Config{StallTimeout: 2 * time.Second, Limits: broker.Limits{Unacked: 5}}
+	virtual(t, cfg, func(t *testing.T, b *broker.Broker, p *peer, _ <-chan error) {
 		p.open("1.2")
 		s := subscriber(t, b, "1.2", "client-individual")
 		var reading sync.WaitGroup
@@ -153,16 +154,67 @@ func TestATrickleIsAStall(t *testing.T) {
 }
 
 func TestCloseDoesNotWaitForAPausedSender(t *testing.T) {
-	cfg := broker.Config{StallTimeout: time.Hour, Limits: broker.Limits{Unacked: 1}}
+	cfg := broker.Config{StallTimeout: time.Hour, Limits: broker.Limits{Backlog: 1, Credit: 1}}
 	virtual(t, cfg, func(t *testing.T, b *broker.Broker, _ *peer, _ <-chan error) {
 		p := subscriber(t, b, "1.2", "client")
-		for range 2 {
-			p.send("SEND\ndestination:/topic/a\n\nx")
-			p.message("its own", "x")
-		}
+		p.send("SEND\ndestination:/topic/a\n\nx")
+		p.message("its own", "x")
 		start := time.Now()
 		if _ = b.Close(); time.Since(start) > time.Second {
 			t.Errorf("Close took %v", time.Since(start))
 		}
 	})
+}
+
+// TCP shows a steady reader as one that takes a third of the socket's buffer now and then.
+func TestSubscriberThatReadsInGulpsLosesNothing(t *testing.T) {
+	virtual(t, broker.Config{Limits: broker.Limits{Outbound: 1 << 20}}, func(t *testing.T, b *broker.Broker, p *peer, _ <-chan error) {
+		p.open("1.2")
+		s := subscriber(t, b, "1.2", "auto")
+		var reading sync.WaitGroup
+		defer reading.Wait()
+		reading.Go(func() { s.follow(6, 900_000, 14*time.Second) })
+		p.burst(6, 900_000, true)
+	})
+}
+
+func TestSubscriberThatIsTooSlowLearnsWhy(t *testing.T) {
+	virtual(t, broker.Config{Limits: broker.Limits{Outbound: 100_000}}, func(t *testing.T, b *broker.Broker, p *peer, _ <-chan error) {
+		p.open("1.2")
+		s := subscriber(t, b, "1.2", "auto")
+		p.burst(100, 5000, true)
+		time.Sleep(30 * time.Second)
+		for {
+			f, err := s.next(patience)
+			if err != nil {
+				t.Fatalf("no ERROR: %v", err)
+			}
+			if f.Command == frame.ERROR {
+				return
+			}
+		}
+	})
+}
+
+func TestSendersDoNotWaitForEachOthersAcks(t *testing.T) {
+	for _, senders := range []int{1, 2} {
+		virtual(t, broker.Config{Limits: broker.Limits{Unacked: 5}}, func(t *testing.T, b *broker.Broker, _ *peer, _ <-chan error) {
+			var peers []*peer
+			for range senders {
+				peers = append(peers, subscriber(t, b, "1.2", "client"))
+			}
+			var all sync.WaitGroup
+			for _, p := range peers {
+				all.Go(func() {
+					for range 20 {
+						p.send("SEND\ndestination:/topic/a\n\nx")
+					}
+					for range 20 * senders {
+						p.send("ACK\n" + ackHeaders("1.2", p.message("from the topic", "x")) + "\n")
+					}
+				})
+			}
+			all.Wait()
+		})
+	}
 }

@@ -18,9 +18,18 @@ func notify(slot chan<- struct{}) {
 	}
 }
 
-// hurry shortens the time that a session may take to write its ERROR and what is before it.
+// linger returns how long the peer has to take the last frames. One that was too slow must first read all that the sockets
+// hold, or it would never learn why it was ended. The caller holds the lock.
+func (c *conn) linger() time.Duration {
+	if c.session.Evicted() {
+		return c.broker.cfg.WriteTimeout
+	}
+	return c.broker.cfg.LingerTimeout
+}
+
+// hurry bounds the time that a session may take to write its ERROR and what is before it. The caller holds the lock.
 func (c *conn) hurry() {
-	by := time.Now().Add(c.broker.cfg.LingerTimeout)
+	by := time.Now().Add(c.linger())
 	if c.hurried.CompareAndSwap(0, by.UnixNano()) {
 		c.transport.writeBy(by)
 	}
@@ -85,9 +94,10 @@ func (c *conn) writing() {
 		finished := c.session.Ended() && c.session.Idle()
 		now = b.now()
 		next := b.hub.Deadline(c.session, now)
+		linger := c.linger()
 		b.mu.Unlock()
 		if finished {
-			c.finish()
+			c.finish(linger)
 			return
 		}
 		if wait := next - now; wait < math.MaxInt64/int64(time.Millisecond) {
@@ -135,8 +145,8 @@ func (c *conn) drain() error {
 }
 
 // finish closes the connection for writing and gives the reader a while to read what the peer still sends.
-func (c *conn) finish() {
-	c.transport.readBy(time.Now().Add(c.broker.cfg.LingerTimeout))
+func (c *conn) finish(linger time.Duration) {
+	c.transport.readBy(time.Now().Add(linger))
 	if c.transport.closeWrite() != nil {
 		c.transport.close()
 	}

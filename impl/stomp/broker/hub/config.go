@@ -32,7 +32,8 @@ type Config struct {
 	// ConnectTimeout is how many milliseconds a peer has to send CONNECT. Default 10000.
 	ConnectTimeout int64
 	// StallTimeout is how many milliseconds a full connection has to read, or to acknowledge, the next Limits.Credit
-	// bytes. If it takes longer while a sender waits for it, it gets ERROR. Default 2000.
+	// bytes. If it takes longer while a sender waits for it, it gets ERROR. Default 20000: TCP hides the progress of a
+	// reader until it has emptied a third of the socket's buffer, which takes 13 s at 100 kB a second.
 	StallTimeout int64
 	// MaxDeliveries is how often a message is delivered before a NACK sends it to the dead-letter queue.
 	// Only a NACK does: a lost connection returns a message to its queue however often. Default 5.
@@ -81,8 +82,8 @@ type Limits struct {
 	// less; not more than Outbound.
 	Credit int
 	// Unacked is how many deliveries of one connection may wait for ACK or NACK. When it is reached the
-	// connection gets no more messages from queues for subscriptions that acknowledge. When the deliveries from
-	// topics alone exceed it, the connection is full. Default 65536.
+	// connection gets no more messages from queues for subscriptions that have an unsettled one. When the deliveries
+	// from topics alone exceed it, the connection is full, except while its ACKs are behind a SEND of its own. Default 65536.
 	Unacked int
 	// UnackedBytes is the same for their bytes. Default 64 MiB.
 	UnackedBytes int
@@ -240,7 +241,7 @@ func (c Config) defaults() Config {
 		c.ConnectTimeout = 10000
 	}
 	if c.StallTimeout == 0 {
-		c.StallTimeout = 2000
+		c.StallTimeout = 20000
 	}
 	if c.MaxDeliveries == 0 {
 		c.MaxDeliveries = 5

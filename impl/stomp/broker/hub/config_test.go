@@ -59,7 +59,7 @@ func TestConfigDefaults(t *testing.T) {
 	got := newHub(t, Config{}).Config()
 	want := Config{
 		Server: "assay/1", Instance: "a", Versions: []frame.Version{frame.V10, frame.V11, frame.V12}, Tolerance: 1000, ConnectTimeout: 10000,
-		StallTimeout: 2000, MaxDeliveries: 5, DeadLetter: "/queue/dead-letter", Limits: DefaultLimits(),
+		StallTimeout: 20000, MaxDeliveries: 5, DeadLetter: "/queue/dead-letter", Limits: DefaultLimits(),
 	}
 	same(t, "defaults", fmt.Sprintf("%+v", got), fmt.Sprintf("%+v", want))
 	given := Config{

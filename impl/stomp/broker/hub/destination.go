@@ -197,12 +197,13 @@ func (h *Hub) pump(d *destination) {
 	h.tidy(d)
 }
 
-// credit reports whether a message from a queue may be given to sub now.
+// credit reports whether a message from a queue may be given to sub now. Each subscription may have one unsettled message,
+// so that one which nobody reads does not stop the others of its connection.
 func (h *Hub) credit(sub *subscription) bool {
 	s := sub.session
 	return s.state == active &&
 		s.pending() < h.cfg.Limits.Credit && s.frames < h.cfg.Limits.OutboundFrames &&
-		(sub.mode == auto || !h.laden(s))
+		(sub.first == nil || !h.laden(s))
 }
 
 // feed gives the starved subscriptions of s another turn.

@@ -51,15 +51,19 @@ func (h *Hub) outputFull(s *Session) bool {
 
 // unackedFull reports whether s has to acknowledge before it is given more from topics. What it has from queues does not count: they
 // fill any room at once.
-func (h *Hub) unackedFull(s *Session) bool {
+func (h *Hub) unackedFull(s, sender *Session) bool {
 	l := &h.cfg.Limits
+	if s == sender || s.Paused() {
+		// Its ACKs are behind a SEND, so to wait for them could be to wait for itself. The limit of all backlogs still holds.
+		return s.copyBytes > l.Credit && h.crowded()
+	}
 	return s.copies > l.Unacked || s.copyBytes > l.UnackedBytes || s.copyBytes > l.Credit && h.crowded()
 }
 
-// blocked reports whether a topic has a full subscriber.
-func (h *Hub) blocked(d *destination) bool {
+// blocked reports whether a topic has a full subscriber, for which sender has to wait.
+func (h *Hub) blocked(d *destination, sender *Session) bool {
 	return slices.ContainsFunc(d.subs, func(sub *subscription) bool {
-		return h.outputFull(sub.session) || sub.mode != auto && h.unackedFull(sub.session)
+		return h.outputFull(sub.session) || sub.mode != auto && h.unackedFull(sub.session, sender)
 	})
 }
 
@@ -71,7 +75,7 @@ func (h *Hub) publishFrom(s *Session, d *destination, m *message) {
 		return
 	}
 	h.publish(d, m)
-	if d.topic && h.blocked(d) {
+	if d.topic && h.blocked(d, s) {
 		s.awaited = d
 	}
 }
@@ -82,7 +86,7 @@ func (h *Hub) resume() {
 		return
 	}
 	h.paused = slices.DeleteFunc(h.paused, func(s *Session) bool {
-		for s.awaited != nil && !h.blocked(s.awaited) {
+		for s.awaited != nil && !h.blocked(s.awaited, s) {
 			h.publishNext(s)
 			h.mark(s) // it may wait for others now, who have stalled long ago
 		}
@@ -91,6 +95,7 @@ func (h *Hub) resume() {
 			return false
 		}
 		h.Received(s, h.now) // its silence was ours
+		s.acking.restart(h.now)
 		h.mark(s)
 		return true
 	})
@@ -152,7 +157,7 @@ func (h *Hub) evictStalled(s *Session) {
 
 // overLimit is the problem of s if it has stalled beyond a limit of one connection.
 func (h *Hub) overLimit(s *Session) *Problem {
-	switch l, reads, acks := &h.cfg.Limits, !h.stalled(s.reading), !h.stalled(s.acking); {
+	switch l, reads, acks := &h.cfg.Limits, !h.stalled(s.reading), !h.stalled(s.acking) || s.Paused(); {
 	case !reads && s.pending() > l.Outbound:
 		return limit("octets wait to be written", l.Outbound, s.pending())
 	case !reads && s.frames > l.OutboundFrames:

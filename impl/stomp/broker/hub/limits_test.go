@@ -181,10 +181,10 @@ func TestOutboundIsMetExactly(t *testing.T) {
 			speak(t, h, s, strings.Split(ask, "~")[0]+"\x00")
 			speak(t, h, s, strings.Split(ask, "~")[1]+"\x00")
 		}
-		if h.Tick(s, 1999); s.Ended() {
+		if h.Tick(s, h.cfg.StallTimeout-1); s.Ended() {
 			t.Errorf("%s: ended before it has stalled", want)
 		}
-		h.Tick(s, 2000)
+		h.Tick(s, h.cfg.StallTimeout)
 		if got := s.Problem(); got == nil || got.Error() != "subscriber is too slow, too many "+want {
 			t.Errorf("got %v, want %s", got, want)
 		}
@@ -299,15 +299,28 @@ func TestUnackedIsMetExactly(t *testing.T) {
 			if got := say(t, h, s, "ACK\nid:1\n\n"); !strings.Contains(got, "\nack:3\n") {
 				t.Fatalf("after an ACK: %q", got)
 			}
-			say(t, h, s, send("/topic/a", body))
-			if h.Tick(s, 0); s.Paused() || s.Ended() {
+			sender := open(t, h, "1.2")
+			speak(t, h, sender, send("/topic/a", body)+"\x00")
+			if h.Tick(sender, 0); sender.Paused() || s.Ended() {
 				t.Fatalf("what it has from a queue is held against its topic: %v", s.Problem())
 			}
-			say(t, h, s, send("/topic/a", body))
-			h.Tick(s, 2000)
+			speak(t, h, sender, send("/topic/a", body)+"\x00")
+			h.Tick(sender, h.cfg.StallTimeout)
 			if p := s.Problem(); p == nil || p.Error() != c.want {
 				t.Errorf("a topic's message beyond the limit: %v", p)
 			}
 		})
+	}
+}
+
+func TestUnreadSubscriptionDoesNotStopAnother(t *testing.T) {
+	h := newHub(t, Config{Limits: Limits{Unacked: 1}})
+	s := open(t, h, "1.2")
+	say(t, h, s, subscribe("unread", "/queue/a", "client")+"~"+subscribe("read", "/queue/b", "client")+"~"+send("/queue/a", 1))
+	if got := say(t, h, s, send("/queue/b", 1)+"~"+send("/queue/b", 1)); strings.Count(got, "subscription:read\n") != 1 {
+		t.Errorf("before its ACK the other subscription got %q", got)
+	}
+	if got := say(t, h, s, "ACK\nid:2\n\n"); strings.Count(got, "subscription:read\n") != 1 {
+		t.Errorf("after its ACK the other subscription got %q", got)
 	}
 }

@@ -58,6 +58,9 @@ func (s *Session) Active() bool { return s.state == active }
 // connection can be closed.
 func (s *Session) Ended() bool { return s.state >= ending }
 
+// Evicted reports whether the session was ended as too slow. Its backlog is dropped, so little more than ERROR is left to write.
+func (s *Session) Evicted() bool { return s.evicted }
+
 // Problem returns why the session got an ERROR, or nil.
 func (s *Session) Problem() *Problem { return s.problem }
 
