@@ -28,7 +28,7 @@ func activeMQDebianAuth() Broker {
 			Name: "activemq-classic-debian-auth", Title: "ActiveMQ Classic of Debian, Spring XML, users",
 			Install: "conformance/lab/install.sh activemq-classic-debian", find: findActiveMQDebianAuth,
 		},
-		Transports: []string{"tcp", "nio", "tls"}, recipe: recipe{ports: 3, plan: planActiveMQXML(true)},
+		Transports: []string{"tcp", "nio", "tls"}, recipe: recipe{ports: 3, plan: planActiveMQXML(true, "")},
 	}
 }
 
@@ -37,7 +37,7 @@ func activeMQDebianAuth() Broker {
 func activeMQClassic() Broker {
 	return Broker{
 		Software:   Software{Name: "activemq-classic", Title: "ActiveMQ Classic 6.x", find: findActiveMQClassic},
-		Transports: []string{"tcp", "nio", "tls"}, recipe: recipe{ports: 3, stores: true, plan: planActiveMQXML(false)},
+		Transports: []string{"tcp", "nio", "tls"}, recipe: recipe{ports: 3, stores: true, plan: planActiveMQXML(false, shippedPolicy)},
 	}
 }
 
@@ -124,7 +124,7 @@ func planActiveMQDebian(p *plan) error {
 
 // planActiveMQXML configures users and three connectors. Anonymous access, where allowed, lets a client in that gives no
 // login; a wrong passcode is refused in any case.
-func planActiveMQXML(anonymous bool) func(p *plan) error {
+func planActiveMQXML(anonymous bool, policy string) func(p *plan) error {
 	return func(p *plan) error {
 		const tcp, nio, tls = 0, 1, 2
 		id, err := issue(p.dir)
@@ -136,7 +136,7 @@ func planActiveMQXML(anonymous bool) func(p *plan) error {
 			"$anonymous", fmt.Sprint(anonymous), "$persistent", fmt.Sprint(p.persistent),
 			"$login", xmlText(s.Login), "$passcode", xmlText(s.Passcode),
 			"$data", xmlText(p.path("data")), "$keystore", xmlText(id.jksFile), "$password", id.password,
-			"$tcp", p.addr(tcp), "$nio", p.addr(nio), "$tls", p.addr(tls),
+			"$policy", policy, "$tcp", p.addr(tcp), "$nio", p.addr(nio), "$tls", p.addr(tls),
 		).Replace(activeMQXML))
 		if err != nil {
 			return err
@@ -149,6 +149,12 @@ func planActiveMQXML(anonymous bool) func(p *plan) error {
 	}
 }
 
+// shippedPolicy is what the configuration in Classic's distribution says of topics: the broker drops the oldest message of a
+// subscriber for which 1,000 wait beyond its window.
+const shippedPolicy = `<destinationPolicy><policyMap><policyEntries><policyEntry topic=">">
+      <pendingMessageLimitStrategy><constantPendingMessageLimitStrategy limit="1000"/></pendingMessageLimitStrategy>
+    </policyEntry></policyEntries></policyMap></destinationPolicy>`
+
 // activeMQXML names schemas that the broker's own jars hold; nothing is fetched.
 const activeMQXML = `<beans xmlns="http://www.springframework.org/schema/beans"
   xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
@@ -156,6 +162,7 @@ const activeMQXML = `<beans xmlns="http://www.springframework.org/schema/beans"
     http://activemq.apache.org/schema/core http://activemq.apache.org/schema/core/activemq-core.xsd">
   <broker xmlns="http://activemq.apache.org/schema/core" brokerName="localhost" persistent="$persistent" useJmx="false"
       advisorySupport="false" schedulerSupport="false" dataDirectory="$data">
+    $policy
     <plugins>
       <simpleAuthenticationPlugin anonymousAccessAllowed="$anonymous">
         <users><authenticationUser username="$login" password="$passcode" groups="admins,users"/></users>
