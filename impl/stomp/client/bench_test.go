@@ -13,6 +13,8 @@ import (
 
 	"github.com/go-stomp/stomp/v3"
 
+	"github.com/assay/assay/impl/stomp/broker"
+	"github.com/assay/assay/impl/stomp/broker/brokertest"
 	"github.com/assay/assay/impl/stomp/client"
 )
 
@@ -221,50 +223,80 @@ func middle(v []float64) float64 {
 	return v[len(v)/2]
 }
 
-// BenchmarkDeliver measures messages of 256 octets that come for a subscription.
+// eachMode runs a benchmark with the default options of a subscription, and with AckAuto.
+func eachMode(b *testing.B, run func(*testing.B, client.SubscribeOptions)) {
+	b.Run("default", func(b *testing.B) { run(b, client.SubscribeOptions{ID: "s"}) })
+	b.Run("auto", func(b *testing.B) { run(b, client.SubscribeOptions{ID: "s", Ack: client.AckAuto}) })
+}
+
+func take(b *testing.B, s *client.Subscription, n int) {
+	for range n {
+		if _, err := s.Next(b.Context()); err != nil {
+			b.Fatal(err)
+		}
+	}
+}
+
+// BenchmarkDeliver measures messages of 256 octets that come for a subscription, from a server that does nothing else.
 func BenchmarkDeliver(b *testing.B) {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		b.Fatal(err)
-	}
-	go func() {
-		c, err := l.Accept()
-		if err != nil {
-			return
-		}
-		defer c.Close()
-		r := bufio.NewReader(c)
-		_, _ = r.ReadSlice(0)
-		_, _ = io.WriteString(c, connected)
-		_, _ = r.ReadSlice(0)
-		batch := bytes.Repeat([]byte(message("s", "1", string(bytes.Repeat([]byte("x"), 256)))), 128)
-		for range b.N/128 + 1 {
-			if _, err := c.Write(batch); err != nil {
-				return
-			}
-		}
-		_, _ = r.ReadSlice(0)
-	}()
-	c := dial(b, "tcp://"+l.Addr().String(), client.Config{Limits: func() client.Limits {
-		l := client.DefaultLimits()
-		l.Events, l.EventBytes = 1<<30, 1<<40
-		return l
-	}()})
-	defer c.Close()
-	defer l.Close()
-	s, err := c.Subscribe(b.Context(), "/queue/a", client.SubscribeOptions{ID: "s"})
-	if err != nil {
-		b.Fatal(err)
-	}
-	b.ReportAllocs()
-	n := 0
-	for _, err := range s.Messages(b.Context()) {
+	eachMode(b, func(b *testing.B, o client.SubscribeOptions) {
+		l, err := net.Listen("tcp", "127.0.0.1:0")
 		if err != nil {
 			b.Fatal(err)
 		}
-		n++
-		if n == b.N {
-			break
+		defer l.Close()
+		var server sync.WaitGroup
+		defer server.Wait()
+		server.Go(func() {
+			c, err := l.Accept()
+			if err != nil {
+				return
+			}
+			defer c.Close()
+			r := bufio.NewReader(c)
+			_, _ = r.ReadSlice(0)
+			_, _ = io.WriteString(c, connected)
+			_, _ = r.ReadSlice(0)
+			server.Go(func() {
+				batch := bytes.Repeat([]byte(message("s", "1", string(bytes.Repeat([]byte("x"), 256)))), 128)
+				for range b.N/128 + 1 {
+					if _, err := c.Write(batch); err != nil {
+						return
+					}
+				}
+			})
+			_, _ = io.Copy(io.Discard, r)
+		})
+		c := dial(b, "tcp://"+l.Addr().String(), client.Config{})
+		defer c.Close()
+		s, err := c.Subscribe(b.Context(), "/queue/a", o)
+		if err != nil {
+			b.Fatal(err)
 		}
-	}
+		b.ReportAllocs()
+		take(b, s, b.N)
+	})
+}
+
+// BenchmarkThroughBroker measures messages of 256 octets from one client through a queue of the reference broker to another.
+func BenchmarkThroughBroker(b *testing.B) {
+	eachMode(b, func(b *testing.B, o client.SubscribeOptions) {
+		_, addr := brokertest.Start(b, broker.Config{})
+		sender, receiver := dial(b, "tcp://"+addr, client.Config{}), dial(b, "tcp://"+addr, client.Config{})
+		s, err := receiver.Subscribe(b.Context(), "/queue/a", o)
+		if err != nil {
+			b.Fatal(err)
+		}
+		m := client.Message{Destination: "/queue/a", Body: bytes.Repeat([]byte("x"), 256)}
+		b.ReportAllocs()
+		// Rounds keep the queue within its limit.
+		for left := b.N; left > 0; left -= 5000 {
+			for range min(left, 5000) {
+				if err := sender.Send(b.Context(), m); err != nil {
+					b.Fatal(err)
+				}
+			}
+			take(b, s, min(left, 5000))
+		}
+	})
 }

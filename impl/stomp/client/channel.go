@@ -44,8 +44,7 @@ func (s *Subscription) pumping(end <-chan struct{}) {
 	defer c.all.Done()
 	defer close(s.channel.messages)
 	for {
-		w := &waiter{ready: make(chan struct{}, 1), borrows: true}
-		d, err := s.next(context.Background(), w)
+		d, lent, err := s.next(context.Background(), forChannel)
 		if e, ok := err.(*Error); ok && e.Reason == "waiters" {
 			if !c.vacancy() {
 				return
@@ -67,23 +66,32 @@ func (s *Subscription) pumping(end <-chan struct{}) {
 		case <-end:
 			ended = true
 		}
-		if w.lent {
+		if lent {
 			s.channel.received <- received
 		}
 		if ended {
-			s.putBack(d, w.lent)
+			s.putBack(d, lent)
 			return
 		}
 	}
 }
 
-// hand gives a message to the call that w stands for. The caller holds the lock.
-func (s *Subscription) hand(m arrival, w *waiter) {
-	if w.borrows && s.ack == AckOnTake && !s.leaving {
-		s.channel.lent, w.lent = m, true
-		return
+// taker says for whom a call takes a message.
+type taker uint8
+
+const (
+	forApplication taker = iota
+	forChannel           // the goroutine of C, which only passes it on
+)
+
+// hand records that a message goes to a taker, and reports whether it is only lent. The caller holds the lock.
+func (s *Subscription) hand(m arrival, t taker) (lent bool) {
+	if t == forChannel && s.ack == AckOnTake && !s.leaving {
+		s.channel.lent = m
+		return true
 	}
 	s.owe(m)
+	return false
 }
 
 // endLoan waits until the goroutine of C has told what became of the lent message, if there is one, and records that. The

@@ -42,7 +42,7 @@ func (c *Client) dispatch(e Event) {
 		case before != ^uint64(0):
 			w := s.waiting.first
 			s.waiting.remove(w)
-			s.hand(arrival{e.Frame, s.arrived}, w)
+			w.lent = s.hand(arrival{e.Frame, s.arrived}, w.taker)
 			c.waiters.finish(w, e, nil)
 		default:
 			c.enqueue(e, s)

@@ -127,55 +127,68 @@ func (s *Subscription) Destination() string { return s.destination }
 // Any other error is the reason why the client closed, matches [ErrBacklog], or reports that too many calls are
 // waiting. Messages of [AckOnTake] and [AckAuto] that had arrived when the connection failed come before that error.
 func (s *Subscription) Next(ctx context.Context) (*Delivery, error) {
-	return s.next(ctx, &waiter{ready: make(chan struct{}, 1)})
+	d, _, err := s.next(ctx, forApplication)
+	return d, err
 }
 
-func (s *Subscription) next(ctx context.Context, w *waiter) (*Delivery, error) {
+// next is Next for either taker. It also reports whether the message is only lent.
+func (s *Subscription) next(ctx context.Context, t taker) (d *Delivery, lent bool, err error) {
 	const op = "next"
 	// A consumer that is behind never waits, and would not notice otherwise.
 	if s.client.rules == Standard && ctx.Err() != nil {
-		return nil, interrupted(op, context.Cause(ctx))
+		return nil, false, interrupted(op, context.Cause(ctx))
 	}
-	d, err := s.takeOrWait(op, w)
-	if d != nil || err != nil {
-		return d, err
-	}
-	e, err := s.client.await(ctx, op, w, 0, func() { s.waiting.remove(w) })
-	if err != nil {
-		return nil, err
-	}
-	return &Delivery{subscription: s, frame: e.Frame}, nil
-}
-
-func (s *Subscription) takeOrWait(op string, w *waiter) (*Delivery, error) {
 	c := s.client
 	c.mu.Lock()
-	defer c.unlock()
-	if w.borrows {
+	if message, lent := s.take(t); message != nil {
+		c.unlock()
+		return &Delivery{subscription: s, frame: message}, lent, nil
+	}
+	w, err := s.wait(op, t)
+	c.unlock()
+	if err != nil {
+		return nil, false, err
+	}
+	e, err := c.await(ctx, op, w, 0, func() { s.waiting.remove(w) })
+	if err != nil {
+		return nil, false, err
+	}
+	return &Delivery{subscription: s, frame: e.Frame}, w.lent, nil
+}
+
+// take returns the oldest unconsumed message, or nil, and whether it is only lent. The caller holds the lock.
+func (s *Subscription) take(t taker) (message *frame.Frame, lent bool) {
+	if t == forChannel {
 		s.endLoan()
 	}
 	if n := s.first; n != nil {
-		c.queue.remove(n)
-		s.hand(n.arrival(), w)
-		return &Delivery{subscription: s, frame: n.event.Frame}, nil
+		s.client.queue.remove(n)
+		return n.event.Frame, s.hand(n.arrival(), t)
 	}
+	if s.drained() || len(s.left) == 0 {
+		return nil, false
+	}
+	message = s.left[0]
+	s.left[0], s.left = nil, s.left[1:]
+	s.strand(-1)
+	return message, false
+}
+
+// wait registers a call that waits for the next message, or says why none will come. The caller holds the lock.
+func (s *Subscription) wait(op string, t taker) (*waiter, error) {
+	c := s.client
 	if s.drained() {
 		return nil, s.err
-	}
-	if len(s.left) > 0 {
-		d := &Delivery{subscription: s, frame: s.left[0]}
-		s.left[0], s.left = nil, s.left[1:]
-		s.strand(-1)
-		return d, nil
 	}
 	if err := c.mayWait(op); err != nil {
 		return nil, err
 	}
+	w := &waiter{ready: make(chan struct{}, 1), taker: t}
 	c.waiters.register(w)
 	s.waiting.add(w)
 	c.recall()
 	c.acknowledgeTaken()
-	return nil, nil
+	return w, nil
 }
 
 // Messages iterates over the messages until the subscription ends. An error is one from [Subscription.Next], and is the

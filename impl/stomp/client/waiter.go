@@ -19,7 +19,7 @@ type waiter struct {
 	expired    bool  // it gave up before it was finished
 	finished   bool  // event or err is set, for good
 	direct     bool  // the call waits for nothing else, and may read
-	borrows    bool  // the call is that of Subscription.C, which only passes a message on
+	taker      taker // for whom it takes a message
 	lent       bool  // it was given a message that is not acknowledged before it is passed on
 	obstacle   error // what kept the answer away, if it expired and that is known
 	event      Event
