@@ -94,13 +94,13 @@ func (c *Client) breakDeadlock(stuck time.Duration) {
 }
 
 // atRisk returns the subscriptions whose messages the server counts as delivered, and may not have written yet: after a
-// recent pause, or at any time if it withholds them.
+// recent pause, or at any time on some brokers.
 func (c *Client) atRisk() (subs []*Subscription) {
 	c.mu.Lock()
 	defer c.unlock()
 	behind := !c.backlog.review.IsZero()
 	for _, s := range c.subs {
-		if s.ack == AckAuto && (behind || s.kept && c.vendor.withholds()) {
+		if s.ack == AckAuto && (behind || s.kept && c.vendor.dropsAtDisconnect()) {
 			subs = append(subs, s)
 		}
 	}

@@ -7,9 +7,10 @@
 // [Dial] connects to an address such as tcp://127.0.0.1:61613, tls://broker.example:61614 or wss://broker.example/ws;
 // [New] uses an existing connection. [Client.Send] sends a message, [Client.SendReceipt] also waits until the server
 // has processed it, and [Client.SendAsync] allows many receipts in flight. [Client.Subscribe] returns a [Subscription],
-// which you read with [Subscription.Messages], [Subscription.Next] or [Subscription.C]; [Delivery.Ack] and
-// [Delivery.Nack] settle a message. [Client.Begin] starts a transaction. [Client.Disconnect] closes once the server
-// has processed everything, [Client.Close] without waiting for that.
+// which you read with [Subscription.Messages], [Subscription.Next] or [Subscription.C]. By default a message is
+// acknowledged when you take it ([AckOnTake]); with [AckIndividual] or [AckClient], [Delivery.Ack] and [Delivery.Nack]
+// settle it. [Client.Begin] starts a transaction. [Client.Disconnect] closes once the server has processed everything,
+// [Client.Close] without waiting for that.
 //
 // There is also a frame-level API: [Client.SendFrame] sends a frame, [Client.Wait] waits for the next event that
 // matches a predicate, and [Client.Receipt] sends a frame and waits for its receipt. The two levels may be mixed.
@@ -41,5 +42,6 @@
 //
 // An [*Error] is a protocol violation, an ERROR from the server or a misuse of the API, and has one of four codes. The
 // end of the stream, timeouts, context errors and I/O errors have no code (STOMP-ERROR-011): use [errors.Is] with
-// [io.EOF], [io.ErrUnexpectedEOF], [ErrTimeout], [context.Canceled] and so on, and [errors.As] with [*ConnectionError].
+// [io.EOF], [io.ErrUnexpectedEOF], [ErrTimeout], [ErrLost], [context.Canceled] and so on, and [errors.As] with
+// [*ConnectionError].
 package client

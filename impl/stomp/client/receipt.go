@@ -220,8 +220,8 @@ func (c *Client) SendAsync(ctx context.Context, m Message) (*Pending, error) {
 // Disconnect sends DISCONNECT, waits for its receipt for up to Timing.Receipt or until ctx is done, and then closes the
 // client in any case (STOMP-DISCONNECT-001, STOMP-DISCONNECT-007). A nil error means that the server processed all
 // earlier frames. Messages of [AckOnTake] that nobody has taken are left to the server, as by [Subscription.Unsubscribe].
-// Unconsumed messages of [AckAuto] can still be read with [Subscription.Next]. A client that is behind first ends those
-// subscriptions, so that it gets the messages that are on their way, or an error that matches [ErrLost].
+// Unconsumed messages of [AckAuto] can still be read with [Subscription.Next]. If the server may still hold some, Disconnect
+// first ends those subscriptions, so that it gets the messages, or an error that matches [ErrLost].
 func (c *Client) Disconnect(ctx context.Context) error {
 	// Artemis closes at DISCONNECT without writing what it holds, which loses those messages and the receipt.
 	var lost error

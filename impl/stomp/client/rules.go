@@ -27,6 +27,7 @@ const (
 	//   - The session is not lenient (see [session.Config]), so the default Tolerance is 100 ms.
 	//   - Limits and Timing that are not zero as a whole are used as given, and a zero field is refused
 	//     (STOMP-WAIT-017). Backlog, Body, Headers and Line have no effect (STOMP-LIMIT-008).
+	//   - [AckOnTake] is [AckAuto], and an invalid frame takes along the frames that were read with it (STOMP-CLIENT-006).
 	//   - [Subscription.Next] returns a queued message even if its context is done.
 	//   - No allowance is made for particular brokers, so [Dial] connects once (STOMP-WAIT-018).
 	MoonSTOMP

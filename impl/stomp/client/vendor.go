@@ -78,6 +78,10 @@ func (v vendor) holdsUnsettled() bool { return v == rabbitMQ }
 // withholds reports whether the broker drops the messages of AckAuto that it has not written when their subscription ends.
 func (v vendor) withholds() bool { return v == rabbitMQ }
 
+// dropsAtDisconnect reports whether the broker closes at DISCONNECT without writing the messages of AckAuto that it holds,
+// even for a client that keeps up.
+func (v vendor) dropsAtDisconnect() bool { return v == rabbitMQ || v == artemis }
+
 // deafWhileBlocked reports whether the broker reads no heart-beats while its write is blocked, and then drops the client
 // for their absence.
 func (v vendor) deafWhileBlocked() bool { return v == rabbitMQ }

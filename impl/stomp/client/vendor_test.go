@@ -150,3 +150,15 @@ func TestRefusedDefaultHostIsFollowedByTheRoot(t *testing.T) {
 		})
 	}
 }
+
+func TestArtemisIsUnsubscribedFromBeforeDisconnect(t *testing.T) {
+	answering(t, client.Config{}, "CONNECTED\nversion:1.2\nserver:ActiveMQ-Artemis/2.57.0\n\n\x00", func(t *testing.T, c *client.Client, p *peer) {
+		openWith(t, c, p, "/queue/a", client.AckAuto)
+		done := background(func() error { return c.Disconnect(ctx) })
+		p.answer(frame.UNSUBSCRIBE)
+		p.answer(frame.DISCONNECT)
+		if err := <-done; err != nil {
+			t.Error(err)
+		}
+	})
+}
