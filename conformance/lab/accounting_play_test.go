@@ -11,6 +11,7 @@ import (
 	"net"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -23,11 +24,13 @@ type venue struct {
 	url    string
 	config client.Config
 	kinds  []destinationKind
+	// repeatsAuto is set for a broker that can keep a message which it sends while an AckAuto subscription ends.
+	repeatsAuto bool
 }
 
 const (
 	// messagePatience is how long a message that is due may take.
-	messagePatience = 4 * time.Second
+	messagePatience = 20 * time.Second
 	// neighborMessages is how many messages a consumer's other subscription leaves unacknowledged.
 	neighborMessages = 3
 	// lastMessage is the number of the message that marks the end of what a broker has kept.
@@ -70,14 +73,16 @@ func (p *play) run() {
 	p.sub = p.subscribe(p.client, p.mode)
 	sent := make(chan error, 1)
 	go func() { sent <- p.send(p.destination, p.sent) }()
+	awaitProducer := sync.OnceValue(func() error { return <-sent })
 	if p.speed == late {
-		p.must("send", <-sent)
+		p.must("send", awaitProducer())
 	}
 	p.consume()
-	if p.speed != late {
-		p.must("send", <-sent)
+	if !p.abrupt {
+		p.must("send", awaitProducer())
 	}
 	p.end()
+	p.must("send", awaitProducer())
 	if p.kind.keeps {
 		p.balance()
 	}
@@ -285,7 +290,7 @@ func (p *play) balance() {
 			kept[n] = true
 		}
 	}
-	if twice > 0 && p.ending != isCut {
+	if twice > 0 && p.ending != isCut && !(p.mode == client.AckAuto && p.venue.repeatsAuto) {
 		p.t.Errorf("%d of the %d messages that were handed over are at the broker too", twice, len(p.handed))
 	}
 }

@@ -42,7 +42,10 @@ func TestLabAccounting(t *testing.T) {
 		}
 		r := startBroker(t, b, Options{Dir: t.TempDir()})
 		s := conformance.SectionOf[stomptest.Section](r.Profile)
-		v := venue{url: r.Targets[0].URL, config: client.Config{Login: s.Login, Passcode: s.Passcode}, kinds: kinds[b.Name]}
+		v := venue{
+			url: r.Targets[0].URL, config: client.Config{Login: s.Login, Passcode: s.Passcode},
+			kinds: kinds[b.Name], repeatsAuto: b.Name == "artemis",
+		}
 		v.account(t, slices.Concat(drawConsumers(t, v.kinds), floodedConsumers(v.kinds)))
 	})
 }
@@ -96,6 +99,7 @@ type consumer struct {
 	settles  int  // of those, if it acknowledges them itself
 	channel  bool // it reads with C
 	readsOn  bool // it reads what the client still offers after the ending
+	abrupt   bool // it ends without waiting until all has been sent
 	neighbor bool // its connection has an earlier subscription, with unacknowledged messages
 }
 
@@ -103,7 +107,9 @@ func (c consumer) String() string {
 	return fmt.Sprintf("%s,%s,%s,%s", c.mode, c.kind.name, c.speed, c.ending)
 }
 
-func (c consumer) acknowledges() bool { return c.mode == client.AckClient || c.mode == client.AckIndividual }
+func (c consumer) acknowledges() bool {
+	return c.mode == client.AckClient || c.mode == client.AckIndividual
+}
 
 var ackModes = []client.AckMode{client.AckOnTake, client.AckClient, client.AckIndividual, client.AckAuto}
 
@@ -119,6 +125,11 @@ func drawConsumers(t *testing.T, kinds []destinationKind) (all []consumer) {
 					mode: mode, kind: kind, ending: end, speed: drawOne(r, eager, steady, late),
 					version: drawOne(r, frame.V11, frame.V12, frame.V12), sent: drawOne(r, 40, 400, 2500), size: drawOne(r, 10, 1000),
 					channel: drawOne(r, true, false), readsOn: drawOne(r, true, false), neighbor: drawOne(r, true, false),
+					abrupt: drawOne(r, true, false),
+				}
+				// STOMP 1.0 lacks the one mode, and the NACK with which RabbitMQ gets messages back.
+				if r.IntN(4) == 0 && mode != client.AckIndividual && end != unsubscribes {
+					c.version = frame.V10
 				}
 				c.takes = 1 + r.IntN(c.sent/2)
 				c.settles = drawOne(r, c.takes, r.IntN(c.takes))
