@@ -14,7 +14,7 @@ type AckMode uint8
 const (
 	// AckOnTake has the client acknowledge a message when the application takes it, so the server keeps the messages
 	// that nobody has taken. If the connection fails, the last messages can come again. Under [MoonSTOMP], and with a
-	// server that sends nothing to acknowledge a message by, AckOnTake is [AckAuto].
+	// server that is known to have no working acknowledgements, AckOnTake is [AckAuto].
 	AckOnTake AckMode = iota
 	// AckClient makes acknowledgements cumulative: one covers all earlier messages of the subscription.
 	AckClient

@@ -59,7 +59,7 @@ func (c *Client) Subscribe(ctx context.Context, destination string, o SubscribeO
 	if o.Ack > AckAuto {
 		return nil, argument(op, "ack-mode", "no such mode")
 	}
-	if o.Ack == AckOnTake && c.rules == MoonSTOMP {
+	if o.Ack == AckOnTake && (c.rules == MoonSTOMP || c.vendor.breaksOnAck()) {
 		o.Ack = AckAuto
 	}
 	s := &Subscription{

@@ -17,6 +17,7 @@ const (
 	rabbitMQ
 	activeMQClassic
 	artemis
+	goStomp
 )
 
 func vendorOf(connected *frame.Frame) vendor {
@@ -28,9 +29,15 @@ func vendorOf(connected *frame.Frame) vendor {
 		return activeMQClassic
 	case "ActiveMQ-Artemis":
 		return artemis
+	case "stompd":
+		return goStomp
 	}
 	return anyVendor
 }
+
+// breaksOnAck reports whether the broker works in auto mode only. In go-stomp's server an ACK settles nothing, and a
+// subscription that acknowledges can end the process with a panic.
+func (v vendor) breaksOnAck() bool { return v == goStomp }
 
 // wireMode returns the mode that SUBSCRIBE asks for. Where that is AckIndividual in place of a cumulative mode, the
 // client sends an ACK for each message.

@@ -32,6 +32,7 @@ func TestSubscribeAllowsForTheBroker(t *testing.T) {
 		want                string
 	}{
 		{"other/1", "/queue/a", client.SubscribeOptions{}, "[{ack client}]"},
+		{"stompd/x.y.z", "/queue/a", client.SubscribeOptions{}, "[{ack auto}]"},
 		{"RabbitMQ/4", "a", client.SubscribeOptions{}, "[{ack client-individual} {prefetch-count 1000}]"},
 		{"RabbitMQ/4", "a", client.SubscribeOptions{Headers: own}, "[{ack client-individual} {prefetch-count 7}]"},
 		{"RabbitMQ/4", "a", client.SubscribeOptions{Ack: client.AckClient}, "[{ack client-individual} {prefetch-count 0}]"},
