@@ -82,8 +82,9 @@ func (p *play) run() {
 		p.must("send", awaitProducer())
 	}
 	p.end()
-	p.must("send", awaitProducer())
-	if p.kind.keeps {
+	// The rest of a topic's messages is for nobody, and RabbitMQ can drop their producer when the subscriber's queue goes.
+	if err := awaitProducer(); p.kind.keeps {
+		p.must("send", err)
 		p.balance()
 	}
 	p.close()
@@ -310,7 +311,7 @@ func (p *play) successor() *client.Client {
 }
 
 func (p *play) balanceNeighbor() {
-	s, err := p.producer.Subscribe(p.t.Context(), p.neighborQueue(), client.SubscribeOptions{Ack: client.AckAuto})
+	s, err := p.dial(p.venue.config).Subscribe(p.t.Context(), p.neighborQueue(), client.SubscribeOptions{Ack: client.AckAuto})
 	p.must("subscribe", err)
 	for i := range neighborMessages {
 		if _, err := p.next(s, false); err != nil {
