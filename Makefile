@@ -316,9 +316,10 @@ ifneq ($(P),core)
 endif
 ifeq ($(filter-out stomp,$(P)),)
 	$(LAB_TEST) -run '^TestLab' ./conformance/stomptest/internal/application
+	$(LAB_TEST) -run '^TestLabAccounting$$' ./conformance/lab
 endif
 ifeq ($(filter-out core,$(P)),)
-	$(LAB_TEST) -run 'Lab|Broker|Browser|Profile|Client|Testee|Qwen|Daemon' -skip TestLabKeepsItsBaselines ./conformance/lab/... ./conformance/report ./cmd/assay
+	$(LAB_TEST) -run 'Lab|Broker|Browser|Profile|Client|Testee|Qwen|Daemon' -skip 'TestLab(KeepsItsBaselines|Accounting)' ./conformance/lab/... ./conformance/report ./cmd/assay
 endif
 endif
 
