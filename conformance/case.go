@@ -51,6 +51,7 @@ type Case struct {
 	// Monitored marks a case that only provokes, and leaves the judging to a monitor. All its findings count as [Break.Monitored].
 	Monitored bool
 	// Long marks a case that takes seconds on a healthy target. Such cases start first, so that the run does not end by waiting for one.
+	// go test plays them on virtual time.
 	Long bool
 	// Races marks a case that looks for a race in the target. go test plays it on real time, since on virtual time the target finishes
 	// all its work in the shortest pause.
@@ -61,7 +62,7 @@ type Case struct {
 	// Lasts is the duration of a load test. It extends the deadline. Such a case is not repeated to confirm its verdict, so its findings
 	// must not depend on timing.
 	Lasts time.Duration
-	// Waits is how long the case pauses on purpose. It extends the deadline, and lets go test play an Alone case on virtual time.
+	// Waits is how long the case pauses on purpose. It extends the deadline.
 	Waits time.Duration
 	// Feature makes the case a question of a compatibility report, which it answers with [T.Supports].
 	Feature *result.Feature

@@ -22,7 +22,7 @@ import (
 // [Section] that says how to publish.
 //
 // A plain test is run again in other processes of the test binary, up to this call, and the handlers of those are tested. So a panic or
-// a deadlock is a defect, and the run goes on, and the cases that wait get virtual time. If that would repeat more than the test
+// a deadlock is a defect, and the run goes on, and the long cases get virtual time. If that would repeat more than the test
 // function, such as TestMain or a parent test, h itself is tested; see [suitetest.AllowRestarts].
 //
 // A violated MUST or an inconclusive result fails the subtest. A violated SHOULD or an informational result is logged. Cases that do

@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/conformance"
 )
 
-// The cases that wait are first played on virtual time and a network in memory, where waiting costs nothing. Work costs nothing there
+// The cases that take long are first played on virtual time and a network in memory, where waiting costs nothing. Work costs nothing there
 // either, so that no timeout of the server ever cuts it short: all other cases are played on real time. So is whatever would turn the
 // test red, and a bubble never accuses a server.
 //
@@ -43,7 +43,7 @@ func (s Server) playOnBothClocks(r *run) (outcome, error) {
 	case early.whyNot != "":
 		r.remark("Played on real time: %s.", early.whyNot)
 	case len(early.settled) > 0:
-		r.print("Played on virtual time: " + english.Plural(len(early.settled), "case that waits", "cases that wait") + ".")
+		r.print("Played on virtual time: " + english.Plural(len(early.settled), "long case", "") + ".")
 	}
 	return out, nil
 }

@@ -56,36 +56,50 @@ func (s Server) rehearse(r *run, parts []conformance.Selection) (early rehearsal
 			early.whyNot = whyNot
 			break
 		}
-		early.cases, early.settled = append(early.cases, res.Cases...), append(early.settled, settledBy(res)...)
+		early.cases, early.settled = append(early.cases, res.Cases...), append(early.settled, settledBy(res, r.suite)...)
 	}
 	return early
 }
 
-// partsOf returns the parts of the cases that may wait. It gives each load test a new server: one that keeps its history is slow after
-// the floods of other cases, and on virtual time no deadline would cut a load test short.
+// partsOf returns the parts of the cases that may take long. It gives each load test a new server: one that keeps its history is slow
+// after the floods of other cases, and on virtual time no deadline would cut a load test short. The cases that compare an old server
+// with its youth follow each part whose load has aged one.
 func partsOf(suite *conformance.Suite, cfg conformance.Config) (parts []conformance.Selection) {
-	var light []string
+	var (
+		loads       []conformance.Instance
+		rest, ofAge []string
+	)
 	for _, in := range selectedOf(suite, cfg.Selection) {
-		switch {
-		case !mayWait(in, cfg.Baseline), in.Case.Explores && len(cfg.Selection.Only) == 0: // a generator runs only if it is asked for
-		case in.Case.Lasts > 0 && !in.Case.Explores:
-			parts = append(parts, conformance.Selection{Only: []string{in.ID()}})
+		switch c := in.Case; {
+		case c.Explores && len(cfg.Selection.Only) == 0: // a generator runs only if it is asked for
+		case !mayTakeLong(in, cfg.Baseline) && c.Before != nil:
+			ofAge = append(ofAge, in.ID())
+		case !mayTakeLong(in, cfg.Baseline):
+		case c.Lasts > 0 && !c.Explores:
+			loads = append(loads, in)
 		default:
-			light = append(light, in.ID())
+			rest = append(rest, in.ID())
 		}
 	}
-	if light != nil {
-		parts = append(parts, conformance.Selection{Only: light})
+	if rest != nil {
+		parts = append(parts, conformance.Selection{Only: slices.Concat(rest, ofAge)})
+	}
+	for _, in := range loads {
+		ids := []string{in.ID()}
+		if !in.Case.Final {
+			ids = append(ids, ofAge...)
+		}
+		parts = append(parts, conformance.Selection{Only: ids})
 	}
 	return parts
 }
 
-// mayWait reports whether a case is worth a rehearsal. One that runs alone is a load, unless it says that it waits, or has a known
+// mayTakeLong reports whether a case is worth a rehearsal. One that runs alone is quick, unless it says otherwise, or has a known
 // defect, for which it may wait until a deadline.
-func mayWait(in conformance.Instance, known *conformance.Baseline) bool {
+func mayTakeLong(in conformance.Instance, known *conformance.Baseline) bool {
 	isListed := known != nil && slices.ContainsFunc(known.Entries, func(e conformance.BaselineEntry) bool { return e.Case == in.ID() })
 	c := in.Case
-	return !c.Races && (!c.Alone || c.Idles || c.Waits > 0 || isListed)
+	return !c.Races && (!c.Alone || c.Long || c.Idles || c.Waits > 0 || isListed)
 }
 
 // rehearsePart returns the result of a whole run, or why there is none. The beginning of a run is of no use, since a case that has passed
@@ -119,15 +133,19 @@ func (s Server) rehearsePart(r *run, selection conformance.Selection) (res *conf
 // leastWait is how long a case must have waited on virtual time to be spared its play on real time.
 const leastWait = time.Second
 
-// settledBy returns the results that leave the test green, of the cases that have waited.
-func settledBy(res *conformance.Result) (settled []conformance.CaseResult) {
+// settledBy returns the results that leave the test green, of the cases that would take long on real time.
+func settledBy(res *conformance.Result, suite *conformance.Suite) (settled []conformance.CaseResult) {
+	isLong := map[string]bool{}
+	for _, in := range conformance.Instances(suite.Cases) {
+		isLong[in.ID()] = in.Case.Long
+	}
 	delta := cmp.Or(res.Footer.Baseline, &conformance.BaselineDelta{})
 	for _, c := range res.Cases {
 		excused := slices.ContainsFunc(delta.Excused, func(e conformance.Excuse) bool { return e.Case == c.ID })
 		differs := slices.Contains(delta.Changed, c.ID) || slices.Contains(delta.Fixed, c.ID)
+		takesLong := isLong[c.ID] || c.Millis >= float64(leastWait.Milliseconds())
 		// A case without an attempt has its verdict from the probe, and the run on real time has a probe of its own.
-		hasWaited := c.Attempts > 0 && c.Millis >= float64(leastWait.Milliseconds())
-		if hasWaited && !differs && (excused || !c.Verdict.Deviation()) {
+		if takesLong && c.Attempts > 0 && !differs && (excused || !c.Verdict.Deviation()) {
 			settled = append(settled, c)
 		}
 	}

@@ -48,7 +48,7 @@ const (
 func BacklogCase(id, law string, needs conformance.Needs, open func(*conformance.T) Backlog) conformance.Case {
 	return conformance.Case{
 		ID: id, Title: "the queue of a reader that has stopped reading has a bound", Laws: []string{law}, Needs: needs,
-		Alone: true, Last: true, Final: true, Lasts: 2 * profile.MaxRelease,
+		Alone: true, Last: true, Final: true, Long: true, Lasts: 2 * profile.MaxRelease,
 		Run: func(_ context.Context, t *conformance.T) {
 			r, done := newRun(t, law)
 			defer done()

@@ -41,14 +41,11 @@ type Server struct {
 	AssayGrows bool
 }
 
-// settlingTime is about how long the case waits for the gauges of a sound server to settle.
-const settlingTime = 5 * time.Second
-
 // Case returns the case of a suite. open is called again after each restart of the target.
 func Case(id, law string, needs conformance.Needs, open func(*conformance.T) Server) conformance.Case {
 	return conformance.Case{
 		ID: id, Title: "the server keeps nothing of clients that have left", Laws: []string{law}, Needs: needs,
-		Alone: true, Last: true, Final: true, Lasts: 2 * mostBursts * profile.MaxRelease, Waits: settlingTime,
+		Alone: true, Last: true, Final: true, Long: true, Lasts: 2 * mostBursts * profile.MaxRelease,
 		Run: func(_ context.Context, t *conformance.T) { judge(t, law, open) },
 	}
 }

@@ -28,6 +28,9 @@ var LeastCosts = map[string]feed.Cost{
 // racing are the cases that publish while the server is still busy with a client.
 var racing = []string{"resume/while-events-are-published", "witness/during-a-replay", "session/mixed", "departure/together"}
 
+// flooding are the cases that make thousands of requests, or fill the buffers of a stream.
+var flooding = []string{"resume/buffer-size", "session/evicted-id", "session/longer-id", "stall/no-silent-gap", "stall/holds-up-nobody", "departure/churn"}
+
 // needCost ends the case if even its least cost outlasts the allowance.
 func (t *T) needCost(c feed.Cost) {
 	if !t.CanAfford(c) {
@@ -48,7 +51,7 @@ func (t *T) costliest() (most time.Duration) {
 func NewCase(id, title, law string, run func(*T), needs ...string) conformance.Case {
 	return conformance.Case{
 		ID: "sse/server/" + id, Title: title, Laws: []string{law}, Needs: wire.Needs(needs...), Alone: true,
-		Races: slices.Contains(racing, id),
+		Races: slices.Contains(racing, id), Long: slices.Contains(flooding, id),
 		Run: Run(func(t *T) {
 			t.Policy.Cites = law
 			if slices.Contains(needs, feed.HasPublish) {

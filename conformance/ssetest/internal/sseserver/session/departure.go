@@ -40,7 +40,7 @@ func crowdsLeave(t *session) {
 
 func silenceCase() conformance.Case {
 	c := check.NewCase("departure/then-silence", "clients leave, and nothing is published for a while", judge.LawDeparture, inSteps(silenceAfterLeaving), feed.HasPublish)
-	c.Waits = 2 * conformance.Profile{}.Timing().Close
+	c.Long = true
 	return c
 }
 
