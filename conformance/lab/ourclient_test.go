@@ -47,7 +47,7 @@ func TestOurClientWorksOnEveryBroker(t *testing.T) {
 // verdict in the broker's baseline.
 type leave struct {
 	receipts []frame.Command // frames that get no receipt
-	auto     bool            // acknowledging
+	auto     bool            // acknowledging by hand
 	serial   bool            // a second message while one is unacknowledged
 	untyped  bool            // content-type
 	direct   bool            // transactions
@@ -137,7 +137,7 @@ func (w *worker) run() {
 	mode := client.AckIndividual
 	switch {
 	case !w.has("ack") || w.leave.auto:
-		mode = client.AckAuto
+		mode = client.AckOnTake // the default has to work on every broker
 	case !w.has("client-individual") || hand.Version() == frame.V10:
 		mode = client.AckClient
 	}
@@ -168,10 +168,10 @@ func (w *worker) run() {
 		if want := fmt.Sprintf("job %d", i); string(d.Body()) != want {
 			w.t.Fatalf("job %q, want %q", d.Body(), want)
 		}
-		if mode != client.AckAuto {
+		if mode != client.AckOnTake {
 			w.must("ack", d.Ack(ctx))
 		}
-		if w.leave.serial && mode != client.AckAuto {
+		if w.leave.serial && mode != client.AckOnTake {
 			// The answer comes behind the ACK: the broker has dealt with it.
 			w.must("barrier", hand.SendReceipt(ctx, client.Message{Destination: w.queue + "-done", Body: d.Body()}))
 		}
@@ -273,7 +273,7 @@ func (w *worker) transactions(boss *client.Client, jobs *client.Subscription, mo
 		if want := fmt.Sprintf("commit true %d", i); string(d.Body()) != want {
 			w.t.Fatalf("message %q, want %q: what was aborted must not come", d.Body(), want)
 		}
-		if mode != client.AckAuto {
+		if mode != client.AckOnTake {
 			w.must("ack", d.Ack(w.ctx))
 		}
 	}

@@ -17,7 +17,7 @@ const (
 	rabbitMQ
 	activeMQClassic
 	artemis
-	goStomp
+	autoOnly
 )
 
 func vendorOf(connected *frame.Frame) vendor {
@@ -29,15 +29,16 @@ func vendorOf(connected *frame.Frame) vendor {
 		return activeMQClassic
 	case "ActiveMQ-Artemis":
 		return artemis
-	case "stompd":
-		return goStomp
+	case "stompd", "Eclipse OpenMQ(tm)", "coilmq":
+		return autoOnly
 	}
 	return anyVendor
 }
 
 // breaksOnAck reports whether the broker works in auto mode only. In go-stomp's server an ACK settles nothing, and a
-// subscription that acknowledges can end the process with a panic.
-func (v vendor) breaksOnAck() bool { return v == goStomp }
+// subscription that acknowledges can end the process with a panic. OpenMQ refuses an ACK of STOMP 1.2, and CoilMQ waits
+// for one without giving a message a name for it.
+func (v vendor) breaksOnAck() bool { return v == autoOnly }
 
 // wireMode returns the mode that SUBSCRIBE asks for. Where that is AckIndividual in place of a cumulative mode, the
 // client sends an ACK for each message.
