@@ -2,6 +2,7 @@ package conformance
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"net"
@@ -119,6 +120,12 @@ func (s *Suite) Options() []string {
 // Understands returns an error if p lists an option or version that the suite does not know. A misspelt one would otherwise be ignored,
 // or skip cases, without warning.
 func (s *Suite) Understands(p Profile) error {
+	isPointerToOwn := func(section Section) bool {
+		return s.Section != nil && reflect.TypeOf(section) == reflect.PointerTo(reflect.TypeOf(s.Section))
+	}
+	if slices.ContainsFunc(p.Sections, isPointerToOwn) {
+		return errors.New("one of its Sections is a pointer: leave out the &")
+	}
 	if s.whole != nil {
 		return s.whole.Understands(p)
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"net"
 	"testing"
+	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/connection/network"
@@ -16,7 +17,8 @@ import (
 )
 
 // TestListener tests the broker that serve runs on a listener, with one subtest per case. serve is called on a goroutine of its own, and
-// may block until the listener is closed. It should make the broker too, so that the broker can run on virtual time.
+// may block until the listener is closed; it then has two seconds to return. It should make the broker too, so that the broker can run on
+// virtual time.
 //
 // The broker of a plain test runs in a second process of the test binary, so a panic or a deadlock is a defect, and the run goes on.
 // For a test with TestMain or a parent, see [suitetest.AllowRestarts].
@@ -29,14 +31,27 @@ func TestListener(t *testing.T, serve func(t testing.TB, l net.Listener), o suit
 	suiterun.Run(t, suite, cfg, suiterun.Server{Target: onListener(serve)})
 }
 
+// returnTime is how long serve gets for its deferred calls, once the listener is closed. Some brokers never return.
+const returnTime = 2 * time.Second
+
 func onListener(serve func(testing.TB, net.Listener)) hosted.Target {
 	return hosted.Target{Start: func(ctx context.Context, t testing.TB, _ string) string {
 		l, err := network.Listen(ctx, conformance.DefaultListen)
 		if err != nil {
 			testlog.Of(t).Fatal(err)
 		}
-		t.Cleanup(func() { _ = l.Close() }) // the broker may have closed it
-		go serve(t, l)
+		served := make(chan struct{})
+		t.Cleanup(func() {
+			_ = l.Close() // the broker may have closed it
+			select {
+			case <-served:
+			case <-time.After(returnTime):
+			}
+		})
+		go func() {
+			defer close(served)
+			serve(t, l)
+		}()
 		return l.Addr().String()
 	}}
 }

@@ -45,6 +45,8 @@ func (c Call) repeats() string {
 		return "run the parent test again"
 	case c.followsSubtests:
 		return "run the earlier subtests again"
+	case testinfo.HasDatabase():
+		return "share the database that this one has open"
 	}
 	if shared := descriptors.Shared(); shared != "" {
 		return "share what this one has open (" + shared + ")"

@@ -99,7 +99,8 @@ func partsOf(suite *conformance.Suite, cfg conformance.Config) (parts []conforma
 func mayTakeLong(in conformance.Instance, known *conformance.Baseline) bool {
 	isListed := known != nil && slices.ContainsFunc(known.Entries, func(e conformance.BaselineEntry) bool { return e.Case == in.ID() })
 	c := in.Case
-	return !c.Races && (!c.Alone || c.Long || c.Idles || c.Waits > 0 || isListed)
+	// A case that idles measures the timers of the target, and waits beside the others.
+	return !c.Races && !c.Idles && (!c.Alone || c.Long || c.Waits > 0 || isListed)
 }
 
 // rehearsePart returns the result of a whole run, or why there is none. The beginning of a run is of no use, since a case that has passed

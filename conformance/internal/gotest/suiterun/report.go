@@ -166,8 +166,8 @@ func (r *run) judgeWholeRun(target *view.Target, res *conformance.Result) {
 			}
 		}
 	}
-	// Whoever has selected only cases that do not apply sees them skipped.
-	skipped := len(res.Header.Selection) > 0 && f.Counts[conformance.Unsupported]+f.Counts[conformance.NotRun] == f.Total
+	// Whoever has picked only cases that do not apply with -run sees them skipped.
+	skipped := filtersSubtests() && f.Counts[conformance.Unsupported]+f.Counts[conformance.NotRun] == f.Total
 	if f.Exit == conformance.ExitInconclusive && !r.t.Failed() && !skipped {
 		testlog.Fail(r.t, "The run has tested too little to pass: "+view.Sum(target.Counts)+".")
 	}

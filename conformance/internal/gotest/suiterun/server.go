@@ -1,6 +1,7 @@
 package suiterun
 
 import (
+	"context"
 	"errors"
 	"strings"
 
@@ -34,6 +35,9 @@ func (s Server) judge(r *run) (outcome, error) {
 	}()
 	out, err := s.playOnBothClocks(r)
 	if why, stays := errors.AsType[hosted.Refusal](err); stays {
+		if r.ctx.Err() != nil {
+			return outcome{}, context.Cause(r.ctx)
+		}
 		return s.judgeHere(r, string(why))
 	}
 	return out, err

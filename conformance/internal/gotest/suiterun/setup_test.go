@@ -1,13 +1,16 @@
 package suiterun_test
 
 import (
+	"database/sql"
 	"fmt"
+	"net"
 	"net/http"
 	"os"
 	"path/filepath"
 	"runtime"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/assay/assay/conformance/internal/selftest/rerun"
 	"github.com/assay/assay/conformance/ssetest"
@@ -22,16 +25,18 @@ const setUpLog = "set-ups"
 
 // setUp writes + into the log, and - when the test ends.
 func setUp(t testing.TB) {
-	write := func(mark string) {
-		log, err := os.OpenFile(setUpLog, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
-		if err != nil {
-			t.Fatal(err)
-		}
-		defer log.Close()
-		fmt.Fprint(log, mark)
+	mark(t, "+")
+	t.Cleanup(func() { mark(t, "-") })
+}
+
+func mark(t testing.TB, sign string) {
+	log, err := os.OpenFile(setUpLog, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
+	if err != nil {
+		t.Error(err)
+		return
 	}
-	write("+")
-	t.Cleanup(func() { write("-") })
+	defer log.Close()
+	fmt.Fprint(log, sign)
 }
 
 func TestUsersSetUp(t *testing.T) {
@@ -63,6 +68,18 @@ func TestUsersSetUp(t *testing.T) {
 		setUp(t)
 		open(".")
 		testFeed(t)
+	case "a database without a connection":
+		setUp(t)
+		db := sql.OpenDB(nil)
+		defer db.Close()
+		testFeed(t)
+	case "a broker with a deferred tear-down":
+		stomptest.TestListener(t, func(t testing.TB, l net.Listener) {
+			mark(t, "+")
+			defer mark(t, "-")
+			defer time.Sleep(100 * time.Millisecond)
+			serveBroker("sound")(t, l)
+		}, brokerOptions)
 	case "a temporary file":
 		open(t.TempDir())
 		testFeed(t)
@@ -93,6 +110,8 @@ func TestSetUpOutsideTheTestFunctionRunsOnce(t *testing.T) {
 		"parallel subtests":  "would run the parent test again",
 		"an earlier subtest": "would run the earlier subtests again",
 		"an open file":       "shop.db)",
+
+		"a database without a connection": "would share the database",
 	} {
 		t.Run(shape, func(t *testing.T) {
 			if shape == "an open file" && runtime.GOOS == "windows" {
@@ -116,10 +135,19 @@ func TestATemporaryFileIsNotShared(t *testing.T) {
 func TestAFactoryHasOneLiveResult(t *testing.T) {
 	testtier.Slow(t)
 	t.Parallel()
-	out, log := runSetUp(t, "a factory")
-	if out.Has(1, onVirtual); len(log) < 4 || strings.ReplaceAll(log, "+-", "") != "" {
-		t.Errorf("the set-ups and tear-downs are %s", log)
+	for _, shape := range []string{"a factory", "a broker with a deferred tear-down"} {
+		out, log := runSetUp(t, shape)
+		if out.Has(1, onVirtual); len(log) < 4 || strings.ReplaceAll(log, "+-", "") != "" {
+			t.Errorf("%s: the set-ups and tear-downs are %s", shape, log)
+		}
 	}
+}
+
+func TestOptionsThatWouldTestNothingFail(t *testing.T) {
+	testtier.Slow(t)
+	t.Parallel()
+	runUsers(t, "TestUsersServer", "has a pointer").Fails("leave out the &")
+	runUsers(t, "TestUsersServer", "cannot publish").Fails("tested too little")
 }
 
 func TestACrashOfTheTestsOwnProcessLeavesANote(t *testing.T) {

@@ -125,6 +125,12 @@ func feedOptions(quirk string) suitetest.Options {
 	o, deadline := ssetest.PublishAt(path), conformance.Duration(500*time.Millisecond)
 	o.Only = []string{"sse/server/data/{line-feed,carriage-return,leading-spaces,large}", "sse/server/departure/then-silence"}
 	o.Profile.Deadlines = conformance.ProfileDeadlines{Reply: deadline, Close: deadline}
+	switch quirk {
+	case "has a pointer":
+		o.Profile.Sections[0] = new(o.Profile.Sections[0].(ssetest.Section))
+	case "cannot publish":
+		o.Profile.Sections = nil
+	}
 	return o
 }
 

@@ -1,9 +1,10 @@
-// Package testinfo tells what package testing knows of a test, and does not export.
+// Package testinfo tells what surrounds a running test, which package testing does not export.
 package testinfo
 
 import (
 	"reflect"
 	"runtime"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -11,19 +12,28 @@ import (
 
 // HasTestMain reports whether the test binary has a TestMain. Without one, the generated main function calls M.Run itself.
 var HasTestMain = sync.OnceValue(func() bool {
+	return !slices.ContainsFunc(allStacks(), func(stack []uintptr) bool { return callerOf("testing.(*M).Run", stack) == "main.main" })
+})
+
+// HasDatabase reports whether a sql.DB is open. It may have no file or connection yet, and always has a goroutine.
+func HasDatabase() bool {
+	return slices.ContainsFunc(allStacks(), func(stack []uintptr) bool {
+		return slices.ContainsFunc(stack, func(pc uintptr) bool { return strings.HasPrefix(runtime.FuncForPC(pc).Name(), "database/sql.") })
+	})
+}
+
+func allStacks() (stacks [][]uintptr) {
 	var records []runtime.StackRecord
 	n, fits := runtime.NumGoroutine(), false
 	for !fits {
 		records = make([]runtime.StackRecord, 2*n)
 		n, fits = runtime.GoroutineProfile(records)
 	}
-	for _, record := range records[:n] {
-		if callerOf("testing.(*M).Run", record.Stack()) == "main.main" {
-			return false
-		}
+	for i := range n {
+		stacks = append(stacks, records[i].Stack())
 	}
-	return true
-})
+	return stacks
+}
 
 func callerOf(function string, stack []uintptr) string {
 	for frames, more := runtime.CallersFrames(stack), len(stack) > 0; more; {

@@ -24,6 +24,7 @@ var (
 	singleWord     = regexp.MustCompile(`^[a-z]{1,15}$`)
 	argument       = regexp.MustCompile(`[^\s"'\\]+`)
 	credentialFlag = regexp.MustCompile(`(?i)^-.*(key|pw|pwd|passw(or)?d|pass(phrase|code)?|token|secret|credentials?|jwt|-pin)$`)
+	longOption     = regexp.MustCompile(`^--[a-z][a-z-]*(=|$)`)
 	shortOption    = regexp.MustCompile(`^-\w`) // its value may follow at once
 	pathStart      = regexp.MustCompile(`^(\.{0,2}|~|\$.*)$`)
 	anyPlaceholder = regexp.MustCompile(`\{[a-z]+\}`)
@@ -82,6 +83,9 @@ func inArguments(text string) (all [][2]int) {
 
 func inArgument(word string, at int) (all [][2]int) {
 	word = strings.TrimRight(word, ";")
+	if option := longOption.FindString(word); option != "" {
+		return inArgument(word[len(option):], at+len(option))
+	}
 	if name, value, _ := strings.Cut(word, "="); value != "" && value[0] != '=' && !strings.Contains(name, "://") && !commonwords.File(word) {
 		return append(unknownIn(name, at), inArgument(value, at+len(name)+1)...)
 	}
@@ -122,7 +126,7 @@ func inBody(body string) [][2]int {
 	withoutNames := []byte(body)
 	for _, m := range jsonToken.FindAllStringSubmatchIndex(body, -1) {
 		if isName := m[4] >= 0; isName {
-			copy(withoutNames[m[2]:m[3]], strings.Repeat(" ", m[3]-m[2]))
+			copy(withoutNames[m[0]:m[1]], strings.Repeat(" ", m[1]-m[0]))
 		}
 	}
 	return inArguments(string(withoutNames))

@@ -68,7 +68,7 @@ func TestOrdinaryAddressesAndTheFilesOfCommandsAreShown(t *testing.T) {
 		"http://h/__webpack_hmr", "http://h/_next/webpack-hmr", "http://h/gradio_api/queue/data", "http://h/api/trpc/onUpdate", "http://h/esbuild",
 		"http://h/api/realtime", "http://h/graphql/stream", "http://h/v1/shape?live=true", "http://h/warehouses/7/shipments/notifications",
 		"node 'my files/the server.js'", "python -m zq7broker", "uvicorn zq7broker:app", "node x9k2/qzsrv.js --key tls7x.key --log ./x9k2/out.log",
-		"dotnet --urls http://localhost:5000", `sh -c 'cd x9k2 && PORT=$PORT sh zq7broker.py {port} >/dev/null 2>&1'`,
+		"dotnet --dsn --xq-url=http://localhost --urls http://localhost:5000", `sh -c 'cd x9k2 && PORT=$PORT sh zq7broker.py {port} >/dev/null 2>&1'`,
 	} {
 		if got, secrets := Command(text), InCommand(text); got != text || secrets != nil {
 			t.Errorf("%s has the secrets %q", got, secrets)
@@ -98,6 +98,9 @@ func TestTheNamesInARequestAreShown(t *testing.T) {
 	const path, body = "/orders?sku=a&qty=1", `{"sku":"{text}","qty":1,"xq_ref9k":{"zzq":true},"model":"gpt-4o-mini"}`
 	if secrets := InRequest(path, body); secrets != nil {
 		t.Errorf("%q", secrets)
+	}
+	if got := New(InRequest("/", `{"xqCode":918273}`), "").Text(`{"xqCode":918273}`); got != `{"xqCode":******}` {
+		t.Error(got)
 	}
 }
 

@@ -15,7 +15,7 @@ import (
 func idleCases() []conformance.Case {
 	c := check.NewCase("stream/keep-alive", "an idle stream gets keep-alives", judge.LawKeepAlive, keepsAlive, feed.HasKeepAlive)
 	// The runner does not repeat such a case, so the case itself leaves a keep-alive that is only late undecided.
-	c.Long, c.Lasts = true, 5*wire.MaxKeepAlive
+	c.Lasts, c.Waits = 3*wire.MaxKeepAlive, 2*wire.MaxKeepAlive
 	return []conformance.Case{c}
 }
 
