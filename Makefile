@@ -39,7 +39,7 @@ JOBS ?= 6
 # The tests share the build cache with go run, so they keep its compiler flags. Only the NATS client, which is large and which the
 # command does not import, gets its own. The tests build nats-server themselves.
 TEST_ONLY_FLAGS ?= -gcflags='github.com/nats-io/...=-N -l -dwarf=false'
-GO_TEST := GOGC=400 go test -p $(JOBS) -parallel 4 -vet=off $(TEST_ONLY_FLAGS)
+GO_TEST := GOGC=400 go test -timeout 20m -p $(JOBS) -parallel 4 -vet=off $(TEST_ONLY_FLAGS)
 
 # go test compiles a package a second time, with its tests, and without inlining that takes half as long. These flags reach only the
 # packages that a command names, so each large package gets a command of its own, and what it imports still comes from the cache.

@@ -13,6 +13,7 @@ import (
 	"github.com/assay/assay/conformance/internal/process/target"
 	"github.com/assay/assay/conformance/internal/runner/coverage"
 	"github.com/assay/assay/conformance/internal/text/mask"
+	"github.com/assay/assay/conformance/internal/text/redact"
 	"github.com/assay/assay/conformance/result"
 )
 
@@ -326,7 +327,7 @@ func WithVariables(command string) (pasted string, variables []string) {
 }
 
 // Redacting returns a writer that masks the secrets of this process's runs and environment. Write whole lines to it.
-func Redacting(w io.Writer) io.Writer { return mask.Writer(w) }
+func Redacting(w io.Writer) io.Writer { return redact.Writer(w) }
 
 // Redact masks the credentials in a text that may quote an address or a command line. Results are masked already.
 func Redact(text string) string {

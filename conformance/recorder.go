@@ -17,7 +17,7 @@ import (
 	"github.com/assay/assay/conformance/internal/runner/liveness"
 	"github.com/assay/assay/conformance/internal/search/campaign"
 	"github.com/assay/assay/conformance/internal/suite/casecontext"
-	"github.com/assay/assay/conformance/internal/text/mask"
+	"github.com/assay/assay/conformance/internal/text/redact"
 	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/spec"
 )
@@ -55,7 +55,7 @@ func (r *recorder) createResult() (closeFile func(), err error) {
 	if err != nil {
 		return nil, fmt.Errorf("result: %w", err)
 	}
-	r.file, r.writer, r.result.Dir = f, NewWriter(mask.Writer(f)), r.cfg.Out
+	r.file, r.writer, r.result.Dir = f, NewWriter(redact.Writer(f)), r.cfg.Out
 	return func() { _ = f.Close() }, nil
 }
 

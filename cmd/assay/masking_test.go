@@ -12,7 +12,7 @@ import (
 	"testing"
 )
 
-// unmasked says why a file, or the files of a folder, may write or print past package mask.
+// unmasked says why a file, or the files of a folder, may write or print past package redact.
 var unmasked = map[string]string{
 	"cmd/assay/main.go":                                            "it hands its streams to execute, which masks them",
 	"cmd/assay/extract.go":                                         "Assay's own files",

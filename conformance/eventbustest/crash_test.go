@@ -22,6 +22,7 @@ func (b fragileBus) LastEventID() int64 {
 
 func TestUsersFragileBus(t *testing.T) {
 	rerun.Setup(t)
+	suitetest.AllowRestarts(t)
 	TestBus(t, func(s Settings) (Bus, error) {
 		b, err := bridge.Reference(s)
 		if err != nil {

@@ -22,7 +22,7 @@ func (x *tester) supervise(tb testing.TB, call second.Call) {
 		x.stayInProcess(tb, why)
 		return
 	}
-	starter := call.NewStarter(mask.NewSet(nil))
+	starter := call.NewStarter(mask.NewSet(nil).Text)
 	// With -test.v the process prints why it skips its test.
 	cfg := child.Config{Args: []string{"-test.v=true"}}
 	supervisor := &parts.Supervisor{

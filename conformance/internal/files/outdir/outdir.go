@@ -13,7 +13,7 @@ import (
 
 	"github.com/google/renameio/v2/maybe"
 
-	"github.com/assay/assay/conformance/internal/text/mask"
+	"github.com/assay/assay/conformance/internal/text/redact"
 )
 
 // manifest has a line for each file: its SHA-256, two spaces and its name.
@@ -23,7 +23,9 @@ const manifest = ".assay-files"
 func LockFile(dir string) string { return filepath.Join(dir, ".assay-lock") }
 
 // WriteFile writes a file whole, without the secrets that the process knows.
-func WriteFile(file string, data []byte) error { return maybe.WriteFile(file, mask.Bytes(data), 0o644) }
+func WriteFile(file string, data []byte) error {
+	return maybe.WriteFile(file, redact.Bytes(data), 0o644)
+}
 
 // Write is [WriteFile] that also records the file. The name has slashes and is relative to dir.
 func Write(dir, name string, data []byte) error {
@@ -31,7 +33,7 @@ func Write(dir, name string, data []byte) error {
 	if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
 		return err
 	}
-	data = mask.Bytes(data)
+	data = redact.Bytes(data)
 	if err := maybe.WriteFile(file, data, 0o644); err != nil {
 		return err
 	}

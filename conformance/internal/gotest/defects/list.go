@@ -17,7 +17,7 @@ import (
 	"github.com/assay/assay/conformance/internal/gotest/second"
 	"github.com/assay/assay/conformance/internal/gotest/seedrun"
 	"github.com/assay/assay/conformance/internal/gotest/testlog"
-	"github.com/assay/assay/conformance/internal/text/mask"
+	"github.com/assay/assay/conformance/internal/text/redact"
 )
 
 // A List has the defects that one call of a helper knows: those of its baseline, and those that it has reported. It is not safe for
@@ -69,7 +69,7 @@ type Report struct {
 }
 
 func (r Report) defect() Defect {
-	d := Defect{Headline: string(mask.Bytes([]byte(r.Headline))), Key: r.Key, Verdict: failVerdict, Link: r.Law, Intermittent: r.Intermittent}
+	d := Defect{Headline: redact.Text(r.Headline), Key: r.Key, Verdict: failVerdict, Link: r.Law, Intermittent: r.Intermittent}
 	if r.Needs != nil {
 		d.Cause = causePrefix + strings.Join(r.Needs, ", ")
 	}

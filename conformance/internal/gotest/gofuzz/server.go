@@ -22,7 +22,7 @@ import (
 func (p Inputs) startServer(f *testing.F, call second.Call, cfg *conformance.Config, secrets *mask.Set, listsCrash bool) (network.Network, *postmortem.Note) {
 	why := call.Unwanted()
 	if why == "" && (!seedrun.IsWorker() || listsCrash || defects.Writing()) {
-		server, err := p.Server.Host(f.Context(), call.NewStarter(secrets), cfg)
+		server, err := p.Server.Host(f.Context(), call.NewStarter(secrets.Text), cfg)
 		if err == nil {
 			f.Cleanup(server.Close)
 			return nil, nil

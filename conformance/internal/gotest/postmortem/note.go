@@ -11,8 +11,8 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/assay/assay/conformance/internal/text/mask"
 	"github.com/assay/assay/conformance/internal/text/oneline"
+	"github.com/assay/assay/conformance/internal/text/redact"
 )
 
 // A Note is what is printed if the process ends now. It is safe for concurrent use, and a nil Note does nothing.
@@ -70,7 +70,7 @@ func (n *Note) Found(headline, shownBy string) {
 // save replaces the file whole, since the process may end at any time. A note that cannot be written is no reason to stop the test.
 func (n *Note) save() {
 	draft := filepath.Join(n.folder, "draft")
-	if os.WriteFile(draft, mask.Bytes([]byte(n.text())), 0o600) == nil {
+	if os.WriteFile(draft, redact.Bytes([]byte(n.text())), 0o600) == nil {
 		_ = os.Rename(draft, filepath.Join(n.folder, noteFile))
 	}
 }

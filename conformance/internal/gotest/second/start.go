@@ -16,7 +16,6 @@ import (
 	"github.com/assay/assay/conformance/internal/files/outdir"
 	"github.com/assay/assay/conformance/internal/gotest/testlog"
 	"github.com/assay/assay/conformance/internal/process/child"
-	"github.com/assay/assay/conformance/internal/text/mask"
 )
 
 // The folder and the environment with which the test binary has begun. A test may change both, and will do so again in a second process.
@@ -37,19 +36,19 @@ func PackageFolder() string { return startFolder }
 type Starter struct {
 	call    Call
 	folder  string
-	secrets *mask.Set
+	hide    func(string) string
 	log     string // the file that gets the output of the processes, as it is
 	started atomic.Int64
 }
 
-// NewStarter returns a Starter that hides the secrets in what its processes print. They must have ended by the end of the test.
-func (c Call) NewStarter(secrets *mask.Set) *Starter {
+// NewStarter returns a Starter that masks the output of its processes with hide. They must have ended by the end of the test.
+func (c Call) NewStarter(hide func(output string) string) *Starter {
 	// The path of a Unix socket that a target makes in there has to stay short, which that of TempDir is not.
 	folder, err := os.MkdirTemp("", "assay")
 	if err != nil {
 		testlog.Of(c.tb).Fatal(err)
 	}
-	s := &Starter{call: c, folder: folder, secrets: secrets, log: os.DevNull}
+	s := &Starter{call: c, folder: folder, hide: hide, log: os.DevNull}
 	if KeepsArtifacts() {
 		s.log = filepath.Join(folder, outputLog)
 	}
@@ -142,14 +141,14 @@ func (s *Starter) keepOutput() {
 	if len(output) == 0 {
 		return
 	}
-	if err := outdir.WriteFile(filepath.Join(s.call.Artifacts(), outputLog), []byte(s.secrets.Text(string(output)))); err != nil {
+	if err := outdir.WriteFile(filepath.Join(s.call.Artifacts(), outputLog), []byte(s.hide(string(output)))); err != nil {
 		testlog.Fail(s.call.tb, "The target's output is not kept: "+err.Error())
 	}
 }
 
 // Fail fails the test, since it has failed in a process that has printed this.
 func (s *Starter) Fail(output string) {
-	testlog.Fail(s.call.tb, "The test has failed in the target's process:\n"+s.secrets.Text(output))
+	testlog.Fail(s.call.tb, "The test has failed in the target's process:\n"+s.hide(output))
 }
 
 // raceRule stands above and below each report of the race detector.
@@ -158,7 +157,7 @@ const raceRule = "==================\n"
 func (s *Starter) reportRaces() {
 	for _, log := range s.logs(raceLog) {
 		if first, _, _ := strings.Cut(strings.TrimPrefix(log, raceRule), raceRule); first != "" {
-			testlog.Fail(s.call.tb, "The race detector has found this in the target's process:\n"+s.secrets.Text(first))
+			testlog.Fail(s.call.tb, "The race detector has found this in the target's process:\n"+s.hide(first))
 			return
 		}
 	}

@@ -82,7 +82,7 @@ func Run(t *testing.T, suite *conformance.Suite, cfg conformance.Config, target 
 		}
 	}
 	r.secrets = hosted.SecretsOf(suite, cfg)
-	r.ctx, r.starter = r.secrets.Collecting(r.ctx), r.call.NewStarter(r.secrets)
+	r.ctx, r.starter = r.secrets.Collecting(r.ctx), r.call.NewStarter(r.secrets.Text)
 	defer r.endBeforeTimeout()()
 	var out outcome
 	err := r.cfg.Validate(suite)

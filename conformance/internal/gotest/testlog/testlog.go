@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/assay/assay/conformance/internal/text/mask"
+	"github.com/assay/assay/conformance/internal/text/redact"
 )
 
 // Of returns a test whose log is masked.
@@ -16,7 +16,7 @@ func Of(tb testing.TB) testing.TB { return masking{tb} }
 
 // Print adds a text to the log. Log would name a line of Assay as its place.
 func Print(tb testing.TB, text string) {
-	fmt.Fprintln(mask.Writer(tb.Output()), strings.TrimRight(text, "\n"))
+	fmt.Fprintln(redact.Writer(tb.Output()), strings.TrimRight(text, "\n"))
 }
 
 // Fail fails a test with a text.
@@ -26,17 +26,15 @@ func Fail(tb testing.TB, text string) {
 }
 
 // Printf prints past the log, which go test drops if the test passes.
-func Printf(format string, args ...any) { fmt.Fprintf(mask.Writer(os.Stdout), format, args...) }
+func Printf(format string, args ...any) { fmt.Fprintf(redact.Writer(os.Stdout), format, args...) }
 
 type masking struct{ testing.TB }
 
-func masked(text string) string { return string(mask.Bytes([]byte(text))) }
-
-func (m masking) Output() io.Writer { return mask.Writer(m.TB.Output()) }
+func (m masking) Output() io.Writer { return redact.Writer(m.TB.Output()) }
 
 func (m masking) Log(args ...any) {
 	m.Helper()
-	m.TB.Log(masked(strings.TrimSuffix(fmt.Sprintln(args...), "\n")))
+	m.TB.Log(redact.Text(strings.TrimSuffix(fmt.Sprintln(args...), "\n")))
 }
 
 func (m masking) Logf(format string, args ...any) {
@@ -46,7 +44,7 @@ func (m masking) Logf(format string, args ...any) {
 
 func (m masking) Error(args ...any) {
 	m.Helper()
-	m.TB.Error(masked(strings.TrimSuffix(fmt.Sprintln(args...), "\n")))
+	m.TB.Error(redact.Text(strings.TrimSuffix(fmt.Sprintln(args...), "\n")))
 }
 
 func (m masking) Errorf(format string, args ...any) {
@@ -56,7 +54,7 @@ func (m masking) Errorf(format string, args ...any) {
 
 func (m masking) Fatal(args ...any) {
 	m.Helper()
-	m.TB.Fatal(masked(strings.TrimSuffix(fmt.Sprintln(args...), "\n")))
+	m.TB.Fatal(redact.Text(strings.TrimSuffix(fmt.Sprintln(args...), "\n")))
 }
 
 func (m masking) Fatalf(format string, args ...any) {
@@ -66,7 +64,7 @@ func (m masking) Fatalf(format string, args ...any) {
 
 func (m masking) Skip(args ...any) {
 	m.Helper()
-	m.TB.Skip(masked(strings.TrimSuffix(fmt.Sprintln(args...), "\n")))
+	m.TB.Skip(redact.Text(strings.TrimSuffix(fmt.Sprintln(args...), "\n")))
 }
 
 func (m masking) Skipf(format string, args ...any) {

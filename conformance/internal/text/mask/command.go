@@ -70,7 +70,7 @@ func InCommand(command string) []string {
 			secrets = append(secrets, value)
 		}
 	}
-	if values == nil {
+	if len(values) == 0 {
 		return secrets
 	}
 	return append(secrets, inPlace+patternOf(command, values))

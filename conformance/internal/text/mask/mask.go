@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/assay/assay/conformance/internal/text/redact"
 )
 
 // Cut marks the place where a text was shortened. The beginning of a secret is masked before it, and the end of one behind it.
@@ -59,8 +61,8 @@ func (m *Masker) with(secrets, raw []string, vocabulary string) *Masker {
 		}
 		common := strings.Contains(more.vocabulary, secret)
 		forms := encodings(secret)
-		if !common {
-			remember(secret, forms)
+		if !common && isUnmistakable(secret) {
+			redact.Add(forms...)
 		}
 		for _, form := range forms {
 			more.forms[form] = len(form) < minDistinct

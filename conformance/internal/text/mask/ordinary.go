@@ -6,6 +6,7 @@ import (
 	"unicode"
 
 	"github.com/assay/assay/conformance/internal/text/commonwords"
+	"github.com/assay/assay/conformance/internal/text/redact"
 )
 
 // maxShort is the length up to which an ordinary value is more likely a setting than a credential.
@@ -23,6 +24,11 @@ func isPlain(text string) bool { return Ordinary(text) || isNumber(text) && len(
 func distinct(text string) bool {
 	mixed := strings.ContainsFunc(text, unicode.IsDigit) && strings.ContainsFunc(text, unicode.IsUpper) && strings.ContainsFunc(text, unicode.IsLower)
 	return len(text) >= minDistinct || len(text) >= minAtCut && mixed
+}
+
+// isUnmistakable reports whether a text cannot be a number, or a word of a format or of Assay.
+func isUnmistakable(text string) bool {
+	return redact.Takes(text) && (strings.ContainsFunc(text, unicode.IsDigit) || !Ordinary(text))
 }
 
 // ordinaryPiece reports whether a piece could as well be prose, JSON, an escape or source code.

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"github.com/assay/assay/conformance/internal/text/redact"
 )
 
 var tokens = []string{
@@ -107,7 +109,7 @@ func TestTheNamesInARequestAreShown(t *testing.T) {
 func TestTheLastWriterTakesNoWordOfAFormat(t *testing.T) {
 	const text = `{"verdict":"inconclusive","pass":1,"ms":48291375,"text":"%s"}`
 	New([]string{"inconclusive", "1", "48291375", "Kq7x2Lm9Zw"}, "")
-	if got := string(Bytes(fmt.Appendf(nil, text, "Kq7x2Lm9Zw"))); got != fmt.Sprintf(text, "**********") {
+	if got := redact.Text(fmt.Sprintf(text, "Kq7x2Lm9Zw")); got != fmt.Sprintf(text, "**********") {
 		t.Error(got)
 	}
 }

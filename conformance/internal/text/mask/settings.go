@@ -3,11 +3,12 @@ package mask
 import (
 	"encoding/base64"
 	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"sync"
+
+	"github.com/assay/assay/conformance/internal/text/redact"
 )
 
 var (
@@ -66,17 +67,12 @@ func Configured(headers map[string]string) (secrets []string) {
 	return secrets
 }
 
-var sensitiveVariable = regexp.MustCompile(`(?i)pass|token|secret|credential|api_?key|jwt|cookie|_(key|pwd?)$|auth(orization)?$`)
-
 // InEnvironment returns the values of variables that are named like credentials, and the credentials inside all others, such as
 // the password of a URL. Every process that Assay starts inherits them.
-func InEnvironment() (secrets []string) {
+func InEnvironment() []string {
+	secrets := redact.Variables()
 	for _, variable := range os.Environ() {
-		name, value, _ := strings.Cut(variable, "=")
-		// Masking the name of a file would garble every path in the same folder.
-		if _, noFile := os.Stat(value); sensitiveVariable.MatchString(name) && (noFile != nil || !filepath.IsAbs(value)) {
-			secrets = append(secrets, value)
-		}
+		_, value, _ := strings.Cut(variable, "=")
 		secrets = append(secrets, findInVariable(value)...)
 	}
 	return secrets

@@ -28,7 +28,7 @@ type Step = session.Step
 type Options struct {
 	session.Abilities
 	Redelivers bool // see [Redelivers]
-	TiesQueues bool // see [TiesQueues]
+	TiesQueues bool // see [oracle.Config]
 	// Reuses says that it may have the destinations that earlier sessions have left empty.
 	Reuses bool
 	// Lenient says that nothing is judged, and that no receipt of a frame in a transaction is waited for.
