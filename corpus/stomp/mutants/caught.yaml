@@ -495,11 +495,11 @@
   law: STOMP-ACK-001
   by: case stomp/client/ack/cumulative@1.0
 - mutant: client-wire-ack-of-1.1-does-not-name-the-subscription
-  hash: de944b664e4d
+  hash: cb3f87100df6
   law: STOMP-ACK-002
   by: case stomp/client/ack/cumulative@1.1
 - mutant: client-wire-ack-of-1.2-names-the-message-id
-  hash: b27a0902e74e
+  hash: f993cb316416
   law: STOMP-ACK-003
   by: case stomp/client/ack/cumulative@1.2
 - mutant: client-wire-acks-are-those-of-1.2
